@@ -307,7 +307,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
               codeSplitting: {
                 groups: [
                   { name: 'start', tags: ['$initial'] },
-                  { name: 'running', test: /app[\\/]running\.ts$/ },
+                  { name: 'running', test: /pages[\\/]running\.ts$/ },
                 ],
               },
             },

@@ -206,7 +206,7 @@ test('a shared link shows the same picture, line and selection in a fresh browse
 
 test('an own scenario shows its nodes in a lab that opens with a part of its picture', async ({ page }) => {
   await openAt(page, 'retries', 1);
-  const file = new URL('../src/app/share/released/own.scenario.json', import.meta.url);
+  const file = new URL('../src/app/features/share/released/own.scenario.json', import.meta.url);
   await openFile(page, 'own.scenario.json', readFileSync(file));
   await expect(node(page, 'b')).toBeVisible();
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import type { RunReport } from '../src/app/run/report';
+import type { RunReport } from '../src/app/state/run/report';
 import {
   clip,
   clock,
@@ -23,7 +23,7 @@ import {
 } from './support';
 
 const releasedMoments = JSON.parse(
-  readFileSync(join(import.meta.dirname, '..', 'src', 'app', 'share', 'released', 'moments.json'), 'utf8'),
+  readFileSync(join(import.meta.dirname, '../src/app/features/share/released/moments.json'), 'utf8'),
 ) as (Omit<RunReport, 'seed'> & { link: string })[];
 
 /** A run with a past that was changed, paused after a second: s2 crashed, and on another branch s3. */

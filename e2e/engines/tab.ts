@@ -1,6 +1,6 @@
 /** What a user does in a window of any browser, and the tests that get such windows. */
 import { test as base, expect } from '@playwright/test';
-import type { RunReport } from '../../src/app/run/report';
+import type { RunReport } from '../../src/app/state/run/report';
 import { driverOf, type Driver, type Engine } from './driver';
 import { launch, type EngineName } from './launch';
 

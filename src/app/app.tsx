@@ -1,16 +1,22 @@
 import { Route, Router, Switch } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { labEntries } from '../labs/index';
-import { Gallery } from './gallery/gallery';
-import { part } from './loading/part';
-import { pathOf } from './share/address';
+import { Gallery } from './pages/gallery/gallery';
+import { part } from './state/loading/part';
+import { pathOf } from './state/address';
 
-const LabPage = part('The lab', async () => (await import('./running')).LabPage);
-const OwnPage = part('Your system', async () => (await import('./own/page')).OwnPage);
-const ChallengesPage = part('The challenges', async () => (await import('./challenges/page')).ChallengesPage);
-const CodePage = part('The exercises', async () => (await import('./code/page')).CodePage);
-const InterviewPage = part('The interview', async () => (await import('./interview/page')).InterviewPage);
-const ClassPage = part('The page of a class', async () => (await import('./guide/class/page')).ClassPage);
+const LabPage = part('The lab', async () => (await import('./pages/running')).LabPage);
+const OwnPage = part('Your system', async () => (await import('./pages/own-system/page')).OwnPage);
+const ChallengesPage = part(
+  'The challenges',
+  async () => (await import('./pages/challenges/page')).ChallengesPage,
+);
+const CodePage = part('The exercises', async () => (await import('./pages/exercise/page')).CodePage);
+const InterviewPage = part(
+  'The interview',
+  async () => (await import('./pages/interview/page')).InterviewPage,
+);
+const ClassPage = part('The page of a class', async () => (await import('./pages/class/page')).ClassPage);
 
 /** The path in the fragment of the address. It is correct even if another program has escaped the link. */
 function useAddress(): ReturnType<typeof useHashLocation> {

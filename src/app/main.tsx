@@ -1,15 +1,15 @@
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
-import './theme/tokens.css';
+import '../ui/theme/tokens.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './app';
-import { Guard } from './loading/guard';
-import { workOffline } from './offline';
-import { followTheme } from './prefs';
+import { Guard } from './state/loading/guard';
+import { workOffline } from './state/offline';
+import { followTheme } from './state/storage/prefs';
 
 followTheme();
-window.faultline = { run: async () => (await import('./running')).reportRun() };
+window.faultline = { run: async () => (await import('./pages/running')).reportRun() };
 workOffline();
 const root = document.getElementById('root');
 if (root) {

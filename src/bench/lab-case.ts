@@ -4,7 +4,7 @@ import type { Input } from '../kernel/input';
 import type { ModelNode } from '../kernel/model';
 import { US_PER_S } from '../kernel/time';
 import { loadLab } from '../labs/index';
-import { Sweeper } from '../run/sweeping/sweep';
+import { Sweeper } from '../run/sweep/sweep';
 import { buildModel } from '../scenario/build';
 import { builtIn, loadAllParts } from '../scenario/parts';
 import { processorMs } from './processor';

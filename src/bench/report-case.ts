@@ -1,8 +1,8 @@
 /** *Break it for me* and *Mend it for me* on a shop of ten parts. */
-import { sharedAmong } from '../run/breaking/jobs';
-import { makeReport } from '../run/breaking/report';
-import { runnerOf } from '../run/breaking/runner';
-import { BUDGET_EVENTS } from '../run/breaking/sizing';
+import { sharedAmong } from '../run/resilience/jobs';
+import { makeReport } from '../run/resilience/report';
+import { runnerOf } from '../run/resilience/runner';
+import { BUDGET_EVENTS } from '../run/resilience/sizing';
 import { MEND_KINDS } from '../run/mending/kinds';
 import { makeMends, MEND_EVENTS } from '../run/mending/mend';
 import { builtIn, loadParts } from '../scenario/parts';

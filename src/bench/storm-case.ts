@@ -1,7 +1,7 @@
 /** A retry storm: a server gets 100,000 requests per second, because each of 50,000 requests is sent twice. */
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { check, sized } from './measure';

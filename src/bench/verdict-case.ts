@@ -5,7 +5,7 @@ import { CHALLENGES } from '../challenges/list/index';
 import { trierOf } from '../challenges/seed';
 import { SEEDS } from '../challenges/types';
 import { Jury } from '../challenges/verdict';
-import { finish } from '../run/judging/walk';
+import { finish } from '../run/grading/walk';
 import { builtIn } from '../scenario/parts';
 import { check, sized } from './measure';
 import { processorMs } from './processor';

@@ -1,5 +1,5 @@
 /** What the build needs to know: the specs of all kinds, without their code, and the labs. */
-import type { KindSpec } from '../drawing/kinds';
+import type { KindSpec } from '../builder/kinds';
 import { labEntries, loadLab } from '../labs/index';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 

@@ -1,10 +1,10 @@
 /** All checks of a design that need no run. */
-import { groupOf } from '../drawing/cards';
-import { defined, specOf } from '../drawing/kinds';
-import { isHelper, isListed } from '../drawing/palette';
-import { pairOf } from '../drawing/settle';
+import { groupOf } from '../builder/cards';
+import { defined, specOf } from '../builder/kinds';
+import { isHelper, isListed } from '../builder/palette';
+import { pairOf } from '../builder/settle';
 import type { Model } from '../kernel/model';
-import { DERIVED } from '../run/measuring/metrics-of';
+import { DERIVED } from '../run/metrics/metrics-of';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Scenario, ScenarioNode } from '../scenario/types';

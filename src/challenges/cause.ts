@@ -2,8 +2,8 @@
 import { takesDown, type Input } from '../kernel/input';
 import type { ModelNode } from '../kernel/model';
 import { US_PER_S } from '../kernel/time';
-import { whyFailed } from '../run/failing/index';
-import { hasMetric } from '../run/measuring/metrics-of';
+import { whyFailed } from '../run/why/without-fault/index';
+import { hasMetric } from '../run/metrics/metrics-of';
 import type { Scenario } from '../scenario/types';
 import { wiresOf } from '../scenario/wiring';
 import { whyLost, whyRepeated, whyStale, whyUndone } from './data-cause';

@@ -1,6 +1,6 @@
 /** The results of challenges in the table of a class. It makes no runs: the host brings the judge. */
-import { cardsOf } from '../drawing/cards';
-import type { Gathered } from '../run/judging/class-results';
+import { cardsOf } from '../builder/cards';
+import type { Gathered } from '../run/grading/class-results';
 import { tableBy, type ClassTable, type Sender } from '../scenario/class-table';
 import { oneLine } from '../scenario/guide-result';
 import type { Scenario } from '../scenario/types';

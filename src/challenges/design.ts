@@ -1,11 +1,11 @@
 /** The way from the parts of a challenge to a scenario. */
-import { cardsOf, groupOf } from '../drawing/cards';
-import { defined, type Kinds } from '../drawing/kinds';
-import { arranged, flowing } from '../drawing/lanes';
-import { drawnLinks } from '../drawing/links';
-import { memberIds } from '../drawing/names';
-import { partById } from '../drawing/palette';
-import { settle, type Edit } from '../drawing/settle';
+import { cardsOf, groupOf } from '../builder/cards';
+import { defined, type Kinds } from '../builder/kinds';
+import { arranged, flowing } from '../builder/lanes';
+import { drawnLinks } from '../builder/links';
+import { memberIds } from '../builder/names';
+import { partById } from '../builder/palette';
+import { settle, type Edit } from '../builder/settle';
 import { SCENARIO_VERSION, type Scenario, type ScenarioNode } from '../scenario/types';
 import { WARM_UP_SEC, ZONE_LATENCY_MS, type Challenge, type Piece, type Sketch } from './types';
 

@@ -1,7 +1,7 @@
 /** A challenge is won by a sound design, and by any. */
 import { describe, expect, it } from 'vitest';
-import { draw } from '../drawing/testing/draw';
-import { finish } from '../run/judging/walk';
+import { draw } from '../builder/testing/draw';
+import { finish } from '../run/grading/walk';
 import { builtIn } from '../scenario/parts';
 import { parseInput } from '../scenario/words';
 import { CHALLENGES } from './list/index';

@@ -1,7 +1,7 @@
 /** Reads the figure of a target from a finished run. */
 import type { Model, ModelNode } from '../kernel/model';
 import type { Traced } from '../run/history/past';
-import { hasMetric } from '../run/measuring/metrics-of';
+import { hasMetric } from '../run/metrics/metrics-of';
 import type { RunView } from '../scenario/types';
 import type { Handled } from './handled';
 import { STORES } from './rules';

@@ -1,8 +1,8 @@
 /** Reads and writes the file of a challenge. */
 import * as v from 'valibot';
-import { defined } from '../drawing/kinds';
-import { groupOf } from '../drawing/cards';
-import { partById } from '../drawing/palette';
+import { defined } from '../builder/kinds';
+import { groupOf } from '../builder/cards';
+import { partById } from '../builder/palette';
 import type { Checked } from '../patterns/reading/checked';
 import { describeIssue, NOWHERE, outlawProblem } from '../scenario/checking';
 import { notOpened, readJsonFile } from '../scenario/file';

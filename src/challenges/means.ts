@@ -1,8 +1,8 @@
 /** The words after a pass. They tell the means of the design that won, and give the lesson to the design that has it. */
-import { cardsOf, type DrawnCard } from '../drawing/cards';
-import { specOf, valuesOf, type Kinds } from '../drawing/kinds';
-import { drawnLinks, reached } from '../drawing/links';
-import { isListed, partOf } from '../drawing/palette';
+import { cardsOf, type DrawnCard } from '../builder/cards';
+import { specOf, valuesOf, type Kinds } from '../builder/kinds';
+import { drawnLinks, reached } from '../builder/links';
+import { isListed, partOf } from '../builder/palette';
 import { isRelevant } from '../kernel/params';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { counted } from '../scenario/wording';

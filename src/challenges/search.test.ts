@@ -1,7 +1,7 @@
 /** A search plays against the judge. `npm run test:long` tries more than 2,000 designs. */
 import { expect, it } from 'vitest';
-import { cardsOf } from '../drawing/cards';
-import { PALETTE } from '../drawing/palette';
+import { cardsOf } from '../builder/cards';
+import { PALETTE } from '../builder/palette';
 import { isLong } from '../kernel/testing/effort';
 import { builtIn } from '../scenario/parts';
 import { CHALLENGES } from './list/index';

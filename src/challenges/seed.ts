@@ -1,14 +1,14 @@
 /** Runs all trials of a challenge with one seed. */
-import { priceOf } from '../drawing/cost';
+import { priceOf } from '../builder/cost';
 import type { Model } from '../kernel/model';
 import { Simulation } from '../kernel/simulation';
 import { RunStopped } from '../kernel/stopped';
 import { US_PER_S } from '../kernel/time';
-import { SLICE_EVENTS } from '../run/breaking/ground';
-import { Ledger } from '../run/breaking/ledger';
+import { SLICE_EVENTS } from '../run/resilience/ground';
+import { Ledger } from '../run/resilience/ledger';
 import { takeCheckpoint } from '../run/history/checkpoints';
-import type { Steps } from '../run/judging/walk';
-import { viewOf } from '../run/measuring/view';
+import type { Steps } from '../run/grading/walk';
+import { viewOf } from '../run/metrics/view';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Scenario } from '../scenario/types';

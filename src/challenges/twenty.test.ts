@@ -1,6 +1,6 @@
 /** Each challenge can be won with a margin, and only with its lesson. `npm run test:long` takes 100 seeds. */
 import { describe, expect, it } from 'vitest';
-import { costOf } from '../drawing/cost';
+import { costOf } from '../builder/cost';
 import { isLong } from '../kernel/testing/effort';
 import { checkChallenge, writeChallenge } from './file';
 import { CHALLENGES } from './list/index';

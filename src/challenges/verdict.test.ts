@@ -1,10 +1,10 @@
 /** The verdict on honest and dishonest designs, own challenges, and results. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { add } from '../drawing/add';
-import { connect } from '../drawing/connect';
+import { add } from '../builder/add';
+import { connect } from '../builder/connect';
 import { lab } from '../labs/load-balancing/lab';
-import { gather } from '../run/judging/class-results';
+import { gather } from '../run/grading/class-results';
 import { builtIn } from '../scenario/parts';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { parseInput } from '../scenario/words';

@@ -1,5 +1,5 @@
 /** Hands out seeds and sums up their runs. It makes no runs: the host brings those who do. */
-import { costOf } from '../drawing/cost';
+import { costOf } from '../builder/cost';
 import {
   SEEDS,
   SPARED_SEEDS,

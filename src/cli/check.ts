@@ -3,7 +3,7 @@ import { loadClaims } from '../labs/claims';
 import { loadLab } from '../labs/index';
 import { noSuchLab } from '../library/subject';
 import { judgeBeats } from '../run/beats/judge';
-import { judgeExperiment } from '../run/judging/experiment';
+import { judgeExperiment } from '../run/grading/experiment';
 import { builtIn, loadParts } from '../scenario/parts';
 
 /** The time at which the buttons of the beats are pressed. */

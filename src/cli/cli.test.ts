@@ -1,9 +1,9 @@
 /** Tests the command line from outside, as users run it. */
 import { describe, expect, it, vi } from 'vitest';
 import { labEntries } from '../labs/index';
-import { wordsOf } from '../labs/words';
+import { wordsOf } from '../labs/keywords';
 import { lab } from '../labs/load-balancing/lab';
-import type { RunSummary } from '../run/measuring/view';
+import type { RunSummary } from '../run/metrics/view';
 import { recordingText } from '../scenario/recording';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
 import { smallMoment } from '../scenario/testing/moments';

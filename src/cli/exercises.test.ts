@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { linkedCode } from '../app/share/linked-code';
+import { linkedCode } from '../app/features/share/linked-code';
 import { exercises } from '../exercises/list';
 import { codeResultPath } from '../exercises/result';
 import { scenarioOf } from '../exercises/scenario';

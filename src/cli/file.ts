@@ -19,8 +19,8 @@ import { labRevision } from '../scenario/revision';
 import { CODE_LAB, type Program } from '../scenario/types';
 import { readJson } from '../patterns/reading/json';
 import { readWithKinds } from '../scenario/written/file';
-import { fromMermaid } from '../drawing/mermaid/from-mermaid';
-import { mermaidIn } from '../drawing/mermaid/sign';
+import { fromMermaid } from '../builder/mermaid/from-mermaid';
+import { mermaidIn } from '../builder/mermaid/sign';
 import { guessesText } from './guesses';
 import { note } from './note';
 

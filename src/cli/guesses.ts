@@ -1,6 +1,6 @@
 /** The table of an import as text. */
-import type { Imported } from '../drawing/mermaid/from-mermaid';
-import { HEADS } from '../drawing/mermaid/rows';
+import type { Imported } from '../builder/mermaid/from-mermaid';
+import { HEADS } from '../builder/mermaid/rows';
 
 export function guessesText({ rows, notes }: Imported): string {
   const table = [

@@ -22,7 +22,7 @@ import { searchLab } from './search';
 import { readServeOptions, servePage } from './serve';
 import { sweepLab } from './sweep';
 import { readWords } from './words';
-import { toMermaid } from '../drawing/mermaid/to-mermaid';
+import { toMermaid } from '../builder/mermaid/to-mermaid';
 import { findScenario } from './subject';
 
 const PLAYGROUND = `Playground:

@@ -1,7 +1,7 @@
 /** `merge`: joins the lines of the shards of a sweep into the output that one machine would have printed. */
 import { fstatSync, openSync, readSync } from 'node:fs';
 import { UsageError } from '../library/usage-error';
-import { Joining, parseShardLine, wholeLine } from '../run/sweeping/joining';
+import { Joining, parseShardLine, wholeLine } from '../run/sweep/joining';
 import { readJson } from '../patterns/reading/json';
 import { readText } from '../patterns/reading/text';
 

@@ -11,8 +11,8 @@ import {
   TOO_LARGE,
   unjudged,
   type Source,
-} from '../run/judging/class-results';
-import { judgeOf } from '../run/judging/at-once';
+} from '../run/grading/class-results';
+import { judgeOf } from '../run/grading/at-once';
 import { A_BACKUP, isBackup } from '../scenario/backup-mark';
 import type { KnobValues } from '../scenario/build';
 import { csvOfTables, tableOf, type ClassTable } from '../scenario/class-table';

@@ -1,6 +1,6 @@
 /** Tests the command `search` from outside, as users run it. */
 import { describe, expect, it, vi } from 'vitest';
-import type { RunSummary } from '../run/measuring/view';
+import type { RunSummary } from '../run/metrics/view';
 import { sim } from './testing/sim';
 
 // Each command is a process of its own.

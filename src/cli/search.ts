@@ -1,7 +1,7 @@
 import type { Host } from '../library/host';
 import { nameOf } from '../library/plan';
 import { searchSubject, type SearchWords } from '../library/search';
-import type { Hit, SearchPlan } from '../run/searching/search';
+import type { Hit, SearchPlan } from '../run/search/search';
 import { foundSentence, notFoundSentence } from '../scenario/outcome';
 import { formatInput, quoted } from '../scenario/words';
 import { COMMAND } from './command';

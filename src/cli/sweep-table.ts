@@ -2,9 +2,9 @@
  * The table of a sweep, with one row per point. The widths are known before the first row, so that each row can be
  * printed at once.
  */
-import type { Figure } from '../run/sweeping/figures';
-import type { Spread } from '../run/sweeping/statistics';
-import { seedCount, type SweepPlan } from '../run/sweeping/sweep-plan';
+import type { Figure } from '../run/sweep/figures';
+import type { Spread } from '../run/sweep/statistics';
+import { seedCount, type SweepPlan } from '../run/sweep/sweep-plan';
 import type { KnobValues } from '../scenario/build';
 
 const GAP = '  ';

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
-import { spreadOf } from '../run/sweeping/statistics';
-import type { RunSummary } from '../run/measuring/view';
+import { spreadOf } from '../run/sweep/statistics';
+import type { RunSummary } from '../run/metrics/view';
 import { fileOf, folder, sim } from './testing/sim';
 
 // Each command is a process of its own.

@@ -2,11 +2,11 @@
 import type { Host } from '../library/host';
 import { makeRuns, readSweep, type Sweep, type SweepWords } from '../library/sweep';
 import { UsageError } from '../library/usage-error';
-import { figureOf, figuresOf } from '../run/sweeping/figures';
-import { checkSweep } from '../run/sweeping/sweep';
-import { runAt, seedCount, variedAt } from '../run/sweeping/sweep-plan';
-import { spreadOf } from '../run/sweeping/statistics';
-import type { RunSummary } from '../run/measuring/view';
+import { figureOf, figuresOf } from '../run/sweep/figures';
+import { checkSweep } from '../run/sweep/sweep';
+import { runAt, seedCount, variedAt } from '../run/sweep/sweep-plan';
+import { spreadOf } from '../run/sweep/statistics';
+import type { RunSummary } from '../run/metrics/view';
 import type { ChartSpec } from '../scenario/types';
 import { write } from './note';
 import { findScenario } from './subject';

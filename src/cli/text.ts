@@ -1,5 +1,5 @@
 import { formatDuration } from '../kernel/time';
-import type { MetricSummary, RunSummary } from '../run/measuring/view';
+import type { MetricSummary, RunSummary } from '../run/metrics/view';
 
 /**
  * Tells whether a metric belongs to the whole run. The short text shows only these; `--json` also has those of single

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { part, systemOf } from '../labs/testing/own-system';
-import type { RunSummary } from '../run/measuring/view';
+import type { RunSummary } from '../run/metrics/view';
 import { fileOf, sim } from './testing/sim';
 
 vi.setConfig({ testTimeout: 60_000 });

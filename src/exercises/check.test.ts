@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ASK_UNTIL_US, UNTIL_US } from '../nodes/own-code/rules';
-import { Searcher } from '../run/searching/search';
+import { Searcher } from '../run/search/search';
 import { builtIn } from '../scenario/parts';
 import { check } from './check';
 import { aimOf } from './faults';

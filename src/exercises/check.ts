@@ -1,5 +1,5 @@
 /** Leads a check: the run without faults, the kept failures, the seeds, and shrinking. Threads make the runs. */
-import { drawMoves } from '../run/searching/moves';
+import { drawMoves } from '../run/search/moves';
 import { counted } from '../scenario/wording';
 import { aimOf, outagesOf } from './faults';
 import { exerciseOf, type Exercise } from './list';

@@ -1,5 +1,5 @@
 /** The results of exercises in the table of a class. It makes no runs: the host brings the check. */
-import type { Gathered } from '../run/judging/class-results';
+import type { Gathered } from '../run/grading/class-results';
 import { tableBy, type Cell, type ClassTable, type Sender } from '../scenario/class-table';
 import { oneLine } from '../scenario/guide-result';
 import { isAlarm } from '../nodes/own-code/guest/watchdog';

@@ -1,6 +1,6 @@
 /** What a learner sees of a run: the laws of the labs' steps, letters, cards and *Why?*, on every exercise. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askOf, insidesAt, lookAt } from '../app/instruments/testing/look';
+import { askOf, insidesAt, lookAt } from '../app/diagram/instruments/testing/look';
 import type { Message } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { inputsOf } from '../labs/testing/runs';
@@ -14,8 +14,8 @@ import { stepBack, tellStep } from '../run/stepping/index';
 import { letterOf } from '../run/stepping/letters';
 import { Scout } from '../run/stepping/scout';
 import type { ToldStep } from '../run/stepping/told-step';
-import { tell } from '../run/telling/index';
-import { textOf } from '../run/telling/parts';
+import { tell } from '../run/narration/index';
+import { textOf } from '../run/narration/parts';
 import { explainWhy } from '../run/trace/why';
 import { builtIn, loadParts } from '../scenario/parts';
 import type { Program } from '../scenario/types';

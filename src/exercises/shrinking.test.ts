@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Input } from '../kernel/input';
-import { drawMoves } from '../run/searching/moves';
+import { drawMoves } from '../run/search/moves';
 import { aimOf } from './faults';
 import { shrinkFailure } from './shrinking';
 import { exerciseNamed } from './testing/checks';

@@ -1,7 +1,7 @@
 /** Shrinks a failure on the threads of a check. */
 import { UNTIL_US } from '../nodes/own-code/rules';
-import { stretchesOf, type Move } from '../run/searching/moves';
-import { shrinkRounds } from '../run/searching/shrink';
+import { stretchesOf, type Move } from '../run/search/moves';
+import { shrinkRounds } from '../run/search/shrink';
 import type { CheckAnswer, CheckJob, Failure } from './types';
 import { variantsOf } from './variants';
 

@@ -1,7 +1,7 @@
 /** Every capacity page: its arithmetic is whole, and the run agrees with it. */
 import { describe, expect, it } from 'vitest';
 import { askAt, compute, measuredOf, rowsOf, TOLERANCE } from '../app/views/capacity/paper';
-import { chartData } from '../run/measuring/charts';
+import { chartData } from '../run/metrics/charts';
 import { labEntries, loadLab } from './index';
 import { runFor } from './testing/runs';
 

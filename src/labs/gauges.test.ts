@@ -5,7 +5,7 @@ import { US_PER_S } from '../kernel/time';
 import type { SimNode } from '../kernel/world';
 import { showFace } from '../run/cards/faces';
 import type { Session } from '../run/session';
-import { summarise, viewOf } from '../run/measuring/view';
+import { summarise, viewOf } from '../run/metrics/view';
 import { loadAllParts } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
 import { openLab, testedLabs } from './testing/open-lab';

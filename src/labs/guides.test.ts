@@ -1,11 +1,11 @@
 /** Checks every guide against its runs: what it claims, asks and points at, and how long it takes. */
 import { describe, expect, it } from 'vitest';
 import type { Scoreboard } from '../nodes/quorum/shown';
-import { holds } from '../run/judging/facts';
+import { holds } from '../run/grading/facts';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { tellStep } from '../run/stepping/index';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
 import { builtIn } from '../scenario/parts';
 import type { Lab } from '../scenario/types';

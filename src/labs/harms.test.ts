@@ -6,7 +6,7 @@ import { CACHE } from '../nodes/caching/kinds';
 import { countTold, createScores } from '../nodes/quorum/promises/support/scores';
 import { entriesOf } from '../patterns/cache/index';
 import type { Session } from '../run/session';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import { applyKnobs, type KnobValues } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import { loadBeats } from './beats';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { play } from '../run/beats/play';
 import { showInsides } from '../run/cards/insides';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import { beatsOf } from '../scenario/beats';
 import { builtIn, loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';

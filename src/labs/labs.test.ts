@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { nodeOf } from '../kernel/world';
 import type { RaftNodeState } from '../nodes/raft/raft-server/index';
-import { chartData } from '../run/measuring/charts';
+import { chartData } from '../run/metrics/charts';
 import { labEntries, loadLab } from './index';
 import { openLab } from './testing/open-lab';
 import { runFor, sessionOf } from './testing/runs';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { play } from '../run/beats/play';
 import { showInsides } from '../run/cards/insides';
-import { countOf } from '../run/measuring/metrics-of';
+import { countOf } from '../run/metrics/metrics-of';
 import { beatsOf } from '../scenario/beats';
 import { builtIn, loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';

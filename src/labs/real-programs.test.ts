@@ -9,7 +9,7 @@ import type { ReplicaAnswer } from '../nodes/replication/messages';
 import type { ReplicaState } from '../nodes/replication/replica/state';
 import { drawKeyList } from '../nodes/caching/key-lists/key-list';
 import { KeyRace } from '../nodes/caching/key-lists/key-race';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import type { KnobValues } from '../scenario/build';
 import { lab as gossip } from './gossip/lab';
 import { lab as balancing } from './load-balancing/lab';

@@ -1,6 +1,6 @@
 /** Own systems beside RabbitMQ, Redis Sentinel and a shop: Faultline's side of their table in `docs/truths.md`. */
 import { describe, expect, it } from 'vitest';
-import { makeReport } from '../run/breaking/report';
+import { makeReport } from '../run/resilience/report';
 import { askOf, planOf, resultOf } from '../run/testing/breaking';
 import type { KnobValues } from '../scenario/build';
 import { part, runSystem, systemOf, team } from './testing/own-system';

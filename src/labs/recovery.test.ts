@@ -1,7 +1,7 @@
 /** Systems come back when their faults have ended. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Recovery } from '../nodes/replication/shown';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import { loadAllParts } from '../scenario/parts';
 import { lab as chat } from './chat/lab';
 import { lab as consistentHashing } from './consistent-hashing/lab';

@@ -9,7 +9,7 @@ import { US_PER_S } from '../kernel/time';
 import { PAXOS_SERVER } from '../nodes/paxos/kinds';
 import { RAFT_CLIENT, RAFT_SERVER } from '../nodes/raft/kinds';
 import { ZAB_SERVER } from '../nodes/zab/kinds';
-import { Sweeper } from '../run/sweeping/sweep';
+import { Sweeper } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/parts';
 import type { SideBySide, Trial } from '../scenario/types';
 import { Sweeps } from '../worker/sweeps';

@@ -11,7 +11,7 @@ import { eventWords, triggerWords } from '../run/stepping/event-words';
 import { stepBack, stepThrough, tellStep } from '../run/stepping/index';
 import { letterOf } from '../run/stepping/letters';
 import { Scout } from '../run/stepping/scout';
-import { textOf } from '../run/telling/parts';
+import { textOf } from '../run/narration/parts';
 import { experimentSetup } from '../scenario/experiment';
 import { breaksOf } from '../scenario/first-break';
 import { builtIn } from '../scenario/parts';

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import { readFile } from '../scenario/file';
 import { builtIn } from '../scenario/parts';
 import { problemsOf } from './testing/runs';

@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { US_PER_S } from '../kernel/time';
-import { victimOf } from '../run/measuring/harm-columns';
+import { victimOf } from '../run/metrics/harm-columns';
 import { createLog } from '../run/history/log';
 import { entryInRing, replayTime } from '../run/history/past';
 import { play } from '../run/beats/play';
-import { replayOf } from '../run/replay/index';
-import type { Caption, Replay } from '../run/replay/story';
+import { replayOf } from '../run/why/index';
+import type { Caption, Replay } from '../run/why/story';
 import { Session } from '../run/session';
 import { beatsOf } from '../scenario/beats';
 import { experimentSetup } from '../scenario/experiment';

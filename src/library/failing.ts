@@ -1,8 +1,8 @@
 /** Says why requests of an own system fail before any fault. */
 import { formatDuration } from '../kernel/time';
-import { hasFailedLately, LATELY_US, whyFailing } from '../run/failing/index';
-import type { SweepPlan } from '../run/sweeping/sweep-plan';
-import { textOf } from '../run/telling/parts';
+import { hasFailedLately, LATELY_US, whyFailing } from '../run/why/without-fault/index';
+import type { SweepPlan } from '../run/sweep/sweep-plan';
+import { textOf } from '../run/narration/parts';
 import type { Catalogue } from '../scenario/catalogue';
 import { advanceLightly, lightSession } from './told-run';
 

@@ -1,5 +1,5 @@
 import { labEntries } from '../labs/index';
-import { wordsOf } from '../labs/words';
+import { wordsOf } from '../labs/keywords';
 import type { LabInfo } from './types';
 
 /** Every lab, with the words by which a search finds it. */

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { codeOf, readLink } from '../app/share/link';
-import { openMoment } from '../app/share/testing/samples';
+import { codeOf, readLink } from '../app/features/share/link';
+import { openMoment } from '../app/features/share/testing/samples';
 import { fileOf, sim } from '../cli/testing/sim';
 import { lab as caches } from '../labs/cache-patterns/lab';
 import * as library from './main';

@@ -1,6 +1,6 @@
 /** Faultline for programs. Results are what the command line prints with `--json`. */
 import { tmpdir } from 'node:os';
-import { checkSweep } from '../run/sweeping/sweep';
+import { checkSweep } from '../run/sweep/sweep';
 import { OWN_NAME, readOptions, readSimulate, readSystem } from './arguments';
 import { wholeCatalogue } from './at-hand';
 import { CheckFailed } from './check-failed';

@@ -2,7 +2,7 @@
 import { conditionsOf, isRelevant } from '../kernel/params';
 import { parseParamTarget } from '../kernel/input';
 import { formatDuration, US_PER_S } from '../kernel/time';
-import type { SweepPlan } from '../run/sweeping/sweep-plan';
+import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import { lacksOf } from '../scenario/lacks';

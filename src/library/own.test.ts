@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { codeOf, readLink } from '../app/share/link';
+import { codeOf, readLink } from '../app/features/share/link';
 import { labEntries, loadLab } from '../labs/index';
-import { hasMetric } from '../run/measuring/metrics-of';
+import { hasMetric } from '../run/metrics/metrics-of';
 import { applyKnobs, buildModel } from '../scenario/build';
 import { ownLab } from '../scenario/own-lab';
 import { wholeCatalogue } from './at-hand';

@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/input';
 import { releasedRevision } from '../labs/index';
 import { currentBranch } from '../run/history/log';
-import type { SweepPlan } from '../run/sweeping/sweep-plan';
+import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Axis } from '../scenario/axis';
 import { buildModel } from '../scenario/build';
 import { readInput } from '../scenario/typed-input';

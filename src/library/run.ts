@@ -1,7 +1,7 @@
 /** `run`: one run, and its summary. */
 import { isSameRun, OTHER_VERSION } from '../run/history/made-with';
-import { DERIVED } from '../run/measuring/metrics-of';
-import type { RunSummary } from '../run/measuring/view';
+import { DERIVED } from '../run/metrics/metrics-of';
+import type { RunSummary } from '../run/metrics/view';
 import { failingIn } from './failing';
 import type { Host } from './host';
 import { readSeed } from './options';

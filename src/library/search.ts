@@ -1,7 +1,7 @@
 /** `search`: looks for an outcome in many runs, and reduces the faults of the first run with it. */
-import { Searcher, type Hit, type SearchPlan } from '../run/searching/search';
-import { shardOf } from '../run/searching/seeds';
-import { shrunk } from '../run/searching/shrink';
+import { Searcher, type Hit, type SearchPlan } from '../run/search/search';
+import { shardOf } from '../run/search/seeds';
+import { shrunk } from '../run/search/shrink';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import { outcomesOf, untilUsOf, type Outcome } from '../scenario/outcome';

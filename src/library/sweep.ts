@@ -1,9 +1,9 @@
 /** `sweep`: the same run with one or two varied knobs, and many seeds for each point. */
-import type { RunSummary } from '../run/measuring/view';
-import { shardOf, type Seeds } from '../run/searching/seeds';
-import { markOf, type ShardMark, type Shard } from '../run/sweeping/joining';
-import type { Spared } from '../run/sweeping/sweep';
-import { runCount, type SweepPlan } from '../run/sweeping/sweep-plan';
+import type { RunSummary } from '../run/metrics/view';
+import { shardOf, type Seeds } from '../run/search/seeds';
+import { markOf, type ShardMark, type Shard } from '../run/sweep/joining';
+import type { Spared } from '../run/sweep/sweep';
+import { runCount, type SweepPlan } from '../run/sweep/sweep-plan';
 import { axisOf, parseAxis } from '../scenario/axis';
 import type { Host } from './host';
 import { valueIn } from './knobs';

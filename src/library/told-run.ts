@@ -2,11 +2,11 @@
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { Sweeper, type Swept } from '../run/sweeping/sweep';
-import type { SweepPlan } from '../run/sweeping/sweep-plan';
-import { tell, Without } from '../run/telling/index';
-import { textOf } from '../run/telling/parts';
-import { summarise } from '../run/measuring/view';
+import { Sweeper, type Swept } from '../run/sweep/sweep';
+import type { SweepPlan } from '../run/sweep/sweep-plan';
+import { tell, Without } from '../run/narration/index';
+import { textOf } from '../run/narration/parts';
+import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/catalogue';
 
 /** The line goes back once, to the newest fault. A few checkpoints shorten that way. */

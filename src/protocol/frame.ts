@@ -4,7 +4,7 @@ import type { ShownFace } from '../run/cards/faces';
 import type { ShownInsides } from '../run/cards/insides';
 import type { Clip, InputLog } from '../run/history/log';
 import type { Mark } from '../run/history/marks';
-import type { Told } from '../run/telling/told';
+import type { Told } from '../run/narration/told';
 
 /** The position of a run in its branch. */
 export interface Position {

@@ -1,8 +1,8 @@
 /** The requests for the story chart, and for the beats that it shows. Types only. */
-import type { AskedColumns } from '../run/measuring/asked-columns';
+import type { AskedColumns } from '../run/metrics/asked-columns';
 import type { BeatAsk, StagedBeat } from '../run/beats/stage';
-import type { ChartData } from '../run/measuring/charts';
-import type { HarmAsk, HarmColumns } from '../run/measuring/harm-columns';
+import type { ChartData } from '../run/metrics/charts';
+import type { HarmAsk, HarmColumns } from '../run/metrics/harm-columns';
 import type { RunSpec } from '../run/session';
 import type { ChartSpec } from '../scenario/types';
 

@@ -3,7 +3,7 @@ import { tinyKind } from '../kernel/testing/tiny';
 import { US_PER_S } from '../kernel/time';
 import { inputsOf } from '../labs/testing/runs';
 import { createLog } from '../run/history/log';
-import { viewOf } from '../run/measuring/view';
+import { viewOf } from '../run/metrics/view';
 import { Session } from '../run/session';
 import type { Catalogue } from './catalogue';
 import { builtIn } from './parts';

@@ -15,10 +15,10 @@ const ENTRIES = [
   /^cli\/serve\.ts$/,
   /^nodes\/[^/]+\/[^/]+\/(index|inside)\.ts$/,
   /^nodes\/serving\/traits\/insides\//,
-  /^app\/instruments\/[^/]+\/draw\.ts$/,
+  /^app\/diagram\/instruments\/[^/]+\/draw\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/promises\/[^/]+\.ts$/,
-  /^labs\/[^/]+\/(card|words|lab|beats|claims|guide|talk)\.ts$/,
+  /^labs\/[^/]+\/(card|keywords|lab|beats|claims|guide|talk)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,
   /^patterns\/machine\/stand-in\.ts$/,
 ];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LAYERS, PURE, ROOMS } from './testing/layers';
+import { FLOORS, LAYERS, PURE, ROOMS } from './testing/layers';
 import { importsOf, sources, type Import, type Source } from './testing/sources';
 
 /** Files that find modules by glob. All others import modules by name. */
@@ -12,13 +12,13 @@ const GLOB_FILES = [
   'labs/claims.ts',
   'labs/guides.ts',
   'labs/released.ts',
-  'labs/words.ts',
+  'labs/keywords.ts',
   'library/at-hand.ts',
-  'app/instruments/drawers.ts',
-  'app/own/starts.tsx',
+  'app/diagram/instruments/drawers.ts',
+  'app/pages/own-system/starts.tsx',
   'app/views/views.ts',
-  'app/panels/stories.ts',
-  'app/panels/code.tsx',
+  'app/features/panels/stories.ts',
+  'app/features/panels/code.tsx',
 ];
 
 function mayImport({ path, layer }: Source, { target, typesOnly }: Import): boolean {
@@ -71,6 +71,21 @@ describe('layers', () => {
           .map((one) => `${source.path} imports ${one.target}${one.typesOnly ? ' (types)' : ''}`),
       );
     expect(wrong).toEqual([]);
+  });
+
+  it('a floor of the page imports only from those below, also types and what it loads later', () => {
+    const floorOf = (path: string): string => path.split('/')[1];
+    const heightOf = (path: string): number => FLOORS[floorOf(path)] ?? Infinity;
+    const files = sources.filter(({ isTest, layer }) => !isTest && layer === 'app');
+    const wrong = files.flatMap((source) =>
+      importsOf(source)
+        .filter(({ target }) => target.startsWith('app/') && floorOf(target) !== floorOf(source.path))
+        .filter(({ target }) => heightOf(target) >= heightOf(source.path))
+        .map(({ target }) => `${source.path} imports ${target}`),
+    );
+    expect(wrong).toEqual(['app/main.tsx imports app/app']);
+    const above = files.map(({ path }) => path).filter((path) => heightOf(path) === Infinity);
+    expect(above.sort()).toEqual(['app/app.tsx', 'app/main.tsx']);
   });
 
   it('rooms import the kernel by one file, and no kind wires a timeout or casts its disk', () => {

@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import { importsOf, sources } from './testing/sources';
 
 const ONLY_FOR_OWN_CODE = [
-  /^(exercises|nodes\/own-code|app\/(code|programs|instruments\/values))\//,
-  /^app\/(picture\/(crowd|facing)|share\/linked-code)$/,
+  /^(exercises|nodes\/own-code|app\/(pages\/exercise|state\/programs|diagram\/(sketch|instruments\/values)))\//,
+  /^app\/(diagram\/layout\/(crowd|facing|for-programs)|state\/exercise|features\/share\/linked-code)$/,
   /^run\/(cases|history\/found|stepping\/(losses|trail|trail-step)|trace\/case-story)$/,
   /^worker\/(checks|life-signs|programs)$/,
 ];
 /** The names on the map, the format of a program in a scenario, and the way to the rest. */
-const FOR_ALL = ['exercises/titles', 'nodes/own-code/guest/program', 'app/programs/load'];
+const FOR_ALL = ['exercises/titles', 'nodes/own-code/guest/program', 'app/state/programs/load'];
 const IN_NODE = ['bench', 'cli', 'library'];
 
 const isOwn = (name: string): boolean =>

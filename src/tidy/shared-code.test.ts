@@ -28,7 +28,10 @@ describe('shared code knows no single system', () => {
     );
     const wrong = sources
       // The gallery names labs, and a lab may have the name of a kind.
-      .filter(({ isTest, path }) => !isTest && /^(run|worker|app)\/(?!gallery\/)/.test(path))
+      .filter(
+        ({ isTest, path }) =>
+          !isTest && /^(run|worker|app)\/(?!pages\/gallery\/|features\/thumbnails\/)/.test(path),
+      )
       .flatMap(({ path, text }) => (text.match(naming) ?? []).map((found) => `${path}: ${found}`));
     expect(wrong).toEqual([]);
   });

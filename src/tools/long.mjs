@@ -43,20 +43,20 @@ run(
   'src/patterns/consistent-hashing/truths.test.ts',
   'src/labs/load-balancing/theory.test.ts',
   'src/labs/random-scenarios.test.ts',
-  'src/drawing/random.test.ts',
-  'src/drawing/laws.test.ts',
-  'src/drawing/idle-settings.test.ts',
-  'src/run/telling/laws.test.ts',
-  'src/drawing/standby.test.ts',
+  'src/builder/random.test.ts',
+  'src/builder/laws.test.ts',
+  'src/builder/idle-settings.test.ts',
+  'src/run/narration/laws.test.ts',
+  'src/builder/standby.test.ts',
   'src/labs/real-programs.test.ts',
-  'src/drawing/mermaid/laws.test.ts',
+  'src/builder/mermaid/laws.test.ts',
 );
 run('src/labs', '--testNamePattern', 'used at random');
 run('src/labs/gossip/lab.test.ts', '--testNamePattern', 'shows or is explained');
 run('src/labs/told.test.ts', 'src/labs/told-pairs.test.ts');
 run('src/labs', '--testNamePattern', 'the causes of its experiments');
 run('src/labs/gauges.test.ts');
-run('src/run/breaking');
+run('src/run/resilience');
 run('steps.test', 'votes.test', 'src/labs/meddling-law.test.ts', 'src/labs/beats.test.ts');
 run('src/labs/recovery-law.test.ts');
 run('src/challenges/twenty.test.ts', 'src/challenges/search.test.ts');

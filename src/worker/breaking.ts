@@ -1,8 +1,8 @@
 /** The runs of a report or of a search for rescues. They are made in slices, so that the worker keeps answering. */
 import type { Answer, RequestMessage } from '../protocol/messages';
-import { Ground } from '../run/breaking/ground';
-import type { JobResult, Sliced } from '../run/breaking/jobs';
-import { beginJob } from '../run/breaking/runner';
+import { Ground } from '../run/resilience/ground';
+import type { JobResult, Sliced } from '../run/resilience/jobs';
+import { beginJob } from '../run/resilience/runner';
 import { builtIn } from '../scenario/parts';
 
 type BreakingType = 'openBreaking' | 'breakingJob';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FollowMessage } from '../protocol/messages';
-import { checkSweep, Sweeper } from '../run/sweeping/sweep';
+import { checkSweep, Sweeper } from '../run/sweep/sweep';
 import { chain } from '../run/testing/sessions';
 import { builtIn } from '../scenario/parts';
 import { chainSpec, Rig } from './testing/rig';

@@ -1,9 +1,9 @@
 /** Requests about many nodes at once: for charts, and for views that show nodes side by side. */
 import type { Answer, RequestMessage, Requests, Story, StoryAsk } from '../protocol/messages';
-import { askedColumns } from '../run/measuring/asked-columns';
-import { chartData } from '../run/measuring/charts';
+import { askedColumns } from '../run/metrics/asked-columns';
+import { chartData } from '../run/metrics/charts';
 import { givesPicture, glanceAt } from '../run/cards/faces';
-import { clientsOf, harmColumns } from '../run/measuring/harm-columns';
+import { clientsOf, harmColumns } from '../run/metrics/harm-columns';
 import type { Session } from '../run/session';
 
 export function glance(

@@ -1,5 +1,5 @@
 import type { RunId } from '../protocol/messages';
-import type { Steps } from '../run/judging/walk';
+import type { Steps } from '../run/grading/walk';
 import type { HostOptions } from './host-options';
 import { SLICE_MS } from './slices';
 

@@ -1,8 +1,8 @@
 /** Judges guides in runs of their own. They are made in slices, and other requests are answered in between. */
 import type { Answer, RequestMessage } from '../protocol/messages';
-import { GoalJudge } from '../run/judging/goal';
-import { questionsOf } from '../run/judging/questions';
-import { rightsOf, type Steps } from '../run/judging/walk';
+import { GoalJudge } from '../run/grading/goal';
+import { questionsOf } from '../run/grading/questions';
+import { rightsOf, type Steps } from '../run/grading/walk';
 import { builtIn } from '../scenario/parts';
 import type { HostOptions } from './host-options';
 import { inSlices } from './in-slices';

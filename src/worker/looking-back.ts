@@ -2,7 +2,7 @@
 import type { Answer, RequestMessage } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { showJourneys } from '../run/trace/journeys';
-import { replayOf } from '../run/replay/index';
+import { replayOf } from '../run/why/index';
 import { traceRows } from '../run/trace/rows';
 import { shivizLog } from '../run/trace/shiviz';
 import { explainWhy } from '../run/trace/why';

@@ -1,7 +1,7 @@
 import type { Model } from '../kernel/model';
 import type { Opened } from '../protocol/messages';
 import { offeredActions } from '../run/cards/faces';
-import { DERIVED } from '../run/measuring/metrics-of';
+import { DERIVED } from '../run/metrics/metrics-of';
 import { hasInside } from '../scenario/parts';
 
 /**

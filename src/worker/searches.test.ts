@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Outcome } from '../scenario/outcome';
-import { Searcher, type Hit, type SearchPlan } from '../run/searching/search';
-import { shardOf } from '../run/searching/seeds';
-import { shrunk } from '../run/searching/shrink';
+import { Searcher, type Hit, type SearchPlan } from '../run/search/search';
+import { shardOf } from '../run/search/seeds';
+import { shrunk } from '../run/search/shrink';
 import { chain } from '../run/testing/sessions';
 import { builtIn } from '../scenario/parts';
 import { Rig } from './testing/rig';

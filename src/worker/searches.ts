@@ -1,7 +1,7 @@
 /** Searches in a worker. Each tries its seeds in short slices, so that the user can stop it at any time. */
 import type { Answer, RequestMessage, RunId } from '../protocol/messages';
-import { Searcher, type Hit } from '../run/searching/search';
-import { shrink } from '../run/searching/shrink';
+import { Searcher, type Hit } from '../run/search/search';
+import { shrink } from '../run/search/shrink';
 import { builtIn } from '../scenario/parts';
 
 type SearchType = 'openSearch' | 'searchSeeds' | 'shrinkHit';

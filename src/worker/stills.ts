@@ -1,7 +1,7 @@
 /** The pictures of a film. Each is a function of the run and a time, so the same run gives the same film. */
 import type { Requests, Still } from '../protocol/messages';
 import type { Session } from '../run/session';
-import { tell, Without } from '../run/telling/index';
+import { tell, Without } from '../run/narration/index';
 import { insidesOf } from './insides';
 import { finite } from './refused';
 import type { ShownRun } from './shown-run';

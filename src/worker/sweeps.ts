@@ -1,8 +1,8 @@
 /** Runs of sweeps in a worker. Each run is made in short slices, so that the user can cancel it at any time. */
 import type { Answer, RequestMessage, RunId } from '../protocol/messages';
-import { chartData } from '../run/measuring/charts';
-import { figureOf, figuresOf } from '../run/sweeping/figures';
-import { checkSweep, Sweeper, type UnderWay } from '../run/sweeping/sweep';
+import { chartData } from '../run/metrics/charts';
+import { figureOf, figuresOf } from '../run/sweep/figures';
+import { checkSweep, Sweeper, type UnderWay } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/parts';
 
 type SweepType = 'openSweep' | 'sweepRun';

@@ -1,7 +1,7 @@
 /** The line that speaks, for one run: sent when it has changed. Loaded at the first deed. */
 import type { Told } from '../protocol/messages';
 import type { Session } from '../run/session';
-import { tell, Without } from '../run/telling/index';
+import { tell, Without } from '../run/narration/index';
 
 export class Teller {
   private readonly without = new Without();

@@ -1,11 +1,11 @@
 /** The parts of a lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
-import { useBeats } from '../beats/store';
-import { useGuide } from '../guide/store';
-import { openFaults } from '../run/open-clips';
-import { useLab } from '../run/store';
-import { useShownCards } from './open-views';
+import { useBeats } from '../state/beats/store';
+import { useGuide } from '../state/guide';
+import { openFaults } from '../state/run/open-clips';
+import { useLab } from '../state/run/store';
+import { useShownCards } from '../state/open-views';
 
 /**
  * The nodes that the first picture is limited to; null for all. Without another view beside them, a selected node that

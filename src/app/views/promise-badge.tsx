@@ -1,11 +1,11 @@
 import { CircleAlert } from 'lucide-react';
-import { formatSince } from '../format';
-import { awaitsGuess, useGuide } from '../guide/store';
-import { pointing } from '../line/pointed';
-import { MenuButton } from '../loading/menus';
-import { controller } from '../run/controller';
-import { NONE, notify, useLab } from '../run/store';
-import { showChain } from '../why/why-store';
+import { formatSince } from '../../ui/format';
+import { awaitsGuess, useGuide } from '../state/guide';
+import { pointing } from '../state/pointed';
+import { MenuButton } from '../state/loading/menus';
+import { controller } from '../state/run/controller';
+import { NONE, notify, useLab } from '../state/run/store';
+import { showChain } from '../state/why/store';
 import styles from './view-area.module.css';
 
 interface Moment {

@@ -1,14 +1,14 @@
 /** The views that a lab has, and those that are visible now: the choice of the user, else the lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
-import { useBeatOpening } from '../beats/picture';
-import { isStepped, useGuide } from '../guide/store';
-import { CardInside, Wires } from '../inside/parts';
-import { usePrefs } from '../prefs';
-import { NONE, useLab } from '../run/store';
-import { useMedia } from '../shell/use-media';
-import { COMPARING, firstViews, otherViews, toggled, TOPOLOGY } from './choice';
-import { chooseViews, ROOMY, useOpenViews } from './open-views';
+import { useBeatOpening } from '../state/beats/picture';
+import { isStepped, useGuide } from '../state/guide';
+import { CardInside, Wires } from '../diagram/inside/parts';
+import { usePrefs } from '../state/storage/prefs';
+import { NONE, useLab } from '../state/run/store';
+import { useMedia } from '../../ui/use-media';
+import { COMPARING, firstViews, otherViews, toggled, TOPOLOGY } from '../state/view-choice';
+import { chooseViews, ROOMY, useOpenViews } from '../state/open-views';
 import { VIEWS } from './views';
 
 export interface ShownViews {

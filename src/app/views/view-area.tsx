@@ -2,32 +2,30 @@ import { useRef, useState, type ReactNode } from 'react';
 import type { Opening } from '../../scenario/types';
 import { classes } from '../../ui/classes';
 import { Group, Panel, Separator } from '../../ui/panels';
-import { ActionMenu } from '../canvas/action-menu';
-import { Canvas } from '../canvas/canvas';
-import { ChosenMessage } from '../canvas/letter';
-import { Legend } from '../canvas/legend';
-import { QuietButtons } from '../canvas/quiet-buttons';
-import { Upcoming } from '../canvas/upcoming';
-import { Guard } from '../loading/guard';
-import { Missing } from '../loading/missing';
-import { part } from '../loading/part';
-import { useLab } from '../run/store';
-import { useSize, type Size } from '../charts/use-size';
-import { useShare } from '../share/state';
-import { WIDE } from '../shell/sheet';
-import { useMedia } from '../shell/use-media';
+import { ActionMenu } from '../diagram/canvas/action-menu';
+import { Canvas } from '../diagram/canvas/canvas';
+import { ChosenMessage } from '../diagram/canvas/letter';
+import { Legend } from '../diagram/canvas/legend';
+import { QuietButtons } from '../diagram/canvas/quiet-buttons';
+import { Upcoming } from '../diagram/canvas/upcoming';
+import { Guard } from '../state/loading/guard';
+import { Missing } from '../state/loading/missing';
+import { part } from '../state/loading/part';
+import { useLab } from '../state/run/store';
+import { useSize, type Size } from '../../ui/use-size';
+import { useShare } from '../state/share';
+import { WIDE } from '../state/sheet';
+import { useMedia } from '../../ui/use-media';
 import { shareOf, useOpeningCards } from './opening';
-import { TOPOLOGY } from './choice';
+import { TOPOLOGY } from '../state/view-choice';
 import { ViewButtons } from './view-buttons';
 import { useShownViews } from './use-shown-views';
 import { VIEWS } from './views';
 import styles from './view-area.module.css';
 
-const RunCaption = part(
-  'The name of the run',
-  async () => (await import('../compare/run-caption')).RunCaption,
-  { waiting: null },
-);
+const RunCaption = part('The name of the run', async () => (await import('./twin/run-caption')).RunCaption, {
+  waiting: null,
+});
 
 /** The canvas, and at most one more view beside it. */
 export function ViewArea({ tools }: { tools: ReactNode }) {

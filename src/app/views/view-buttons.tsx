@@ -1,7 +1,7 @@
 import { ArrowLeft, ChevronDown } from 'lucide-react';
 import type { MenuItem } from '../../ui/menu';
-import { MenuButton } from '../loading/menus';
-import { COMPARING } from './choice';
+import { MenuButton } from '../state/loading/menus';
+import { COMPARING } from '../state/view-choice';
 import type { ShownViews } from './use-shown-views';
 import { viewTitle } from './views';
 import styles from './view-area.module.css';

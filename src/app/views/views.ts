@@ -1,6 +1,6 @@
 /** The views beside the topology. The folders of this directory define them, and each is loaded when it is opened. */
 import type { ComponentType } from 'react';
-import { part, type Part } from '../loading/part';
+import { part, type Part } from '../state/loading/part';
 
 const modules = import.meta.glob<ComponentType<object>>('./*/index.tsx', { import: 'View' });
 

@@ -1,5 +1,5 @@
-import type { Edit } from '../../drawing/settle';
-import { finish } from '../../run/judging/walk';
+import type { Edit } from '../../builder/settle';
+import { finish } from '../../run/grading/walk';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { admit } from '../admit';

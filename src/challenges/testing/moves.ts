@@ -1,14 +1,14 @@
 /** The edits that a player can make in the builder, chosen at random. */
-import { add } from '../../drawing/add';
-import { cardsOf, groupOf } from '../../drawing/cards';
-import { connect, disconnect } from '../../drawing/connect';
-import { remove, setParam } from '../../drawing/edits';
-import { specOf, valuesOf } from '../../drawing/kinds';
-import { isFree } from '../../drawing/limits';
-import { callFacts, setCall, setCarried } from '../../drawing/link-settings';
-import { drawnLinks } from '../../drawing/links';
-import { setCount } from '../../drawing/members';
-import { andThen, refused, type Edit } from '../../drawing/settle';
+import { add } from '../../builder/add';
+import { cardsOf, groupOf } from '../../builder/cards';
+import { connect, disconnect } from '../../builder/connect';
+import { remove, setParam } from '../../builder/edits';
+import { specOf, valuesOf } from '../../builder/kinds';
+import { isFree } from '../../builder/limits';
+import { callFacts, setCall, setCarried } from '../../builder/link-settings';
+import { drawnLinks } from '../../builder/links';
+import { setCount } from '../../builder/members';
+import { andThen, refused, type Edit } from '../../builder/settle';
 import { isRelevant, type ParamSpec, type ParamValue } from '../../kernel/params';
 import { builtIn as kinds } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';

@@ -1,9 +1,9 @@
 /** Plays against the judge: random and greedy edits of the start, the reference and the tempting designs. */
 import fc from 'fast-check';
-import { costOf } from '../../drawing/cost';
-import { breachOf } from '../../drawing/limits';
-import { finished, pick } from '../../drawing/testing/random';
-import { finish } from '../../run/judging/walk';
+import { costOf } from '../../builder/cost';
+import { breachOf } from '../../builder/limits';
+import { finished, pick } from '../../builder/testing/random';
+import { finish } from '../../run/grading/walk';
 import { builtIn as kinds } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { admit } from '../admit';

@@ -1,7 +1,7 @@
 /** What a design needs to do each task, worked out on paper. It reads the drawing, and runs nothing. */
-import { cardsOf } from '../../drawing/cards';
-import { valuesOf } from '../../drawing/kinds';
-import { drawnLinks, isCall, reached } from '../../drawing/links';
+import { cardsOf } from '../../builder/cards';
+import { valuesOf } from '../../builder/kinds';
+import { drawnLinks, isCall, reached } from '../../builder/links';
 import type { ParamValues } from '../../kernel/params';
 import { builtIn as kinds } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';

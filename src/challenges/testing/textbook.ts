@@ -1,7 +1,7 @@
 /** The usual answer to each task, as the builder draws it. It switches things on, and tunes no number but those named. */
-import { setParam } from '../../drawing/edits';
-import { setCarried } from '../../drawing/link-settings';
-import { draw, linkTo, made } from '../../drawing/testing/draw';
+import { setParam } from '../../builder/edits';
+import { setCarried } from '../../builder/link-settings';
+import { draw, linkTo, made } from '../../builder/testing/draw';
 import { builtIn as kinds } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import type { Challenge } from '../types';

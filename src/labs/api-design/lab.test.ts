@@ -13,7 +13,7 @@ import type { HttpResponse } from '../../patterns/edge/index';
 import { contentOf } from '../../patterns/http-api/index';
 import { glanceAt } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -7,7 +7,7 @@ import { answersIn, between, statusesOf, type Answer } from '../../nodes/edge/te
 import type { Matrix } from '../../nodes/serving/shown';
 import { ORDERS, type Order } from '../../patterns/edge/index';
 import { glanceAt } from '../../run/cards/faces';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

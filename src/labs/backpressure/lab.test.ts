@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';

@@ -5,7 +5,7 @@ import type { ShadowState } from '../../nodes/caching/shadow-caches/state';
 import { drawKeyList } from '../../nodes/caching/key-lists/key-list';
 import { KeyRace } from '../../nodes/caching/key-lists/key-race';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { problemsOf, runFor } from '../testing/runs';

@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { CacheLevelState } from '../../nodes/caching/cache-level/index';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { CacheNodeState } from '../../nodes/caching/cache/index';
 import { dirtyCount, STRATEGIES, type CachingStrategy } from '../../patterns/caching-strategies/index';
 import type { Experiment, RunView } from '../../scenario/types';

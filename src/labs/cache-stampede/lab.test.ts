@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
-import { judgeExperiment } from '../../run/judging/experiment';
-import { viewOf } from '../../run/measuring/view';
+import { judgeExperiment } from '../../run/grading/experiment';
+import { viewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';

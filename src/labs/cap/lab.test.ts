@@ -6,7 +6,7 @@ import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
 import type { StoreScore } from '../../nodes/quorum/shown';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Lab } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

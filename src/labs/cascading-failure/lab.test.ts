@@ -5,7 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import { showFace, type ShownFace } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';

@@ -16,7 +16,7 @@ import {
 } from '../../patterns/circuit-breaker/index';
 import { inspectNode } from '../../run/cards/inspecting';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { traceRows } from '../../run/trace/rows';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';

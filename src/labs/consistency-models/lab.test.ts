@@ -6,7 +6,7 @@ import type { PeerReplicaState } from '../../nodes/consistency/peer-replica/stat
 import type { RoamingClientState } from '../../nodes/consistency/roaming-client/state';
 import { GUARANTEES, PROMISES, promises, type Guarantee, type Model } from '../../patterns/consistency/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

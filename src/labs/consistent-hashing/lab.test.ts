@@ -5,7 +5,7 @@ import { nodeOf } from '../../kernel/world';
 import type { HashRouterState } from '../../nodes/placement/hash-router/index';
 import { countsOf } from '../../patterns/consistent-hashing/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

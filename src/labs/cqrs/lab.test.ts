@@ -9,7 +9,7 @@ import type { ReadModelState } from '../../nodes/events/read-model/state';
 import { fold, inFlight, nothingYet, waiting, type Shows, type Value } from '../../patterns/cqrs/index';
 import { showFace } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

@@ -7,7 +7,7 @@ import type { EventStoreState } from '../../nodes/events/event-store/index';
 import type { ProjectionState } from '../../nodes/events/projection/state';
 import { createAccount, readStream, replay } from '../../patterns/event-sourcing/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

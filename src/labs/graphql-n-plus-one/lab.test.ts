@@ -6,7 +6,7 @@ import { nodeOf } from '../../kernel/world';
 import type { QueryLog, QueryRounds } from '../../nodes/graphql/shown';
 import { glanceAt } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -5,7 +5,7 @@ import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

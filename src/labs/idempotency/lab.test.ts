@@ -8,7 +8,7 @@ import { nodeOf } from '../../kernel/world';
 import type { AccountLedgerState } from '../../nodes/payments/account-ledger/state';
 import type { PaymentAnswer } from '../../nodes/payments/messages';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import type { Schedule, Totals } from '../../nodes/scheduling/shown';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { RunView } from '../../scenario/types';

@@ -7,7 +7,7 @@ import { diskOf } from '../../kernel/kinds';
 import { total } from '../../nodes/voting/reports';
 import type { VotesPicture } from '../../nodes/voting/shown';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor, sessionOf } from '../testing/runs';

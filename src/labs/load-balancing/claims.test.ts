@@ -1,7 +1,7 @@
 /** Tests that a claim without a comparison can fail. The tests of every lab check this for the other claims. */
 import { describe, expect, it } from 'vitest';
-import { experimentRun } from '../../run/judging/experiment';
-import { viewOf } from '../../run/measuring/view';
+import { experimentRun } from '../../run/grading/experiment';
+import { viewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/parts';
 import { claims } from './claims';
 import { lab } from './lab';

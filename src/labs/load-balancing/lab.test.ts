@@ -5,7 +5,7 @@ import type { CallTimer } from '../../kernel/events';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/time';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';

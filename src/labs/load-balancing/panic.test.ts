@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../kernel/world';
 import { showFace } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';
 

@@ -11,9 +11,9 @@ import type { Recovery, RegionLoss, WriteOrder } from '../../nodes/replication/s
 import { liveRows } from '../../patterns/regions/index';
 import { termAt } from '../../patterns/replication/index';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/telling/index';
-import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/measuring/view';
+import { tell } from '../../run/narration/index';
+import { textOf } from '../../run/narration/parts';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { entriesOf, traced } from '../testing/traces';

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { Monitoring, Trace, Traces } from '../../nodes/telemetry/shown';
 import { glanceAt } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Lab, ScenarioNode } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

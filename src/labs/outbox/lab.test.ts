@@ -8,7 +8,7 @@ import type { OutboxDatabaseState } from '../../nodes/outbox/outbox-database/sta
 import { booksOf, type QueueState } from '../../nodes/work-queue/queue/state';
 import { tally } from '../../patterns/work-queue/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -8,7 +8,7 @@ import type { ProducerState } from '../../nodes/partitioned-log/log-producer/ind
 import type { ResultsState } from '../../nodes/partitioned-log/results/state';
 import { readLog } from '../../patterns/partitioned-log/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

@@ -15,7 +15,7 @@ import type { BrokerState } from '../../nodes/partitioned-log/log-broker/index';
 import type { ControllerState } from '../../nodes/partitioned-log/log-controller/state';
 import type { ProducerState } from '../../nodes/partitioned-log/log-producer/index';
 import { readLog } from '../../patterns/partitioned-log/index';
-import { drawSchedule, faultMenu, type FaultMenu } from '../../run/searching/schedule';
+import { drawSchedule, faultMenu, type FaultMenu } from '../../run/search/schedule';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';

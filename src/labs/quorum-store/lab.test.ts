@@ -5,7 +5,7 @@ import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
 import { versionsIn } from '../../patterns/quorum/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';

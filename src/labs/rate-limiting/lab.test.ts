@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Message } from '../../kernel/message';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment, RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -10,7 +10,7 @@ import { nodeOf } from '../../kernel/world';
 import type { WitnessState } from '../../nodes/replication/failover-witness/index';
 import type { ReplicaAnswer, ReplicaState } from '../../nodes/replication/replica/index';
 import { termAt } from '../../patterns/replication/index';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

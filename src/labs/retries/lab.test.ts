@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -7,7 +7,7 @@ import type { OrchestratorState } from '../../nodes/saga/saga-orchestrator/state
 import type { ParticipantState } from '../../nodes/saga/saga-participant/state';
 import { replay, ORDER_SAGA } from '../../patterns/saga/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

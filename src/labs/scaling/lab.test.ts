@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import type { Message, Named } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import type { EntryKind } from '../../kernel/trace';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';

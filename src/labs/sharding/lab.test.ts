@@ -8,7 +8,7 @@ import type { PlannerState } from '../../nodes/sharding/shard-planner/index';
 import type { ShardState } from '../../nodes/sharding/shard/index';
 import { ownerOf } from '../../patterns/sharding/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { runFor } from '../testing/runs';

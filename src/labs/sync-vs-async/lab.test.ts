@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { showJourneys } from '../../run/trace/journeys';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

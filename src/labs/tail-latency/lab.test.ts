@@ -5,7 +5,7 @@ import { lab } from './lab';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { entriesOf, traced } from '../testing/traces';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 
 await testLab('tail-latency');
 

@@ -1,8 +1,8 @@
 /** An experiment credits the right cause: its claim fails without that cause, and holds with any seed. */
 import { expect, it } from 'vitest';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
-import { judgeExperiment } from '../../run/judging/experiment';
-import { viewOf } from '../../run/measuring/view';
+import { judgeExperiment } from '../../run/grading/experiment';
+import { viewOf } from '../../run/metrics/view';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment, Lab } from '../../scenario/types';
 import { sharedRun } from './experiments';

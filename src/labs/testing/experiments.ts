@@ -3,7 +3,7 @@
  * the lab under test are kept.
  */
 import { US_PER_S } from '../../kernel/time';
-import { experimentRun } from '../../run/judging/experiment';
+import { experimentRun } from '../../run/grading/experiment';
 import type { Session } from '../../run/session';
 import { experimentSetup } from '../../scenario/experiment';
 import { builtIn } from '../../scenario/parts';

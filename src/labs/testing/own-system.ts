@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';

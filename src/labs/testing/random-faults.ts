@@ -4,7 +4,7 @@ import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { at, during } from '../../kernel/testing/tiny';
 import { US_PER_MS } from '../../kernel/time';
-import { drawSchedule, faultMenu } from '../../run/searching/schedule';
+import { drawSchedule, faultMenu } from '../../run/search/schedule';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { experimentSetup } from '../../scenario/experiment';
 import { builtIn } from '../../scenario/parts';

@@ -5,7 +5,7 @@ import type { Model } from '../../kernel/model';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
-import { faultMenu } from '../../run/searching/schedule';
+import { faultMenu } from '../../run/search/schedule';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
 import { readFile } from '../../scenario/file';
 import { builtIn } from '../../scenario/parts';

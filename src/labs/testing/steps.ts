@@ -3,7 +3,7 @@ import type { Model } from '../../kernel/model';
 import type { Session } from '../../run/session';
 import { stepOn } from '../../run/stepping/index';
 import type { ToldStep } from '../../run/stepping/told-step';
-import { textOf } from '../../run/telling/parts';
+import { textOf } from '../../run/narration/parts';
 
 /** The sentences of a step. */
 export function saysOf({ parts }: ToldStep): string {

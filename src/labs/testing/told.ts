@@ -2,10 +2,10 @@
 import { askedBetween } from '../../kernel/asked';
 import { US_PER_S } from '../../kernel/time';
 import { showFace, TALLY_US } from '../../run/cards/faces';
-import { countOf } from '../../run/measuring/metrics-of';
+import { countOf } from '../../run/metrics/metrics-of';
 import type { Session } from '../../run/session';
-import { textOf } from '../../run/telling/parts';
-import type { Told } from '../../run/telling/told';
+import { textOf } from '../../run/narration/parts';
+import type { Told } from '../../run/narration/told';
 
 /** Rules that say that nothing follows, or not yet. */
 export const DENIALS = ['early', 'none', 'needless', 'unaffected'];

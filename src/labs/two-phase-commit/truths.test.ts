@@ -6,7 +6,7 @@ import { US_PER_MS } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { CoordinatorState } from '../../nodes/commit/commit-coordinator/state';
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import type { Scenario } from '../../scenario/types';
 import { problemsOf, runFor } from '../testing/runs';

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { chartsOf, pictureOf, plansOf } from '../../app/views/matrix/plan';
 import { US_PER_S } from '../../kernel/time';
-import { figureOf, figuresOf } from '../../run/sweeping/figures';
-import { Sweeper } from '../../run/sweeping/sweep';
-import { tell } from '../../run/telling/index';
-import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/measuring/view';
+import { figureOf, figuresOf } from '../../run/sweep/figures';
+import { Sweeper } from '../../run/sweep/sweep';
+import { tell } from '../../run/narration/index';
+import { textOf } from '../../run/narration/parts';
+import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { breaksOf } from '../../scenario/first-break';
 import { builtIn } from '../../scenario/parts';

@@ -7,7 +7,7 @@ import type { LedgerState } from '../../nodes/work-queue/ledger/state';
 import { booksOf, type QueueState } from '../../nodes/work-queue/queue/state';
 import { tally } from '../../patterns/work-queue/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/measuring/view';
+import { viewOf } from '../../run/metrics/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

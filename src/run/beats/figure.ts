@@ -1,9 +1,9 @@
 /** Reads the figure of a beat from a run. */
 import { US_PER_S } from '../../kernel/time';
 import type { Figure } from '../../scenario/beats';
-import { metricsOf, placeOf } from '../measuring/metrics-of';
+import { metricsOf, placeOf } from '../metrics/metrics-of';
 import type { Session } from '../session';
-import { viewOf } from '../measuring/view';
+import { viewOf } from '../metrics/view';
 
 function sum(values: readonly number[]): number {
   return values.reduce((all, value) => all + value, 0);

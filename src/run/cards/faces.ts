@@ -11,7 +11,7 @@ import { isKilled } from '../../kernel/kill';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
-import { countOf, histogramOf, meanOf, placeOf, rateOf } from '../measuring/metrics-of';
+import { countOf, histogramOf, meanOf, placeOf, rateOf } from '../metrics/metrics-of';
 
 /** The period over which the readings of a face are computed. It is long enough for steady numbers. */
 const READING_US = 2_500_000;

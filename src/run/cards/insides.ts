@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../kernel/trace';
 import type { SimNode } from '../../kernel/world';
 import type { KindInside, Names, Watched } from '../../nodes/serving/insides/contract';
 import type { Inside, Instrument, Piece, Wire } from '../../nodes/serving/insides/instruments';
-import { countOf, meanOf, rateOf } from '../measuring/metrics-of';
+import { countOf, meanOf, rateOf } from '../metrics/metrics-of';
 import { forCases } from '../for-cases';
 import { PastTrace } from '../history/past';
 import type { Session } from '../session';

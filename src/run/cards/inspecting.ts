@@ -7,7 +7,7 @@ import type { Simulation } from '../../kernel/simulation';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';
 import { machinesOf, offeredActions, showFace, type NodeDetails } from './faces';
-import { placeOf } from '../measuring/metrics-of';
+import { placeOf } from '../metrics/metrics-of';
 
 /** The state of a running node, as *Inspect* shows it. */
 function insideOf(sim: Simulation, node: SimNode): Plain {

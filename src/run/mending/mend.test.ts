@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
-import { cardOf } from '../../drawing/cards';
-import { draw } from '../../drawing/testing/draw';
+import { cardOf } from '../../builder/cards';
+import { draw } from '../../builder/testing/draw';
 import { part, systemOf } from '../../labs/testing/own-system';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
-import type { BreakingPlan } from '../breaking/jobs';
-import { makeReport } from '../breaking/report';
+import type { BreakingPlan } from '../resilience/jobs';
+import { makeReport } from '../resilience/report';
 import { askOf, drawn, planOf, resultOf } from '../testing/breaking';
 import { MEND_KINDS } from './kinds';
 import { makeMends, type MendOptions } from './mend';

@@ -1,15 +1,15 @@
 /** *Mend it for me*: tries edits against the failures of a report, and keeps those that help. It simulates nothing itself. */
-import { cardOf } from '../../drawing/cards';
-import { costOf } from '../../drawing/cost';
-import type { Kinds } from '../../drawing/kinds';
-import { breachOf, type Limits } from '../../drawing/limits';
-import { candidatesFor, type Candidate } from '../../drawing/remedies';
+import { cardOf } from '../../builder/cards';
+import { costOf } from '../../builder/cost';
+import type { Kinds } from '../../builder/kinds';
+import { breachOf, type Limits } from '../../builder/limits';
+import { candidatesFor, type Candidate } from '../../builder/remedies';
 import type { Scenario } from '../../scenario/types';
-import { alsoOf, rangeOf, TOO_MUCH, type Compared } from '../breaking/comparing';
-import { faultOf } from '../breaking/failures';
-import type { Failure, Range, Report } from '../breaking/findings';
-import type { Ask, Effort, Trial } from '../breaking/jobs';
-import { listed } from '../breaking/verdict';
+import { alsoOf, rangeOf, TOO_MUCH, type Compared } from '../resilience/comparing';
+import { faultOf } from '../resilience/failures';
+import type { Failure, Range, Report } from '../resilience/findings';
+import type { Ask, Effort, Trial } from '../resilience/jobs';
+import { listed } from '../resilience/verdict';
 import { calmPrice, mean, moneyWords, worseRows } from './price';
 import { Tries } from './tries';
 import type { Mend, Mending } from './types';

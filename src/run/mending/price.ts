@@ -1,12 +1,12 @@
 /** What a mend costs besides money: time, harm without a failure, and other rows that get worse. */
-import { cardsOf } from '../../drawing/cards';
+import { cardsOf } from '../../builder/cards';
 import { US_PER_MS } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
-import { alsoOf, rangeOf, shareOf, type Compared } from '../breaking/comparing';
-import { faultOf } from '../breaking/failures';
-import type { Report } from '../breaking/findings';
-import type { Fault } from '../breaking/jobs';
-import { amounts, percents } from '../breaking/report-words';
+import { alsoOf, rangeOf, shareOf, type Compared } from '../resilience/comparing';
+import { faultOf } from '../resilience/failures';
+import type { Report } from '../resilience/findings';
+import type { Fault } from '../resilience/jobs';
+import { amounts, percents } from '../resilience/report-words';
 import type { Tries } from './tries';
 
 /** A row is worse when one run lies this far above its range. */

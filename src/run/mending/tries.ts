@@ -1,10 +1,10 @@
 /** Runs the failures of a report again, on the system as it is and on changed ones. */
 import { US_PER_MS } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
-import { compare, type Compared } from '../breaking/comparing';
-import type { Report } from '../breaking/findings';
-import type { Ask, Trial, Tried } from '../breaking/jobs';
-import { laterUs } from '../breaking/sizing';
+import { compare, type Compared } from '../resilience/comparing';
+import type { Report } from '../resilience/findings';
+import type { Ask, Trial, Tried } from '../resilience/jobs';
+import { laterUs } from '../resilience/sizing';
 
 /** A changed system may have so many times the events of the first. */
 const MORE_EVENTS = 5;

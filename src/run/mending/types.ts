@@ -1,6 +1,6 @@
 /** What *Mend it for me* has found. `faultline report --json` prints it as it is. Types only. */
 import type { Scenario } from '../../scenario/types';
-import type { Range, Sample } from '../breaking/findings';
+import type { Range, Sample } from '../resilience/findings';
 
 /** An edit that was run against a failure, and helped. */
 export interface Mend {

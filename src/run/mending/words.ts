@@ -1,5 +1,5 @@
 /** The sentences about mends, for the page, the command line and the clipboard. */
-import { percents } from '../breaking/report-words';
+import { percents } from '../resilience/report-words';
 import type { Mend, Mending } from './types';
 
 export const MENDS_HEADING = 'Mend it for me';

@@ -4,8 +4,8 @@ import type { ModeChange } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
 import { entryAt, type Recorder, type TraceEntry } from '../../kernel/trace';
 import type { ChartSpec } from '../../scenario/types';
-import { chartData } from '../measuring/charts';
-import { placeOf } from '../measuring/metrics-of';
+import { chartData } from '../metrics/charts';
+import { placeOf } from '../metrics/metrics-of';
 import type { Session } from '../session';
 import { describe } from '../words';
 

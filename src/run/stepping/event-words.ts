@@ -7,7 +7,7 @@ import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { unlinked } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
-import { done, undone } from '../telling/deed-words';
+import { done, undone } from '../narration/deed-words';
 import { describe, DROP_WORDS, ownEventWords, spell } from '../words';
 import { arrivalWords, letterOf } from './letters';
 import type { Heard } from './scout';

@@ -3,7 +3,7 @@ import type { LostMessage } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { unlinked, type Step } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
-import { nodes, textOf } from '../telling/parts';
+import { nodes, textOf } from '../narration/parts';
 import { DROP_WORDS, quoteOf } from '../words';
 
 const MOST_NAMES = 4;

@@ -6,7 +6,7 @@ import { formatDuration } from '../../kernel/time';
 import { adopt } from '../steering/inherit';
 import { addInput, EditProblem, freshInputId } from '../history/log';
 import type { Act, Session } from '../session';
-import { withLinks } from '../telling/parts';
+import { withLinks } from '../narration/parts';
 import { stepHere, tellStep } from './index';
 import { letterOf } from './letters';
 import type { ToldStep } from './told-step';

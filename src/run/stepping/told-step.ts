@@ -1,6 +1,6 @@
 /** A step as the page shows it. Types only. */
 import type { Letter } from '../../kernel/steps';
-import type { ToldPart } from '../telling/told';
+import type { ToldPart } from '../narration/told';
 
 /** The size of a step: one event, or up to the next event of the protocol that changes something. */
 export type StepSize = 'event' | 'protocol';

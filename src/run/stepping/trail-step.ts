@@ -1,6 +1,6 @@
 /** A step on the trail to a failure. */
 import type { Session } from '../session';
-import { say } from '../telling/parts';
+import { say } from '../narration/parts';
 import { nextOf, partsOf, type Landing } from './index';
 import { Scout } from './scout';
 import { stopAfter } from './stops';

@@ -1,7 +1,7 @@
 /** The capacity of a drawing as an engineer works it out on paper. It shares nothing with the report or the line. */
-import { cardOf, cardsOf, type DrawnCard } from '../../drawing/cards';
-import { valuesOf } from '../../drawing/kinds';
-import { drawnLinks } from '../../drawing/links';
+import { cardOf, cardsOf, type DrawnCard } from '../../builder/cards';
+import { valuesOf } from '../../builder/kinds';
+import { drawnLinks } from '../../builder/links';
 import { builtIn as kinds } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 

@@ -1,10 +1,10 @@
 /** Plans for reports and rescues, whose jobs run in the thread of the test. */
-import { draw, tuned } from '../../drawing/testing/draw';
+import { draw, tuned } from '../../builder/testing/draw';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
-import { sharedAmong, type Ask, type BreakingPlan } from '../breaking/jobs';
-import { runnerOf } from '../breaking/runner';
+import { sharedAmong, type Ask, type BreakingPlan } from '../resilience/jobs';
+import { runnerOf } from '../resilience/runner';
 
 /** A drawing from the palette, with some other values. */
 export function drawn(steps: string, values: KnobValues = {}): Scenario {

@@ -4,7 +4,7 @@ import { lab as quorum } from '../../labs/quorum-store/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';
 import { builtIn } from '../../scenario/parts';
-import { experimentRun } from '../judging/experiment';
+import { experimentRun } from '../grading/experiment';
 import { showHistory } from './operations';
 
 const ALL = { fromUs: 0, toUs: 1e12, key: null };

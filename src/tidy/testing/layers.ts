@@ -10,7 +10,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   nodes: ['kernel', 'patterns'],
   scenario: ['kernel', 'patterns/reading/*', 'nodes'],
   // Edits of a scenario, and what can be said of it without a run.
-  drawing: [
+  builder: [
     'kernel/params',
     'kernel/talks',
     'kernel/maths',
@@ -22,9 +22,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   // Claims read the pictures that promises give, in the types that views read.
   labs: ['types:scenario', 'types:kernel', 'types:nodes/*/shown'],
-  run: ['drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
+  run: ['builder', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
   // Challenges as data, the checks of a design, and its verdict.
-  challenges: ['nodes/serving/operations', 'drawing', 'kernel', 'scenario', 'run', 'patterns/reading/*'],
+  challenges: ['nodes/serving/operations', 'builder', 'kernel', 'scenario', 'run', 'patterns/reading/*'],
   // Exercises for own code as data, and the check of a solution.
   exercises: ['kernel', 'nodes', 'scenario', 'run', 'patterns/reading/*'],
   protocol: ['types:exercises', 'types:challenges', 'types:kernel', 'types:run', 'types:scenario'],
@@ -54,7 +54,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   cli: [
     'exercises',
     'challenges',
-    'drawing',
+    'builder',
     'library',
     'run',
     'labs',
@@ -65,7 +65,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   bench: [
     'exercises',
     'challenges',
-    'drawing',
+    'builder',
     'run',
     'labs',
     'scenario',
@@ -77,14 +77,14 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   tools: [],
   tidy: [],
   // Plugins of the build.
-  build: ['nodes/index', 'labs/index', 'types:drawing', 'scenario/story', 'types:scenario'],
+  build: ['nodes/index', 'labs/index', 'types:builder', 'scenario/story', 'types:scenario'],
   // The service worker.
   offline: [],
-  ui: ['types:protocol'],
+  ui: ['types:protocol', 'types:scenario/typed'],
   // The page never runs a simulation. Besides types it only imports pure functions of the lower layers.
   app: [
     'ui',
-    'drawing',
+    'builder',
     'protocol',
     'labs/index',
     'scenario/types',
@@ -110,7 +110,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/class-table',
     'scenario/result-links',
     'labs/first-revisions',
-    'run/judging/class-results',
+    'run/grading/class-results',
     'scenario/first-break',
     // All of a challenge but its checks and runs, which the worker makes.
     ...'class design fairness file list/index make means result types verdict words'
@@ -123,7 +123,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/beats',
     'labs/routes',
     // The words of the search, and the former words of questions.
-    'labs/words',
+    'labs/keywords',
     'labs/former-questions',
     'scenario/beats',
     'scenario/main-knobs',
@@ -137,21 +137,21 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/fitted',
     // Outcomes as data and words, and the distribution of seeds, which needs no simulation.
     'scenario/outcome',
-    'run/searching/seeds',
+    'run/search/seeds',
     // The plan of a sweep, and the meaning of its numbers.
-    'run/sweeping/sweep-plan',
-    'run/sweeping/figures',
-    'run/sweeping/statistics',
+    'run/sweep/sweep-plan',
+    'run/sweep/figures',
+    'run/sweep/statistics',
     'scenario/axis',
     // Which runs a report and a search for rescues need, and their words. Workers make the runs.
-    'run/breaking/jobs',
-    'run/breaking/report',
-    'run/breaking/report-text',
-    'run/breaking/report-words',
-    'run/breaking/no-return',
-    'run/breaking/no-return-words',
-    'run/breaking/rescues',
-    'types:run/breaking/findings',
+    'run/resilience/jobs',
+    'run/resilience/report',
+    'run/resilience/report-text',
+    'run/resilience/report-words',
+    'run/resilience/no-return',
+    'run/resilience/no-return-words',
+    'run/resilience/rescues',
+    'types:run/resilience/findings',
     'run/mending/mend',
     'run/mending/words',
     'types:run/mending/types',
@@ -172,15 +172,27 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   // Views may import the types of node data from the `shown.ts` of a room, and nothing else of that room.
   'app/views': ['types:nodes/*/shown'],
   // The page leads a check, and workers make its runs.
-  'app/code': [
+  'app/pages/exercise': [
     ...'check class code-file lab list scenario types'.split(' ').map((name) => `exercises/${name}`),
     'kernel/input',
     'nodes/own-code/rules',
     'types:nodes/own-code/shown',
   ],
-  'app/programs': ['nodes/own-code/guest/watchdog'],
+  'app/state': ['types:exercises/*'],
+  'app/diagram/sketch': ['kernel/input', 'types:nodes/own-code/shown'],
+  'app/state/programs': ['nodes/own-code/guest/watchdog'],
   // Instruments know no system: only the data that all rooms share.
-  'app/instruments': ['types:nodes/serving/shown'],
+  'app/diagram/instruments': ['types:nodes/serving/shown'],
+};
+
+/** The floors of `app/`, from the lowest. A floor imports only from lower ones, so equal ones not from each other. */
+export const FLOORS: Readonly<Partial<Record<string, number>>> = {
+  state: 1,
+  charts: 2,
+  diagram: 2,
+  views: 3,
+  features: 4,
+  pages: 5,
 };
 
 /** The rooms of `nodes/` that each room may import, in addition to `serving`, which is the base of all. */
@@ -203,7 +215,7 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
 export const PURE = [
   'exercises',
   'challenges',
-  'drawing',
+  'builder',
   'kernel',
   'patterns',
   'nodes',

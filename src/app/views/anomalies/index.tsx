@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Anomalies, ShownAnomaly } from '../../../nodes/consistency/shown';
 import type { ShownOperation } from '../../../protocol/messages';
-import { controller } from '../../run/controller';
-import { NONE, useLab } from '../../run/store';
-import { useLook } from '../cluster/use-look';
+import { controller } from '../../state/run/controller';
+import { NONE, useLab } from '../../state/run/store';
+import { useLook } from '../../state/run/use-look';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { Details } from '../operation-timeline/details';

@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { AnomalyEvent, ShownAnomaly } from '../../../nodes/consistency/shown';
 import { Button, IconButton } from '../../../ui/button';
-import { formatMoment } from '../../format';
+import { formatMoment } from '../../../ui/format';
 import styles from './anomalies.module.css';
 import { sayEvent } from './picture';
 

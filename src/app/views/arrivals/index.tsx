@@ -1,8 +1,8 @@
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import type { ChartSpec } from '../../../scenario/types';
-import { formatNumber } from '../../format';
-import { useLab } from '../../run/store';
-import { useLook } from '../cluster/use-look';
+import { formatNumber } from '../../../ui/format';
+import { useLab } from '../../state/run/store';
+import { useLook } from '../../state/run/use-look';
 import { Aside, Empty, KeyList, Loading } from '../frame';
 import styles from './arrivals.module.css';
 

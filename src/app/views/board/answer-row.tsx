@@ -1,6 +1,6 @@
 import type { Answers } from '../../../nodes/serving/shown';
-import { VoteRow } from '../../instruments/votes/index';
-import { useLab } from '../../run/store';
+import { VoteRow } from '../../diagram/instruments/votes/index';
+import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import styles from './board.module.css';
 

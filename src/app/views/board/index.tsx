@@ -1,8 +1,8 @@
 import { useRef, type MouseEvent } from 'react';
 import type { Board, BoardLook } from '../../../nodes/serving/shown';
-import { useSize } from '../../charts/use-size';
-import { openClips } from '../../run/open-clips';
-import { NONE, select, useLab } from '../../run/store';
+import { useSize } from '../../../ui/use-size';
+import { openClips } from '../../state/run/open-clips';
+import { NONE, select, useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, KeyList, Loading } from '../frame';

@@ -1,6 +1,6 @@
 /** Draws the marks of a board on a canvas. */
 import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/shown';
-import type { Box } from '../../canvas/geometry';
+import type { Box } from '../../diagram/canvas/geometry';
 import { epochToken } from '../cluster/epochs';
 import { runsOf, standsOut, stretchesOf, type Layout, type Table } from './layout';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type ComponentProps } from 'react';
-import { fitCanvas } from '../../canvas/fit-canvas';
+import { fitCanvas } from '../../../ui/fit-canvas';
 import { createInk, type Ink } from './paint';
 
 /** A canvas that is painted anew when `paint` or the theme changes. */

@@ -2,9 +2,9 @@
 import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { BoardRow } from '../../../nodes/serving/shown';
-import { openActionMenu } from '../../canvas/open-menu';
-import { downWord } from '../../down-words';
-import { useLab } from '../../run/store';
+import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { downWord } from '../../state/down-words';
+import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
 import { useNodeButton } from '../ring/use-node-button';
 import { faultOn } from '../ring/words';

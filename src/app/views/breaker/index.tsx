@@ -1,7 +1,7 @@
 import { ArrowDown } from 'lucide-react';
 import type { BreakerView } from '../../../nodes/serving/shown';
-import { knobValue, useLab } from '../../run/store';
-import { useLook } from '../cluster/use-look';
+import { knobValue, useLab } from '../../state/run/store';
+import { useLook } from '../../state/run/use-look';
 import { Aside } from '../frame';
 import styles from './breaker.module.css';
 import { sayNow, stateOf, STATES } from './words';

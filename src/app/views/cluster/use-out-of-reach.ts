@@ -1,6 +1,6 @@
 import { useShallow } from 'zustand/react/shallow';
-import { openClips } from '../../run/open-clips';
-import { useLab } from '../../run/store';
+import { openClips } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
 import { outOfReach } from './reach';
 
 /** Ids of the nodes that `from` cannot ask at the shown moment, as in `outOfReach`. */

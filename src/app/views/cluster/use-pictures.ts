@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Glance, Shown } from '../../../protocol/messages';
-import { NONE, useLab } from '../../run/store';
-import { useLook } from './use-look';
+import { NONE, useLab } from '../../state/run/store';
+import { useLook } from '../../state/run/use-look';
 
 /**
  * The data `V` from the nodes for a view, updated regularly. The type comes from a `shown.ts`. The result is null

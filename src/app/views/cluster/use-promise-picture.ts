@@ -1,5 +1,5 @@
 import type { Shown } from '../../../protocol/messages';
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 
 /** The picture `V` of a `shown.ts` as a promise of the lab gives it. Null when none does. */
 export function usePromisePicture<V extends Shown>(name: V['name']): V['picture'] | null {

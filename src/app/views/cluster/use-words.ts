@@ -1,5 +1,5 @@
 import type { ClusterWords } from '../../../protocol/messages';
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 
 /** Kinds that declare no words are spoken of as the servers of Raft. */
 const RAFT_WORDS: ClusterWords = {

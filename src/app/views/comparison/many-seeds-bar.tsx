@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../../ui/button';
-import { stopManySeeds, runManySeeds, useManySeeds } from '../../compare/many-seeds';
-import { formatSince } from '../../format';
-import { useLab } from '../../run/store';
+import { stopManySeeds, runManySeeds, useManySeeds } from './many-seeds';
+import { formatSince } from '../../../ui/format';
+import { useLab } from '../../state/run/store';
 import styles from './comparison.module.css';
 
 const SEEDS = [30, 100, 300] as const;

@@ -1,10 +1,10 @@
 import { counted } from '../../../scenario/wording';
 import { classes } from '../../../ui/classes';
-import { formatReading } from '../../charts/ticks';
-import { changeOf, evidenceOf, type Change, type Row } from '../../compare/differences';
-import type { Spread } from '../../../run/sweeping/statistics';
-import type { ManySeeds } from '../../compare/many-seeds';
-import { NONE } from '../../run/store';
+import { formatReading } from '../../charts/panel/ticks';
+import { changeOf, evidenceOf, type Change, type Row } from './differences';
+import type { Spread } from '../../../run/sweep/statistics';
+import type { ManySeeds } from './many-seeds';
+import { NONE } from '../../state/run/store';
 import styles from './comparison.module.css';
 
 interface TableProps {

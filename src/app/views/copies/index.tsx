@@ -1,6 +1,6 @@
 import type { Copies } from '../../../nodes/quorum/shown';
-import { openClips } from '../../run/open-clips';
-import { useLab } from '../../run/store';
+import { openClips } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
 import { useOutOfReach } from '../cluster/use-out-of-reach';
 import { usePictures } from '../cluster/use-pictures';
 import { Aside, Empty, Loading } from '../frame';

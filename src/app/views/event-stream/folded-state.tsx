@@ -1,7 +1,7 @@
 import type { StreamPicture } from '../../../nodes/events/shown';
 import { Button } from '../../../ui/button';
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
 import styles from './event-stream.module.css';
 import { sayReplay, type Reader } from './words';
 

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
 import type { EventStream, StreamPicture } from '../../../nodes/events/shown';
-import { NONE, useLab } from '../../run/store';
+import { NONE, useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
 import styles from './event-stream.module.css';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react';
 import type { StreamPicture } from '../../../nodes/events/shown';
-import { useSize } from '../../charts/use-size';
+import { useSize } from '../../../ui/use-size';
 import styles from './event-stream.module.css';
 import { Row } from './row';
 import { ROW_H, rowId, scrollTo, versionByKey, windowAt } from './window';

@@ -1,7 +1,7 @@
 /** The words of the view for events, states and subscribers. Pure. */
 import type { EventStream, FoldedState, ShownEvent } from '../../../nodes/events/shown';
 import type { Glance } from '../../../protocol/messages';
-import { formatMoment } from '../../format';
+import { formatMoment } from '../../../ui/format';
 
 /** A reader of the stream, and the last version that it has read. */
 export interface Reader {

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import type { ExchangePicture, Exchanges, ShownExchange } from '../../../nodes/serving/shown';
 import { Button } from '../../../ui/button';
-import { controller } from '../../run/controller';
+import { controller } from '../../state/run/controller';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { Editor } from './editor';

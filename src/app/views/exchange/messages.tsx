@@ -1,5 +1,5 @@
 import type { ShownExchange } from '../../../nodes/serving/shown';
-import { formatMoment } from '../../format';
+import { formatMoment } from '../../../ui/format';
 import { tokenIn } from './draft';
 import styles from './exchange.module.css';
 import { toneOf } from './tone';

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import type { FollowPlane, FollowPlanePicture } from '../../../nodes/social/shown';
-import { useSize, type Size } from '../../charts/use-size';
-import { formatNumber } from '../../format';
+import { useSize, type Size } from '../../../ui/use-size';
+import { formatNumber } from '../../../ui/format';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
 import styles from './follow-plane.module.css';

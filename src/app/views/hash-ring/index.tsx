@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { HashRing, RingPicture } from '../../../nodes/placement/shown';
-import { NONE, useLab } from '../../run/store';
+import { NONE, useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
 import { useShownViews } from '../use-shown-views';

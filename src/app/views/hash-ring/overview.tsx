@@ -1,9 +1,9 @@
 import type { RingPicture } from '../../../nodes/placement/shown';
 import { Button } from '../../../ui/button';
-import { formatNumber } from '../../format';
+import { formatNumber } from '../../../ui/format';
 import { useOutOfReach } from '../cluster/use-out-of-reach';
 import { Aside } from '../frame';
-import { showBeside } from '../open-views';
+import { showBeside } from '../../state/open-views';
 import { INNER, keyPlaces, OUTER } from './geometry';
 import styles from './overview.module.css';
 import { movedFrom, ownerOf, sayFormula, spotOf, type Spot } from './picture';

@@ -1,7 +1,7 @@
 /** The ring of a hash router, and the words of the view. Pure. */
 import type { RingPicture } from '../../../nodes/placement/shown';
 import { counted } from '../../../scenario/wording';
-import { formatNumber, formatPercent } from '../../format';
+import { formatNumber, formatPercent } from '../../../ui/format';
 
 /** The owner of a drawn key; empty when it has none. */
 export function ownerOf({ ids, owners }: RingPicture, key: number): string {

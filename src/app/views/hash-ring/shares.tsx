@@ -1,6 +1,6 @@
 import type { RingPicture } from '../../../nodes/placement/shown';
-import { select, useLab } from '../../run/store';
-import { formatNumber } from '../../format';
+import { select, useLab } from '../../state/run/store';
+import { formatNumber } from '../../../ui/format';
 import styles from './hash-ring.module.css';
 import type { Looks } from './ring';
 

@@ -1,7 +1,7 @@
-import { placeOfMenu } from '../../canvas/hit';
-import { openActionMenu } from '../../canvas/open-menu';
-import { useIsPointed } from '../../line/pointed';
-import { select, useLab } from '../../run/store';
+import { placeOfMenu } from '../../diagram/canvas/hit';
+import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { useIsPointed } from '../../state/pointed';
+import { select, useLab } from '../../state/run/store';
 import styles from './log-grid.module.css';
 
 /** The name before a log. It selects the server, and is lit with it. */

@@ -7,10 +7,10 @@ import {
   type WheelEvent,
 } from 'react';
 import type { Election, ElectionPicture } from '../../../nodes/serving/shown';
-import { useSize, type Size } from '../../charts/use-size';
-import { cellWidthFor, columnsFor, isFold, type Column } from '../../instruments/log/columns';
+import { useSize, type Size } from '../../../ui/use-size';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/instruments/log/columns';
 import { Logs, type LogRow } from './rows';
-import { NONE, useLab } from '../../run/store';
+import { NONE, useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
 import { groupOf } from '../cluster/members';
 import { usePictures } from '../cluster/use-pictures';

@@ -1,6 +1,6 @@
 import type { ElectionPicture } from '../../../nodes/serving/shown';
-import { downWord } from '../../down-words';
-import { useLab } from '../../run/store';
+import { downWord } from '../../state/down-words';
+import { useLab } from '../../state/run/store';
 import { useWords } from '../cluster/use-words';
 import styles from './log-grid.module.css';
 import type { NodeLog } from './logs';

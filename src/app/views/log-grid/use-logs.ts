@@ -1,6 +1,6 @@
 import type { ReplicatedLog } from '../../../nodes/serving/shown';
-import { AROUND, MOST_COLUMNS, type Window } from '../../instruments/log/columns';
-import { NONE, useLab } from '../../run/store';
+import { AROUND, MOST_COLUMNS, type Window } from '../../diagram/instruments/log/columns';
+import { NONE, useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { logsOf, namedBy, type Named, type NodeLog } from './logs';
 

@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import type { ElectionPicture, ShownVoter } from '../../../nodes/serving/shown';
-import { VoteRow } from '../../instruments/votes/index';
+import { VoteRow } from '../../diagram/instruments/votes/index';
 import { epochColour } from '../cluster/epochs';
 import { linesOf, sayAnswers } from './answers';
 import styles from './log-grid.module.css';

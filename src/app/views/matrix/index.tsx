@@ -1,5 +1,5 @@
 import type { Matrix } from '../../../nodes/serving/shown';
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, Loading } from '../frame';

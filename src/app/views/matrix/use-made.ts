@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { RequestProblem } from '../../run/client';
-import { NONE } from '../../run/store';
-import { WorkerPool } from '../../run/worker-pool';
+import { RequestProblem } from '../../state/run/client';
+import { NONE } from '../../state/run/store';
+import { WorkerPool } from '../../state/run/worker-pool';
 
 export interface Made {
   /** The numbers of the parts of the table that are finished. */

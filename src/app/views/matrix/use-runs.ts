@@ -1,7 +1,7 @@
 import type { RunSpec } from '../../../protocol/messages';
 import type { Lab, LabMatrix } from '../../../scenario/types';
-import { work, type Job } from '../../run/many-runs';
-import { knobsNow, useLab } from '../../run/store';
+import { work, type Job } from '../../state/run/many-runs';
+import { knobsNow, useLab } from '../../state/run/store';
 import { chartsOf, plansOf, sharedKnobs } from './plan';
 import { useMade, type Made, type Maker } from './use-made';
 

@@ -1,8 +1,8 @@
 import type { ShownOperation } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
-import { formatMoment, formatSpan } from '../../format';
-import { controller } from '../../run/controller';
-import { WhyButton } from '../../why/why-button';
+import { formatMoment, formatSpan } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { WhyButton } from '../why-button';
 import styles from './operation-timeline.module.css';
 import { sayEnd, sayWhat } from './words';
 

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import type { ShownOperation } from '../../../protocol/messages';
-import { useSize } from '../../charts/use-size';
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
-import { select, useLab } from '../../run/store';
+import { useSize } from '../../../ui/use-size';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { select, useLab } from '../../state/run/store';
 import { tickText, ticksIn, type Window } from '../role-timeline/window';
 import { Bar } from './bar';
 import styles from './operation-timeline.module.css';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ShownHistory } from '../../../protocol/messages';
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 import { NOTHING, remember, type Memory } from './memory';
 
 /** The operations seen so far. They are kept when the user goes back in time. */

@@ -1,6 +1,6 @@
 /** Describes operations in words. Pure. */
 import type { ShownOperation } from '../../../protocol/messages';
-import { formatMoment } from '../../format';
+import { formatMoment } from '../../../ui/format';
 
 /** The short text of an operation, for a bar: `w 12`, `r 12`, `del`. */
 export function shortOf({ kind, values, outcome }: ShownOperation): string {

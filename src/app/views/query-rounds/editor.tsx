@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { Button } from '../../../ui/button';
-import { controller } from '../../run/controller';
-import { offerToPlay } from '../../run/offer-to-play';
+import { controller } from '../../state/run/controller';
+import { offerToPlay } from '../../state/run/offer-to-play';
 import styles from './query-rounds.module.css';
 
 /** Inputs hold no longer text. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { QueryLog, QueryRounds } from '../../../nodes/graphql/shown';
 import { Button } from '../../../ui/button';
-import { formatSpan } from '../../format';
+import { formatSpan } from '../../../ui/format';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { countOf, sqlQueries } from './bars';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Race } from '../../../nodes/caching/shown';
 import { Button } from '../../../ui/button';
-import { NONE, useLab } from '../../run/store';
+import { NONE, useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { Loading } from '../frame';
 import { leaveLab } from './key-race';

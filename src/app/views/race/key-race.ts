@@ -13,8 +13,8 @@ import type {
   RaceWish,
 } from '../../../nodes/caching/shown';
 import type { SentFile } from '../../../protocol/messages';
-import { RequestProblem, type WorkerClient } from '../../run/client';
-import { SLICE_MS, WorkerPool } from '../../run/worker-pool';
+import { RequestProblem, type WorkerClient } from '../../state/run/client';
+import { SLICE_MS, WorkerPool } from '../../state/run/worker-pool';
 
 /** The possible sources of a race: a text, a file, or a generated stream. */
 export type KeySource = string | SentFile | DrawnStream;

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import type { RaceRow } from '../../../nodes/caching/shown';
-import { pathOf } from '../../charts/path';
-import { useSize } from '../../charts/use-size';
+import { pathOf } from '../../charts/panel/path';
+import { useSize } from '../../../ui/use-size';
 import styles from './race.module.css';
 import { lookOf, spread } from './words';
 

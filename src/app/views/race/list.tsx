@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { RaceRow, RacePicture } from '../../../nodes/caching/shown';
 import { Button } from '../../../ui/button';
-import { formatNumber } from '../../format';
+import { formatNumber } from '../../../ui/format';
 import { ColumnChoice } from './column-choice';
 import { useKeyRace, type Raced } from './key-race';
 import { Lines } from './lines';

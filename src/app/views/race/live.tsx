@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { ChartData } from '../../../protocol/messages';
 import type { ChartSpec } from '../../../scenario/types';
-import { formatSince } from '../../format';
-import { useLab } from '../../run/store';
-import { useLook } from '../cluster/use-look';
+import { formatSince } from '../../../ui/format';
+import { useLab } from '../../state/run/store';
+import { useLook } from '../../state/run/use-look';
 import { KeyList } from '../frame';
 import { Lines, type Line } from './lines';
 import styles from './race.module.css';

@@ -1,8 +1,8 @@
 /** Describes the reads of the current run as a stream from which any number of keys can be generated. */
 import type { DrawnStream } from '../../../nodes/caching/shown';
 import type { ParamValue } from '../../../protocol/messages';
-import { controller } from '../../run/controller';
-import { knobsNow, useLab } from '../../run/store';
+import { controller } from '../../state/run/controller';
+import { knobsNow, useLab } from '../../state/run/store';
 
 /**
  * A stream of keys with the same distribution as the requests of the first source that has an order of keys;

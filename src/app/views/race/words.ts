@@ -2,7 +2,7 @@
 import type { KeyColumns, Race, RaceRow, RacePicture } from '../../../nodes/caching/shown';
 import type { Glance } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
-import { formatNumber } from '../../format';
+import { formatNumber } from '../../../ui/format';
 
 /** A race in a node of the current run. */
 export interface LiveRace {

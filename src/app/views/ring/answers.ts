@@ -1,5 +1,5 @@
 /** The places of the answers that candidates have got, each on its wire. Pure. */
-import type { Box } from '../../canvas/geometry';
+import type { Box } from '../../diagram/canvas/geometry';
 import type { Member } from '../cluster/members';
 import { chord, SOCKET } from './layout';
 import { overlap, touches, type Stage } from './stage';

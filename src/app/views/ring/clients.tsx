@@ -1,9 +1,9 @@
 import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
-import type { Box } from '../../canvas/geometry';
-import { downWord } from '../../down-words';
-import { select, useLab } from '../../run/store';
+import type { Box } from '../../diagram/canvas/geometry';
+import { downWord } from '../../state/down-words';
+import { select, useLab } from '../../state/run/store';
 import styles from './ring.module.css';
 import { useNodeButton } from './use-node-button';
 import { faultOn, sayClients } from './words';

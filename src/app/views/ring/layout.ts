@@ -3,7 +3,7 @@
  * Pure.
  */
 
-import type { Curve, Point } from '../../canvas/geometry';
+import type { Curve, Point } from '../../diagram/canvas/geometry';
 
 export interface RingLayout {
   width: number;

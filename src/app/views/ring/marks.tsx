@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
-import type { Box } from '../../canvas/geometry';
-import { openClips } from '../../run/open-clips';
-import { useLab } from '../../run/store';
+import type { Box } from '../../diagram/canvas/geometry';
+import { openClips } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
 import { useWords } from '../cluster/use-words';
 import type { PlacedAnswer } from './answers';

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
-import { controller } from '../../run/controller';
-import { useLab } from '../../run/store';
-import { useWhy } from '../../why/why-store';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
 import { RingPainter, type RingPicture } from './painter';
 import styles from './ring.module.css';
 

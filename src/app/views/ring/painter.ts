@@ -1,14 +1,14 @@
 /** Draws the moving parts of a ring with every frame and without React state: links, messages, losses and timers. */
 import { DIAL_STRIDE, MESSAGE_STRIDE, type Flash, type Frame } from '../../../protocol/messages';
-import { drawFlash, drawLinks, drawMessages, type View } from '../../canvas/draw';
-import { fitCanvas } from '../../canvas/fit-canvas';
-import { placeOnTrack, type Point } from '../../canvas/geometry';
-import { labelOf, sufferingOf } from '../../canvas/link-state';
-import { readPalette, type Palette } from '../../canvas/palette';
-import type { Bundle, Cable, Scene } from '../../canvas/scene';
-import { shownAge } from '../../canvas/stillness';
-import { useLab } from '../../run/store';
-import { useWhy } from '../../why/why-store';
+import { drawFlash, drawLinks, drawMessages, type View } from '../../diagram/canvas/draw';
+import { fitCanvas } from '../../../ui/fit-canvas';
+import { placeOnTrack, type Point } from '../../diagram/canvas/geometry';
+import { labelOf, sufferingOf } from '../../diagram/canvas/link-state';
+import { readPalette, type Palette } from '../../../ui/colours';
+import type { Bundle, Cable, Scene } from '../../diagram/canvas/scene';
+import { shownAge } from '../../diagram/canvas/stillness';
+import { useLab } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
 import { leftOfDial } from './layout';
 
 /** The data of a node on the ring for the painter, by its index in `Opened.nodes`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { placeOnTrack } from '../../canvas/geometry';
+import { placeOnTrack } from '../../diagram/canvas/geometry';
 import { linkAt, ringScene, withUse } from './scene';
 
 const centres = new Map([

@@ -1,7 +1,7 @@
 /** The links between the nodes of a ring, as the canvas draws links. Pure. */
 
-import { curvePoint, type Curve, type Point } from '../../canvas/geometry';
-import { makeScene, type Cable, type Scene } from '../../canvas/scene';
+import { curvePoint, type Curve, type Point } from '../../diagram/canvas/geometry';
+import { makeScene, type Cable, type Scene } from '../../diagram/canvas/scene';
 import { chord, SOCKET } from './layout';
 
 /** How far the link of a client may bend to pass other servers, the straightest first. */

@@ -1,12 +1,12 @@
 import { Crown } from 'lucide-react';
 import { memo, type CSSProperties } from 'react';
-import type { Point } from '../../canvas/geometry';
-import { formatSpan } from '../../format';
-import { useLab } from '../../run/store';
+import type { Point } from '../../diagram/canvas/geometry';
+import { formatSpan } from '../../../ui/format';
+import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
 import { sayVotes, type Member } from '../cluster/members';
 import { useWords } from '../cluster/use-words';
-import { downWord } from '../../down-words';
+import { downWord } from '../../state/down-words';
 import { faultOn } from './words';
 import { voteDots } from './layout';
 import { useNodeButton } from './use-node-button';

@@ -1,5 +1,5 @@
 /** The places of all that belongs to a ring: its servers, their clients, the notes and the action bar. Pure. */
-import type { Box, Point } from '../../canvas/geometry';
+import type { Box, Point } from '../../diagram/canvas/geometry';
 import { layoutRing, SOCKET } from './layout';
 import type { Sides } from './scene';
 

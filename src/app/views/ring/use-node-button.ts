@@ -1,8 +1,8 @@
 import type { MouseEvent } from 'react';
-import { useAimed } from '../../canvas/aimed';
-import { useIsPointed } from '../../line/pointed';
-import { select, useLab } from '../../run/store';
-import { useWhy } from '../../why/why-store';
+import { useAimed } from '../../diagram/canvas/aimed';
+import { useIsPointed } from '../../state/pointed';
+import { select, useLab } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
 
 /** The properties of a button that stands for a node: it selects the node, and is lit with it. */
 export function useNodeButton(id: string) {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { openClips } from '../../run/open-clips';
-import { useLab } from '../../run/store';
+import { openClips } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
 import { outOfReach } from '../cluster/reach';
 import type { Sides } from './scene';
 

@@ -1,6 +1,6 @@
 /** The words on and beside a ring. Pure. */
 import type { ShownFace } from '../../../protocol/messages';
-import { formatNumber } from '../../format';
+import { formatNumber } from '../../../ui/format';
 
 /** The effect of a fault on a node that is up. */
 export function faultOn(face: ShownFace | undefined): string {

@@ -1,5 +1,5 @@
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
 import { sayElection, type Election } from './elections';
 import styles from './role-timeline.module.css';
 

@@ -1,8 +1,8 @@
 import { Minus, Plus } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button, IconButton } from '../../../ui/button';
-import { NONE, useLab } from '../../run/store';
-import { useLook } from '../cluster/use-look';
+import { NONE, useLab } from '../../state/run/store';
+import { useLook } from '../../state/run/use-look';
 import { Elections } from './election-list';
 import { electionsOf } from './elections';
 import { Key } from './key';

@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
-import { placeOfMenu } from '../../canvas/hit';
-import { openActionMenu } from '../../canvas/open-menu';
-import { select, useLab } from '../../run/store';
+import { placeOfMenu } from '../../diagram/canvas/hit';
+import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { select, useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
 import { epochOf, familyOf, lookOf, saySpan, type Family } from './roles';
 import styles from './role-timeline.module.css';

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent, type RefObject } from 'react';
-import { useSize } from '../../charts/use-size';
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
-import { useLab } from '../../run/store';
+import { useSize } from '../../../ui/use-size';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
 import { electionPath, sayElection, type Election } from './elections';
 import { LaneRow } from './lane-row';
 import { familyOf, saySpan } from './roles';

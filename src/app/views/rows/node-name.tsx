@@ -1,7 +1,7 @@
-import { openActionMenu } from '../../canvas/open-menu';
-import { useIsPointed } from '../../line/pointed';
-import { select, useLab, type LabState } from '../../run/store';
-import { downWord } from '../../down-words';
+import { openActionMenu } from '../../diagram/canvas/open-menu';
+import { useIsPointed } from '../../state/pointed';
+import { select, useLab, type LabState } from '../../state/run/store';
+import { downWord } from '../../state/down-words';
 import styles from './rows.module.css';
 
 /** The name of a node in a view. Like its card, it shows a fault, and a click brings the actions. */

@@ -1,7 +1,7 @@
 /** The case that the user steps through, for views with a row for each case. */
 import { useEffect, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 
 export interface Followed {
   /** The number of the case; null when none is followed. */

@@ -1,4 +1,4 @@
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 import styles from './rows.module.css';
 
 /** The seconds since a moment as a large number, and the word after it. */

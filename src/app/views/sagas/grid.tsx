@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import type { ShownStep } from '../../../nodes/saga/shown';
-import { useSize } from '../../charts/use-size';
-import { controller } from '../../run/controller';
+import { useSize } from '../../../ui/use-size';
+import { controller } from '../../state/run/controller';
 import { useFollowedInSight, type Followed } from '../rows/use-followed';
 import { Row } from './row';
 import { momentOf, type SagaRow } from './rows';

@@ -1,6 +1,6 @@
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { Sagas as Shown } from '../../../nodes/saga/shown';
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';

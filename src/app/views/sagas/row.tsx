@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import type { ShownStep } from '../../../nodes/saga/shown';
-import { formatMoment } from '../../format';
+import { formatMoment } from '../../../ui/format';
 import type { Followed } from '../rows/use-followed';
 import { Waited } from '../rows/waited';
 import { CellMark } from './cell-mark';

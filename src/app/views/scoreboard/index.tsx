@@ -1,8 +1,8 @@
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/shown';
-import { useBeatAbout } from '../../beats/about';
-import { NONE, useLab } from '../../run/store';
+import { useBeatAbout } from '../../state/beats/about';
+import { NONE, useLab } from '../../state/run/store';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, Loading } from '../frame';
 import styles from './scoreboard.module.css';

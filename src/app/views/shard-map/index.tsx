@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ShardMap } from '../../../nodes/sharding/shown';
-import { NONE, useLab } from '../../run/store';
+import { NONE, useLab } from '../../state/run/store';
 import { useOutOfReach } from '../cluster/use-out-of-reach';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Aside, Empty, Loading } from '../frame';

@@ -2,7 +2,7 @@
 import type { ShardMap, ShardMapPicture, ShardPicture, ShownMove } from '../../../nodes/sharding/shown';
 import type { Glance } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
-import { formatNumber } from '../../format';
+import { formatNumber } from '../../../ui/format';
 
 type Told = Glance<ShardMap>;
 

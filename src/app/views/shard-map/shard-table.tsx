@@ -1,5 +1,5 @@
-import { formatNumber } from '../../format';
-import { select, useLab } from '../../run/store';
+import { formatNumber } from '../../../ui/format';
+import { select, useLab } from '../../state/run/store';
 import { HOT, type ShardRow } from './picture';
 import styles from './shard-map.module.css';
 

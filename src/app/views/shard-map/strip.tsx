@@ -1,4 +1,4 @@
-import { cssPercent, formatNumber, formatPercent } from '../../format';
+import { cssPercent, formatNumber, formatPercent } from '../../../ui/format';
 import type { Recent, Stretch } from './picture';
 import styles from './shard-map.module.css';
 

@@ -1,7 +1,7 @@
 import type { SideBySide } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
-import { work } from '../../run/many-runs';
-import { useLab } from '../../run/store';
+import { work } from '../../state/run/many-runs';
+import { useLab } from '../../state/run/store';
 import { Empty } from '../frame';
 import styles from '../matrix/matrix.module.css';
 import { Table } from '../matrix/table';

@@ -4,7 +4,7 @@ import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
 import type { SideBySide, Trial } from '../../../scenario/types';
 import { counted } from '../../../scenario/wording';
-import type { Job } from '../../run/many-runs';
+import type { Job } from '../../state/run/many-runs';
 import { countsChart, WAITING } from '../matrix/plan';
 
 const US_PER_S = 1_000_000;

@@ -2,7 +2,7 @@
  * Draws faults and partitions as bands in the space-time diagram: on a lifeline, between two lifelines, or over all.
  */
 import type { Clip } from '../../../protocol/messages';
-import type { Pen } from '../../export/pen';
+import type { Pen } from '../../../ui/pen';
 import { GUTTER_PX, HEAD_PX, sight, timeToY, type Lens } from './geometry';
 import type { Picture } from './picture';
 

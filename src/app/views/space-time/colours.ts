@@ -1,5 +1,5 @@
 /** Colours of the theme for the diagram. */
-import { readPalette, type Palette } from '../../canvas/palette';
+import { readPalette, type Palette } from '../../../ui/colours';
 
 export interface Ink extends Palette {
   /** The colour of the horizontal lines at round times. */

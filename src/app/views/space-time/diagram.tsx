@@ -1,8 +1,8 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react';
-import { formatMoment, formatSpan } from '../../format';
-import { controller } from '../../run/controller';
-import { useLab } from '../../run/store';
-import { useWhy } from '../../why/why-store';
+import { formatMoment, formatSpan } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
 import { SpaceTimeFeed } from './feed';
 import { listenToGestures } from './gestures';
 import { timeToY } from './geometry';

@@ -1,8 +1,8 @@
 /** Draws a space-time diagram, on the screen and into a file. */
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
-import type { Pen } from '../../export/pen';
-import { formatMoment } from '../../format';
-import { flightKey } from '../../why/lit';
+import type { Pen } from '../../../ui/pen';
+import { formatMoment } from '../../../ui/format';
+import { flightKey } from '../../state/why/lit';
 import { drawBands } from './bands';
 import { drawFlight, flightColour, segmentOf } from './flights';
 import { GUTTER_PX, HEAD_PX, sight, tickWords, ticksOf, timeToY, type Lens } from './geometry';

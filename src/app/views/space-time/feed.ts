@@ -1,6 +1,6 @@
 /** Loads the visible part of the trace, and a little around it, when the loaded data are not sufficient. */
-import { controller } from '../../run/controller';
-import { useLab } from '../../run/store';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
 import { sight } from './geometry';
 import { lensNow, takeData, useStage } from './stage';
 

@@ -1,8 +1,8 @@
 /** Draws messages in the space-time diagram as slanted arrows, in the same styles as on the canvas. */
 import { LOOK } from '../../../protocol/messages';
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
-import type { Palette } from '../../canvas/palette';
-import type { Pen } from '../../export/pen';
+import type { Palette } from '../../../ui/colours';
+import type { Pen } from '../../../ui/pen';
 import { clipLine, timeToY, type Lens } from './geometry';
 import { flightAt } from './rows';
 

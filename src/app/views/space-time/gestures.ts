@@ -1,9 +1,9 @@
 /**
  * Handles the gestures of the diagram: dragging moves it, the wheel and pinching zoom, and a click goes to an event.
  */
-import { chooseMessage } from '../../canvas/letter/choose';
-import { controller } from '../../run/controller';
-import { select, useLab } from '../../run/store';
+import { chooseMessage } from '../../diagram/canvas/letter/choose';
+import { controller } from '../../state/run/controller';
+import { select, useLab } from '../../state/run/store';
 import { HEAD_PX } from './geometry';
 import { laneAt, stopAt } from './hit';
 import { flightAt, type Stop } from './rows';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { classes } from '../../../ui/classes';
-import { formatMoment } from '../../format';
-import { NONE, useLab } from '../../run/store';
+import { formatMoment } from '../../../ui/format';
+import { NONE, useLab } from '../../state/run/store';
 import { sight } from './geometry';
 import { stopsIn } from './rows';
 import styles from './space-time.module.css';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useLab } from '../../run/store';
+import { useLab } from '../../state/run/store';
 import { Diagram } from './diagram';
 import { Loading } from '../frame';
 import styles from './space-time.module.css';

@@ -1,5 +1,5 @@
 /** Draws the diagram on its canvas, at most once per animation frame. */
-import { fitCanvas } from '../../canvas/fit-canvas';
+import { fitCanvas } from '../../../ui/fit-canvas';
 import { drawSpaceTime } from './draw';
 import { lensNow, pictureNow } from './stage';
 

@@ -1,6 +1,6 @@
 import type { Clip } from '../../../protocol/messages';
 import type { SpaceTimeData } from '../../../protocol/space-time';
-import type { Lit } from '../../why/lit';
+import type { Lit } from '../../state/why/lit';
 import type { Ink } from './colours';
 import type { Filter, LifeSpan, ModeSpan, Stop } from './rows';
 

@@ -1,7 +1,7 @@
 /** Draws the events of nodes in the space-time diagram. */
 import { POINT_KIND, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Tone } from '../../../protocol/messages';
-import type { Pen } from '../../export/pen';
+import type { Pen } from '../../../ui/pen';
 import { GUTTER_PX, HEAD_PX, sight, timeToY, type Lens } from './geometry';
 import type { Picture } from './picture';
 import { breaksOf, flightsIn, localRuns, pointAt, pointsIn, toneAt } from './rows';

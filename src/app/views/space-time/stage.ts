@@ -2,10 +2,10 @@
 import { create } from 'zustand';
 import type { SpaceTimeData } from '../../../protocol/space-time';
 import type { Mark } from '../../../protocol/messages';
-import { controller } from '../../run/controller';
-import { isThere } from '../../run/nodes';
-import { NONE, useLab, type LabState } from '../../run/store';
-import { useWhy } from '../../why/why-store';
+import { controller } from '../../state/run/controller';
+import { isThere } from '../../state/run/nodes';
+import { NONE, useLab, type LabState } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
 import { readInk } from './colours';
 import {
   clampTopUs,

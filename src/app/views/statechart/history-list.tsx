@@ -1,9 +1,9 @@
 import { memo } from 'react';
 import type { ModeChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
-import { WhyButton } from '../../why/why-button';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { WhyButton } from '../why-button';
 import { rowsAround, type PastChange } from './history';
 import { modeWord } from './last-change';
 import styles from './statechart.module.css';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { NONE, useLab } from '../../run/store';
+import { NONE, useLab } from '../../state/run/store';
 import { chooseMachine, concerns, firstOf, lastMoved, nameOf, type Found, type MachineRef } from './choose';
 import { MachineBody } from './machine-body';
 import { useMachines } from './machines';

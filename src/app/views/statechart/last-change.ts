@@ -1,6 +1,6 @@
 /** The last event of a machine: its effect on the drawing, and its words. Pure. */
 import type { ChartEdge, ModeChange, ModeChart } from '../../../protocol/messages';
-import { formatMoment } from '../../format';
+import { formatMoment } from '../../../ui/format';
 import { edgeKey } from './parts';
 
 /** The highlighted edges. */

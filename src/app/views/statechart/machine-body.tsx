@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { MachineView, ModeChart, NodeDetails } from '../../../protocol/messages';
-import { useSize } from '../../charts/use-size';
-import { formatSince, formatSpan } from '../../format';
-import { useInspection } from '../../panels/use-inspection';
-import { useLab } from '../../run/store';
+import { useSize } from '../../../ui/use-size';
+import { formatSince, formatSpan } from '../../../ui/format';
+import { useInspection } from '../../state/run/use-inspection';
+import { useLab } from '../../state/run/store';
 import { Chart, type Flash } from './chart';
 import { ChartInWords } from './chart-in-words';
 import type { Found } from './choose';

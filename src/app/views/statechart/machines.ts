@@ -2,8 +2,8 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { Opened } from '../../../protocol/messages';
-import { controller } from '../../run/controller';
-import { NONE, useLab, type LabState } from '../../run/store';
+import { controller } from '../../state/run/controller';
+import { NONE, useLab, type LabState } from '../../state/run/store';
 import type { Found } from './choose';
 
 interface Survey {

@@ -2,9 +2,9 @@ import { useEffect, useId, useState } from 'react';
 import { counted } from '../../../scenario/wording';
 import type { Axis } from '../../../scenario/axis';
 import { Button } from '../../../ui/button';
-import { firstValues, readAxis, sizeProblem, startSweep, stopSweep, useSweep } from '../../compare/sweeps';
-import { knobSpec } from '../../panels/knob-spec';
-import { NONE, useLab } from '../../run/store';
+import { firstValues, readAxis, sizeProblem, startSweep, stopSweep, useSweep } from './sweeps';
+import { knobSpec } from '../../state/run/knob-spec';
+import { NONE, useLab } from '../../state/run/store';
 import styles from './sweep.module.css';
 
 /** The form fields for one knob. */

@@ -1,8 +1,8 @@
 import { counted } from '../../../scenario/wording';
-import { formatReading } from '../../charts/ticks';
-import { titleOf, valueWords } from '../../compare/knob-differences';
-import { openPoint } from '../../compare/sweeps';
-import { useLab } from '../../run/store';
+import { formatReading } from '../../charts/panel/ticks';
+import { titleOf, valueWords } from '../comparison/knob-differences';
+import { openPoint } from './sweeps';
+import { useLab } from '../../state/run/store';
 import { pointWords, type Shown } from './shown';
 import styles from './sweep.module.css';
 

@@ -1,9 +1,9 @@
 import { useRef } from 'react';
-import { bandPath, pathOf } from '../../charts/path';
-import { formatValueTick, shareOf, valueScale } from '../../charts/ticks';
-import { useSize } from '../../charts/use-size';
-import { titleOf, valueWords } from '../../compare/knob-differences';
-import { useLab } from '../../run/store';
+import { bandPath, pathOf } from '../../charts/panel/path';
+import { formatValueTick, shareOf, valueScale } from '../../charts/panel/ticks';
+import { useSize } from '../../../ui/use-size';
+import { titleOf, valueWords } from '../comparison/knob-differences';
+import { useLab } from '../../state/run/store';
 import { PointMark } from './point-mark';
 import { extentOf, type Shown } from './shown';
 import styles from './sweep.module.css';

@@ -1,6 +1,6 @@
 import { counted } from '../../../scenario/wording';
-import { formatReading } from '../../charts/ticks';
-import { openPoint, type Point } from '../../compare/sweeps';
+import { formatReading } from '../../charts/panel/ticks';
+import { openPoint, type Point } from './sweeps';
 import { pointWords, type Shown } from './shown';
 import styles from './sweep.module.css';
 

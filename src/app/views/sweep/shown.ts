@@ -1,7 +1,7 @@
 /** The data for the pictures of a sweep. */
-import { titleOf, valueWords } from '../../compare/knob-differences';
-import type { Point, Sweep } from '../../compare/sweeps';
-import { useLab } from '../../run/store';
+import { titleOf, valueWords } from '../comparison/knob-differences';
+import type { Point, Sweep } from './sweeps';
+import { useLab } from '../../state/run/store';
 
 /** A sweep with the figure to show, and the format of this figure. */
 export interface Shown {

@@ -1,5 +1,5 @@
 import type { Votes, VotesPicture } from '../../../nodes/voting/shown';
-import { formatNumber } from '../../format';
+import { formatNumber } from '../../../ui/format';
 import { usePictures } from '../cluster/use-pictures';
 import { Aside, Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';

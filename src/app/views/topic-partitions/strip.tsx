@@ -1,4 +1,4 @@
-import { cssPercent, formatNumber } from '../../format';
+import { cssPercent, formatNumber } from '../../../ui/format';
 import { NodeName } from '../rows/node-name';
 import { CELLS, crowdsOf, lagOf, placeOf, stretchesOf, type Copy, type Strip as StripData } from './strips';
 import styles from './topic-partitions.module.css';

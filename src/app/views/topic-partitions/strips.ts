@@ -2,7 +2,7 @@
 import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/shown';
 import type { Glance } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
-import { formatNumber } from '../../format';
+import { formatNumber } from '../../../ui/format';
 
 /** The copy of a replica that is not the leader. */
 export interface Copy {

@@ -1,9 +1,9 @@
 import { Lock } from 'lucide-react';
 import { useMemo, useRef } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/shown';
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
-import { useLab } from '../../run/store';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';

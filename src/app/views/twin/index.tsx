@@ -1,8 +1,8 @@
 import { Button } from '../../../ui/button';
-import { Canvas } from '../../canvas/canvas';
-import { openTwin } from '../../compare/open';
-import { RunCaption } from '../../compare/run-caption';
-import { useLab } from '../../run/store';
+import { Canvas } from '../../diagram/canvas/canvas';
+import { openTwin } from '../comparison/open';
+import { RunCaption } from './run-caption';
+import { useLab } from '../../state/run/store';
 import { Empty } from '../frame';
 
 /** The topology of the pinned run at the time of the current run, under the same faults. */

@@ -1,9 +1,9 @@
 import type { Hop, Journey } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
-import { select } from '../../run/store';
-import { WhyButton } from '../../why/why-button';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { select } from '../../state/run/store';
+import { WhyButton } from '../why-button';
 import styles from './waterfall.module.css';
 import { sayHop } from './words';
 

@@ -1,6 +1,6 @@
 import type { Journey } from '../../../protocol/messages';
-import { formatMoment } from '../../format';
-import { controller } from '../../run/controller';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
 import styles from './waterfall.module.css';
 import { drawnHops, sayHop } from './words';
 

@@ -1,9 +1,9 @@
 import { useEffect, useRef, type CSSProperties, type KeyboardEvent } from 'react';
 import type { Hop, Journey } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { useSize } from '../../charts/use-size';
-import { controller } from '../../run/controller';
-import { useLab } from '../../run/store';
+import { useSize } from '../../../ui/use-size';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
 import { ticksIn } from '../role-timeline/window';
 import styles from './waterfall.module.css';
 import { drawnHops, heldUpUs, sayAttempt, sayHop, saySpan, SPAN } from './words';

@@ -3,7 +3,7 @@ import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '..
 import type { Glance } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { useBeatAbout } from '../../beats/about';
+import { useBeatAbout } from '../../state/beats/about';
 import { usePictures } from '../cluster/use-pictures';
 import { Loading } from '../frame';
 import { Key } from './key';

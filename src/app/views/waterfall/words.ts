@@ -1,6 +1,6 @@
 /** Describes journeys in words, and chooses the calls to draw. Pure. */
 import type { Hop, HopEnd, Journey } from '../../../protocol/messages';
-import { formatSpan } from '../../format';
+import { formatSpan } from '../../../ui/format';
 
 /** The type of a hop that stands for a span of a trace. */
 export const SPAN = 'span';

@@ -9,7 +9,7 @@ import { part, runSystem, systemOf, team } from '../../../labs/testing/own-syste
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { viewOf } from '../../../run/measuring/view';
+import { viewOf } from '../../../run/metrics/view';
 import type { KnobValues } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';

@@ -13,7 +13,7 @@ import type { Lanes, Parts, Shares } from './tries';
 import type { Values } from './values';
 import type { Vessel } from './vessel';
 
-/** Each is drawn by the folder of its name in `app/instruments`. */
+/** Each is drawn by the folder of its name in `app/diagram/instruments`. */
 export type Instrument =
   // One in a line, in the order of the alphabet.
   | Attempts

@@ -5,7 +5,7 @@ import { openLab } from '../../../labs/testing/open-lab';
 import { play } from '../../../run/beats/play';
 import { showFace } from '../../../run/cards/faces';
 import { showInsides, type Instrument } from '../../../run/cards/insides';
-import { countOf } from '../../../run/measuring/metrics-of';
+import { countOf } from '../../../run/metrics/metrics-of';
 import { beatsOf } from '../../../scenario/beats';
 import { builtIn } from '../../../scenario/parts';
 import { loadInsides } from '../../insides';

@@ -6,7 +6,7 @@ import { stateOf } from '../../../kernel/kinds';
 import { US_PER_S } from '../../../kernel/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
-import { viewOf } from '../../../run/measuring/view';
+import { viewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
 import { lacksOf } from '../../../scenario/lacks';
 import { builtIn } from '../../../scenario/parts';

@@ -7,7 +7,7 @@ import { showFace } from '../../../run/cards/faces';
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { viewOf } from '../../../run/measuring/view';
+import { viewOf } from '../../../run/metrics/view';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadLab } from '../../../labs/index';
 import { runFor } from '../../../labs/testing/runs';
-import { viewOf } from '../../../run/measuring/view';
+import { viewOf } from '../../../run/metrics/view';
 import { loadAllParts } from '../../../scenario/parts';
 
 await loadAllParts();

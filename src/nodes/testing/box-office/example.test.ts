@@ -6,7 +6,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
 import { showInsides } from '../../../run/cards/insides';
 import { createLog } from '../../../run/history/log';
-import { viewOf } from '../../../run/measuring/view';
+import { viewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
 import type { KnobValues } from '../../../scenario/build';
 import type { Catalogue } from '../../../scenario/catalogue';

@@ -1,5 +1,0 @@
-/** Made by `build/kinds.ts`. */
-declare module 'virtual:kind-specs' {
-  const specs: [name: string, spec: import('../../drawing/kinds').KindSpec][];
-  export default specs;
-}

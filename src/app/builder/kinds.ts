@@ -1,7 +1,0 @@
-import specs from 'virtual:kind-specs';
-import type { Kinds } from '../../drawing/kinds';
-
-const byName = new Map(specs);
-
-/** The specs of all kinds, as plain data. */
-export const kinds: Kinds = { kind: (name) => byName.get(name) };

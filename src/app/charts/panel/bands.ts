@@ -1,0 +1,71 @@
+/** Computes the position of fault bands in a chart, and which of their labels have enough space. */
+import type { Clip } from '../../../protocol/messages';
+import { isMoment } from '../time-axis/range';
+import type { Range } from './ranges';
+
+/** A band in pixels of the plot, from its left edge. */
+interface Band {
+  id: string;
+  x: number;
+  width: number;
+  /** The meaning of the band. */
+  words: string;
+  /** The band has no end yet. */
+  open: boolean;
+  /** The label; null when there is no space for it. */
+  label: { text: string; row: number } | null;
+}
+
+const LABEL_LETTER = 5.8;
+const LABEL_GAP = 6;
+const LEAST_WIDTH = 2;
+/** A label is left out when there is space for fewer letters. */
+const LEAST_LETTERS = 9;
+
+/**
+ * The bands for all inputs of the user within a time range, ordered by their start. An input without a duration, such
+ * as a changed knob, is a line. A label begins at the start of its band, in the first row where it overlaps no other
+ * label. It stays inside the chart and is shortened if necessary.
+ * @param headUs the provisional end of faults that are still open
+ * @param rows the number of label rows for which the chart has space
+ */
+export function layoutBands(
+  clips: readonly Clip[],
+  range: Range,
+  width: number,
+  headUs: number,
+  rows: number,
+): Band[] {
+  const pixels = (us: number): number => (us * width) / (range.toUs - range.fromUs);
+  const taken = Array.from({ length: rows }, () => -Infinity);
+  return clips
+    .map((clip) => ({
+      clip,
+      fromUs: Math.max(range.fromUs, clip.input.atUs),
+      toUs: Math.min(
+        range.toUs,
+        isMoment(clip) ? clip.input.atUs : (clip.endsAtUs ?? Math.max(headUs, clip.input.atUs)),
+      ),
+    }))
+    .filter(({ fromUs, toUs }) => fromUs <= range.toUs && toUs >= range.fromUs)
+    .sort((a, b) => a.fromUs - b.fromUs)
+    .map(({ clip, fromUs, toUs }) => {
+      const x = pixels(fromUs - range.fromUs);
+      const text = shortened(clip.words, Math.floor((width - x - LABEL_GAP) / LABEL_LETTER));
+      const row = text === '' ? -1 : taken.findIndex((until) => until <= x);
+      if (row >= 0) taken[row] = x + LABEL_GAP + text.length * LABEL_LETTER;
+      return {
+        id: clip.input.id,
+        words: clip.words,
+        x,
+        width: Math.max(LEAST_WIDTH, pixels(toUs - fromUs)),
+        open: !isMoment(clip) && clip.endsAtUs === null,
+        label: row < 0 ? null : { text, row },
+      };
+    });
+}
+
+function shortened(words: string, letters: number): string {
+  if (words.length <= letters) return words;
+  return letters < LEAST_LETTERS ? '' : `${words.slice(0, letters - 1).trimEnd()}…`;
+}

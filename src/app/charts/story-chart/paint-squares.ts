@@ -1,0 +1,172 @@
+/** Draws the columns or the level of the chart, and the ghost of the other run around them. */
+import { numberAt, written } from '../../state/beats/line';
+import type { Palette } from '../../../ui/colours';
+import { pixelOf } from './axis';
+import { squares } from './layout';
+import type { Bar, Picture } from './picture';
+
+/** Opacity of the time after the playhead. */
+export const FAINT = 0.3;
+export const DASHES = [4, 3];
+const ANSWERED_ALPHA = 0.7;
+
+export function paintColumns(
+  to: CanvasRenderingContext2D,
+  bars: readonly Bar[],
+  { stack, pitch, axis: range, width, heights: { axis }, showsLosses, isOwn, sinceUs, level }: Picture,
+  ink: Palette,
+  alpha: number,
+): void {
+  const { unit } = stack;
+  const wide = pitch - (pitch < 4 ? 0 : pitch < 10 ? 1 : Math.min(4, pitch / 5));
+  const [good, open, usual, bad] = [new Path2D(), new Path2D(), new Path2D(), new Path2D()];
+  for (const { atUs, up, down, undecided } of bars) {
+    const x = pixelOf(range, width, atUs);
+    const rows = { above: 0, below: 0 };
+    const add = (path: Path2D, side: keyof typeof rows, count: number, inset = 0): void => {
+      for (let i = 0; i < count; i++) {
+        const row = rows[side]++;
+        const y = side === 'above' ? axis - (row + 1) * unit : axis + 2 + row * unit;
+        path.rect(x + inset, y + inset, wide - 2 * inset, unit - 1 - 2 * inset);
+      }
+    };
+    add(good, 'above', squares(up, stack.up));
+    if (!level) add(atUs < sinceUs ? usual : bad, 'below', squares(down, stack.down));
+    // An undecided request may end on either side.
+    const waiting = squares(undecided, stack.up);
+    const below = isOwn ? 0 : Math.floor(waiting / 2);
+    add(open, 'above', waiting - below, 0.5);
+    add(open, 'below', below, 0.5);
+  }
+  to.lineWidth = 1;
+  to.globalAlpha = alpha * (showsLosses ? FAINT : ANSWERED_ALPHA);
+  to.fillStyle = ink.acc;
+  to.fill(good);
+  to.strokeStyle = ink.ink3;
+  to.stroke(open);
+  to.fillStyle = ink.bad;
+  to.globalAlpha = alpha * FAINT;
+  to.fill(usual);
+  to.globalAlpha = alpha;
+  to.fill(bad);
+  to.globalAlpha = 1;
+}
+
+/** The edge of a level, from the axis and back to it. */
+function levelPath(bars: readonly Bar[], picture: Picture): Path2D {
+  const { axis, width, pitch, heights } = picture;
+  const path = new Path2D();
+  for (const [i, { atUs, down }] of bars.entries()) {
+    const [x, y] = [pixelOf(axis, width, atUs), depthOf(down, picture)];
+    if (i === 0) {
+      path.moveTo(x, heights.axis + 1);
+      path.lineTo(x, y);
+    }
+    path.lineTo(x + pitch, y);
+    if (i === bars.length - 1) path.lineTo(x + pitch, heights.axis + 1);
+  }
+  return path;
+}
+
+function depthOf(value: number, { level, heights }: Picture): number {
+  const share = level && level.top > 0 ? value / level.top : 0;
+  return heights.axis + 1 + share * (heights.bottom - heights.axis - 6);
+}
+
+/** A level as an area: grey down to the usual, and harm below that. */
+export function paintLevel(
+  to: CanvasRenderingContext2D,
+  bars: readonly Bar[],
+  picture: Picture,
+  ink: Palette,
+  alpha: number,
+): void {
+  const { level, axis, width, heights, sinceUs, subject } = picture;
+  if (!level) return;
+  const path = levelPath(bars, picture);
+  to.globalAlpha = 0.45 * alpha;
+  to.fillStyle = ink.ink3;
+  to.fill(path);
+  const x = subject.beat === 'price' ? 0 : Math.min(width, pixelOf(axis, width, sinceUs));
+  to.save();
+  to.clip(path);
+  to.globalAlpha = 0.9 * alpha;
+  to.fillStyle = ink.bad;
+  to.fillRect(x, depthOf(level.usual, picture), width - x, heights.all);
+  to.restore();
+  to.globalAlpha = 1;
+}
+
+/** The outline of the other run: of its harm, or of its answers where it has no figure of harm. */
+export function ghostPath(picture: Picture): Path2D {
+  const { ghost, subject, stack, pitch, axis: range, width, heights } = picture;
+  if (picture.level) return levelPath(ghost, picture);
+  const path = new Path2D();
+  const isUp = subject.ghost?.counted === null;
+  const highest = heights.axis - heights.top;
+  for (const [i, { atUs, up, down }] of ghost.entries()) {
+    const x = Math.round(pixelOf(range, width, atUs)) - 0.5;
+    const y =
+      heights.axis +
+      1.5 +
+      (isUp
+        ? -Math.min(highest, squares(up, stack.up) * stack.unit + 2)
+        : squares(down, stack.down) * stack.unit);
+    if (i === 0) path.moveTo(x, heights.axis + 1);
+    path.lineTo(x, y);
+    path.lineTo(Math.round(x + pitch) - 0.5, y);
+    if (i === ghost.length - 1) path.lineTo(Math.round(x + pitch) - 0.5, heights.axis + 1);
+  }
+  return path;
+}
+
+/** The total and the setting of the other run, right of its end. */
+export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+  const { ghost, subject, axis, width, heights, pitch, endUs, shownUs } = picture;
+  const last = ghost.at(-1);
+  const { staged } = subject;
+  if (!last) return;
+  const { counted, name } = subject.ghost ?? { counted: null, name: 'without the mend' };
+  // The same moment as in the line.
+  const total =
+    counted &&
+    staged &&
+    numberAt(staged, staged.before, 'total', Math.max(staged.now.atUs, Math.min(shownUs, staged.endUs)));
+  // Two runs without harm have nothing to compare.
+  if (total === 0 && picture.now.every(({ down }) => down === 0)) return;
+  // A run that plays on pushes the name before it.
+  const end = Math.max(last.atUs + axis.columnUs, endUs > last.atUs + 2 * axis.columnUs ? endUs : 0);
+  const x = pixelOf(axis, width, end) + Math.min(14, pitch + 2);
+  const room = width - x;
+  to.font = `500 12px ${ink.sans}`;
+  // A name that would be cut off is left out.
+  if (name.split(' ').some((word) => to.measureText(word).width > room)) return;
+  let y = heights.axis + 17;
+  const inset = room > 110 ? 24 : 0;
+  if (inset > 0) {
+    to.strokeStyle = ink.ink2;
+    to.setLineDash(DASHES);
+    to.strokeRect(x + 0.5, y - 11.5, 16, 12);
+    to.setLineDash([]);
+  }
+  to.fillStyle = ink.ink2;
+  to.font = `650 15px ${ink.sans}`;
+  if (total !== null && !Number.isNaN(total)) {
+    to.fillText(written(total), x + inset, y);
+    y += 14;
+  }
+  to.font = `500 ${inset > 0 ? '13' : '12'}px ${ink.sans}`;
+  for (const row of rowsOf(to, name, room - inset)) {
+    to.fillText(row, x + inset, y);
+    y += 13;
+  }
+}
+
+function rowsOf(to: CanvasRenderingContext2D, text: string, room: number): string[] {
+  return text.split(' ').reduce<string[]>((rows, word) => {
+    const longer = `${rows.at(-1) ?? ''} ${word}`;
+    return rows.length > 0 && to.measureText(longer).width <= room
+      ? [...rows.slice(0, -1), longer]
+      : [...rows, word];
+  }, []);
+}

@@ -1,0 +1,274 @@
+/** Draws the chart on its canvas. */
+import { readPalette, type Palette } from '../../../ui/colours';
+import { layoutBands } from '../panel/bands';
+import { formatTimeTick, timeTicks } from '../panel/ticks';
+import { pixelOf } from './axis';
+import { bandsFor } from './faults';
+import { FAILED, type Lane, type LanePoint } from './lanes';
+import { laneBox, SLIM } from './layout';
+import { DASHES, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
+import type { Picture } from './picture';
+
+export interface Ink extends Palette {
+  /** A faint ground for what the user did. */
+  you2: string;
+}
+
+/** The colours in force. To be read anew when the theme changes. */
+export function readInk(): Ink {
+  const you2 = getComputedStyle(document.documentElement).getPropertyValue('--youbg').trim();
+  return { ...readPalette(), you2 };
+}
+
+const LABEL_GAP = 10;
+const LETTER = 6.2;
+
+export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+  const { width, heights, now, ahead, lanes } = picture;
+  const boxes = lanes.map((_, i) => laneBox(i, lanes.length, heights));
+  const ghost = ghostPath(picture);
+  to.clearRect(0, 0, width, heights.all);
+  paintFaults(to, picture, ink);
+  paintLines(to, [heights.axis, ...boxes.map(({ foot }) => foot)], width, ink);
+  to.fillStyle = ink.ink3;
+  to.globalAlpha = 0.18;
+  to.fill(ghost);
+  to.save();
+  // The column of the playhead is only begun.
+  to.beginPath();
+  to.rect(0, 0, ahead.length > 0 ? width : pixelOf(picture.axis, width, picture.playheadUs), heights.all);
+  to.clip();
+  for (const paintHarm of [paintColumns, paintLevel]) {
+    paintHarm(to, now, picture, ink, 1);
+    paintHarm(to, ahead, picture, ink, FAINT);
+  }
+  to.restore();
+  // A dark rim keeps the ghost in sight on the harm.
+  to.globalAlpha = 0.7;
+  to.strokeStyle = ink.ground;
+  to.lineWidth = 3.5;
+  to.stroke(ghost);
+  to.globalAlpha = 1;
+  dashed(to, ghost, ink.ink);
+  paintAnswer(to, picture, ink);
+  for (const [i, { spec, now: lane, ahead: later, ghost: other }] of lanes.entries()) {
+    const box = laneBox(i, lanes.length, heights);
+    // A line that hardly moves stays beside its name.
+    const least =
+      lane.unit === '%' ? 0 : Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity));
+    const top = Math.max(lane.top, later?.top ?? 0, other?.top ?? 0, 2 * least);
+    if (other) dashed(to, linePath(other.line, placeIn(box, top, picture), other.steps), ink.ink2);
+    const colour = spec === FAILED ? ink.bad : ink.acc;
+    paintLane(to, { ...lane, top }, box, picture, colour, 1);
+    if (later) paintLane(to, { ...later, top }, box, picture, colour, FAINT);
+  }
+  paintKey(to, picture, ink);
+  paintGhostName(to, picture, ink);
+  paintTimes(to, picture, ink);
+}
+
+function dashed(to: CanvasRenderingContext2D, path: Path2D, colour: string): void {
+  to.strokeStyle = colour;
+  to.lineWidth = 1.25;
+  to.setLineDash(DASHES);
+  to.stroke(path);
+  to.setLineDash([]);
+}
+
+function paintLines(to: CanvasRenderingContext2D, at: readonly number[], width: number, ink: Ink): void {
+  to.fillStyle = ink.line;
+  for (const y of at) to.fillRect(0, Math.round(y), width, 1);
+}
+
+/** A band for each fault, with its name above the columns. */
+function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+  const { clips, told, axis, width, headUs, heights, subject } = picture;
+  // The newest one is called as the line calls it. In a slim chart that must fit on one side of its band.
+  const fits = (words: string): boolean => heights !== SLIM || words.length * LETTER < 0.4 * width;
+  const named = bandsFor(clips).map((clip, i) => {
+    if (subject.trouble) return { ...clip, words: i === 0 ? subject.trouble : '' };
+    const together = heights === SLIM ? clips.filter(({ input }) => input.atUs === clip.input.atUs) : [];
+    if (together.length > 1) return { ...clip, words: `${together.length} faults` };
+    return told?.aboutInput === clip.input.id && fits(told.deed) ? { ...clip, words: told.deed } : clip;
+  });
+  const height = heights.foot - heights.band;
+  const end = pixelOf(axis, width, picture.endUs);
+  let taken = 0;
+  to.font = `650 12px ${ink.sans}`;
+  const bands = layoutBands(named, axis, width, headUs, 1);
+  const ground = new Path2D();
+  for (const { id, x, width: wide } of bands) {
+    // A knob that a beat turns is its trouble, and lasts.
+    const isTurned =
+      subject.staged && clips.some(({ input, endsAtUs }) => input.id === id && endsAtUs === null);
+    ground.rect(x, heights.band, isTurned ? Math.max(wide, pixelOf(axis, width, headUs) - x) : wide, height);
+  }
+  to.fillStyle = ink.you2;
+  to.fill(ground);
+  for (const { x, label, words } of bands) {
+    to.fillStyle = ink.you;
+    // Its line begins below the name of an earlier fault.
+    const top = heights === SLIM && x < taken ? heights.top : heights.band;
+    // A fault that began before the axis does has no beginning here.
+    if (x > 0) to.fillRect(x - 1, top, 2, heights.foot - top);
+    // A fitted axis has little room after its last fault, whose whole name then stands before it.
+    const text = heights === SLIM ? words : label?.text;
+    if (!text) continue;
+    const wideWords = to.measureText(text).width + 2 * LABEL_GAP;
+    // While the playhead would run through the name, the name stands before its band, or else after the playhead,
+    // with a line that leads to it.
+    const isHit =
+      (end >= x && end - picture.pitch < x + wideWords) || (heights === SLIM && x + wideWords > width);
+    const left = !isHit ? x : x - wideWords >= taken ? x - wideWords : end;
+    if (left < taken || (left === end && end < x) || (left === end && left + wideWords - LABEL_GAP > width))
+      continue;
+    if (left > x) to.fillRect(x, heights.band + 6, left - x + LABEL_GAP / 2, 1);
+    to.fillText(text, left + LABEL_GAP, heights.band + 10);
+    taken = Math.max(x, left + wideWords - LABEL_GAP);
+  }
+}
+
+/** The first answer of the system to the newest fault: a tick below the axis with its words, where there is room. */
+function paintAnswer(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+  const { told, axis, width, heights, ghost } = picture;
+  if (!told?.answer || ghost.length > 0 || picture.subject.beat || heights === SLIM) return;
+  const { atUs, text } = told.answer;
+  const x = Math.round(pixelOf(axis, width, atUs));
+  if (x < 0 || x >= width) return;
+  const wide = text.length * LETTER + 16;
+  // Losses in the way of the words are more important than the words.
+  if (x + wide > width || hasLosses(picture, x, x + wide)) return;
+  to.fillStyle = ink.ink3;
+  to.fillRect(x, heights.axis + 2, 1, 20);
+  to.font = `450 12px ${ink.sans}`;
+  to.fillStyle = ink.ink2;
+  to.fillText(text, x + 8, heights.axis + 18);
+}
+
+function hasLosses({ axis, width, now, ahead }: Picture, fromX: number, toX: number): boolean {
+  return [...now, ...ahead].some(({ atUs, down, undecided }) => {
+    const x = pixelOf(axis, width, atUs);
+    return down + undecided / 2 >= 1 && x > fromX && x < toX;
+  });
+}
+
+type Box = ReturnType<typeof laneBox>;
+
+function placeIn({ foot, rise }: Box, top: number, { axis, width }: Picture) {
+  return ({ sec, value }: LanePoint): [x: number, y: number] => [
+    pixelOf(axis, width, sec * 1e6),
+    foot - 1 - (Math.min(value, top) / (top || 1)) * (rise - 2),
+  ];
+}
+
+function paintLane(
+  to: CanvasRenderingContext2D,
+  lane: Lane,
+  box: Box,
+  picture: Picture,
+  colour: string,
+  alpha: number,
+): void {
+  const { foot, rise } = box;
+  const place = placeIn(box, lane.top, picture);
+  to.save();
+  to.beginPath();
+  to.rect(0, foot - rise - 1, picture.width, rise + 2);
+  to.clip();
+  to.strokeStyle = to.fillStyle = colour;
+  if (lane.edge.length > 0) {
+    to.globalAlpha = 0.2 * alpha;
+    to.fill(linePath(lane.edge, place, lane.steps, foot));
+    to.globalAlpha = 0.75 * alpha;
+    to.lineWidth = 1;
+    to.stroke(linePath(lane.edge, place, lane.steps));
+  }
+  to.globalAlpha = alpha;
+  to.lineWidth = 2;
+  to.lineJoin = 'round';
+  to.stroke(linePath(lane.line, place, lane.steps));
+  to.restore();
+}
+
+/**
+ * A line with a gap where there is no value.
+ * @param foot closes each part down to there, to be filled
+ */
+function linePath(
+  points: readonly LanePoint[],
+  place: (point: LanePoint) => [x: number, y: number],
+  steps: boolean,
+  foot?: number,
+): Path2D {
+  const path = new Path2D();
+  let last: [x: number, y: number] | null = null;
+  const close = (): void => {
+    if (last !== null && foot !== undefined) path.lineTo(last[0], foot);
+    last = null;
+  };
+  for (const point of points) {
+    if (Number.isNaN(point.value)) {
+      close();
+      continue;
+    }
+    const [x, y] = place(point);
+    if (last === null) path.moveTo(x, foot ?? y);
+    else if (steps) path.lineTo(x, last[1]);
+    path.lineTo(x, y);
+    last = [x, y];
+  }
+  close();
+  return path;
+}
+
+/** Requests that have waited for less time need no word. */
+const LONG_US = 700_000;
+
+/** Beside the newest columns: the word for the grey outlines. */
+function paintKey(
+  to: CanvasRenderingContext2D,
+  { axis, width, now, ahead, heights, endUs }: Picture,
+  ink: Ink,
+): void {
+  const isWaiting = now.some(
+    ({ atUs, undecided }) => undecided > 0 && atUs + axis.columnUs < endUs - LONG_US,
+  );
+  if (ahead.length > 0 || !isWaiting) return;
+  const x = Math.round(pixelOf(axis, width, endUs)) + 8;
+  const text = ['no answer yet', 'waiting'].find((one) => x + 12 + one.length * LETTER <= width);
+  if (text === undefined) return;
+  to.strokeStyle = to.fillStyle = ink.ink3;
+  to.lineWidth = 1;
+  to.strokeRect(x + 0.5, heights.axis - 12.5, 6, 6);
+  to.font = `450 12px ${ink.sans}`;
+  to.fillText(text, x + 12, heights.axis - 5);
+}
+
+/** @returns the pixels that its words take */
+function paintFlag(to: CanvasRenderingContext2D, { axis, width, heights, flag }: Picture, ink: Ink) {
+  if (!flag) return null;
+  const x = pixelOf(axis, width, flag.atUs);
+  to.font = `650 12px ${ink.sans}`;
+  const wide = to.measureText(flag.text).width;
+  const left = Math.max(0, Math.min(width - wide, x - wide / 2));
+  to.fillStyle = ink.you;
+  to.fill(new Path2D(`M${x} ${heights.foot - 8}l5 8h-10z`));
+  to.fillText(flag.text, left, heights.times);
+  return { left, right: left + wide };
+}
+
+function paintTimes(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+  const { axis, width, heights } = picture;
+  const taken = paintFlag(to, picture, ink);
+  to.fillStyle = ink.ink3;
+  to.font = `450 12px ${ink.sans}`;
+  for (const sec of timeTicks(axis, Math.max(2, Math.floor(width / (heights === SLIM ? 70 : 150))))) {
+    const x = pixelOf(axis, width, sec * 1e6);
+    const text = formatTimeTick(sec);
+    const half = (text.length * LETTER) / 2;
+    if (taken && x + 2 * half > taken.left && x - 2 * half < taken.right) continue;
+    to.textAlign = x < half ? 'left' : x > width - half ? 'right' : 'center';
+    to.fillText(text, x, heights.times);
+  }
+  to.textAlign = 'left';
+}

@@ -1,0 +1,186 @@
+/** Everything that is drawn, with its place. */
+import type { Clip, Story, Told } from '../../../protocol/messages';
+import type { ChartSpec } from '../../../scenario/types';
+import type { Range } from '../panel/ranges';
+import type { Axis } from './axis';
+import { columnsOf } from './columns';
+import { FAILED, failedLane, figureLane, MOST_LANES, timeLane, whileAnswered, type Lane } from './lanes';
+import { stackFor, type Heights, type Stack } from './layout';
+import { endOf, type StoryShot } from './shot';
+import type { Subject } from './subject';
+
+/** One column as it is drawn. */
+export interface Bar {
+  atUs: number;
+  up: number;
+  down: number;
+  undecided: number;
+  /** Failed requests, where the harm is something else. They get a lane. */
+  failed: number;
+}
+
+export interface Picture {
+  width: number;
+  heights: Heights;
+  axis: Axis;
+  /** Width of a column. */
+  pitch: number;
+  stack: Stack;
+  subject: Subject;
+  /** The harm is the lab's own, and not the failed requests. */
+  isOwn: boolean;
+  /** The harm is a level or a time. It is an area, and only what lies above the usual is harm. */
+  level: { top: number; usual: number } | null;
+  /** What is counted before this time is usual, and no harm. */
+  sinceUs: number;
+  now: readonly Bar[];
+  /** Columns after the playhead, as they were seen before. */
+  ahead: readonly Bar[];
+  /** Columns of the other run of a beat, from the press to the end. */
+  ghost: readonly Bar[];
+  lanes: readonly { spec: ChartSpec; now: Lane; ahead: Lane | null; ghost: Lane | null }[];
+  clips: readonly Clip[];
+  headUs: number;
+  playheadUs: number;
+  /** The time of the line, which may be newer than the columns. */
+  shownUs: number;
+  /** The end of the column in which the playhead stands. */
+  endUs: number;
+  /** The newest deed and the first answer of the system, in words. */
+  told: Told | null;
+  /** Somebody points at the lost requests in the line: all others are pale. */
+  showsLosses: boolean;
+  /** A moment that is named among the times. */
+  flag?: { atUs: number; text: string };
+}
+
+interface Around extends Pick<
+  Picture,
+  'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses' | 'shownUs' | 'flag'
+> {
+  shot: StoryShot;
+  /** The beats lead the visitor: the response time is its median alone. */
+  isGuided: boolean;
+}
+
+export function pictureOf({ shot, isGuided, ...around }: Around): Picture {
+  const { axis, story, subject, ahead: later } = shot;
+  const isOwn = countsOwn(story, subject);
+  // The lanes begin before the axis, so that their lines come in from its edge; and with them the columns.
+  const between = (of: Story | null | undefined, fromUs: number, toUs: number): Bar[] =>
+    (of ? barsOf(of, isOwn) : []).filter(
+      ({ atUs }) => atUs >= Math.max(fromUs, axis.fromUs) && atUs < Math.min(toUs, axis.toUs),
+    );
+  const endUs = endOf(story);
+  const future = later?.story === story ? null : later?.story;
+  const [now, ahead] = [between(story, 0, Infinity), between(future, endUs, Infinity)];
+  const { counted } = subject;
+  const ghostSpan = ghostSpanOf(shot);
+  const isLevel = isOwn && counted?.stat !== 'count';
+  const ghost = ghostSpan
+    ? between(shot.ghost, isLevel ? 0 : ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2)
+    : [];
+  const all = [...now, ...ahead];
+  const share = isOwn ? 0 : 1 / 2;
+  const most = {
+    up: Math.max(0, ...all.map(({ up, undecided }) => up + undecided * (1 - share))),
+    down: Math.max(0, ...[...all, ...ghost].map(({ down, undecided }) => down + undecided * share)),
+  };
+  const pitch = (around.width * story.columns.columnUs) / (axis.toUs - axis.fromUs);
+  const sinceUs = isOwn ? story.harm.sinceUs : 0;
+  // The price of a cure is there before the press: the other run tells what is usual.
+  const calm = (ghost.length > 0 ? ghost : now).filter(({ atUs }) => atUs + axis.columnUs <= sinceUs);
+  return {
+    ...around,
+    axis,
+    pitch,
+    stack: stackFor(isLevel ? { ...most, down: 0 } : most, pitch, around.heights, isOwn),
+    subject,
+    isOwn,
+    level: isLevel ? levelOf(calm, most.down, sinceUs <= shot.atUs) : null,
+    sinceUs,
+    now,
+    ahead,
+    ghost,
+    playheadUs: shot.atUs,
+    endUs,
+    lanes: shownLanes(shot, { future, ghostSpan, isGuided, isOwn }),
+  };
+}
+
+function ghostSpanOf({ subject: { staged, unmended }, atUs }: StoryShot): Range | null {
+  if (staged) return { fromUs: staged.now.atUs, toUs: Math.min(staged.endUs, Math.max(staged.toldUs, atUs)) };
+  return unmended ? { fromUs: unmended.fromUs, toUs: Math.min(unmended.toUs, atUs) } : null;
+}
+
+/** The usual level is one that few of the calm columns exceed. It takes a small part of the room. */
+function levelOf(calm: readonly Bar[], highest: number, isTroubled: boolean): Picture['level'] {
+  const levels = calm.map(({ down }) => down).sort((a, b) => a - b);
+  const usual = levels[Math.floor(levels.length * 0.9)] ?? highest;
+  return { top: isTroubled ? Math.max(highest, 2 * usual) : 6 * highest, usual };
+}
+
+interface LaneNeeds extends Pick<Around, 'isGuided'>, Pick<Picture, 'isOwn'> {
+  future: Story | null | undefined;
+  ghostSpan: Range | null;
+}
+
+function shownLanes(shot: StoryShot, { future, ghostSpan, isGuided, isOwn }: LaneNeeds): Picture['lanes'] {
+  const { story, subject, axis } = shot;
+  const lanesOf = (of: Story | null | undefined): Lane[] => {
+    if (!of) return [];
+    const lanes = of.lanes.map((data, i) => {
+      const spec = subject.lanes[i];
+      if (spec && i > 0) return figureLane(spec, data);
+      const lines = isGuided ? data.lines.slice(0, 1) : data.lines;
+      return whileAnswered(timeLane({ ...data, lines }), columnsOf(of.columns));
+    });
+    return [...lanes, failedLane(barsOf(of, isOwn), of.columns.columnUs)];
+  };
+  const [nows, aheads, ghosts] = [
+    lanesOf(story),
+    lanesOf(future),
+    lanesOf(subject.unmended ? null : shot.ghost),
+  ];
+  const lanes = [...subject.lanes, FAILED].flatMap((spec, i) => {
+    const [now, ahead] = [nows[i], after(aheads[i], endOf(story))];
+    const ghost = ghostSpan && until(after(ghosts[i], ghostSpan.fromUs), ghostSpan.toUs);
+    return now ? [{ spec, now, ahead, ghost }] : [];
+  });
+  const hasFailed = barsOf(story, isOwn).some(({ atUs, failed }) => failed > 0 && atUs >= axis.fromUs);
+  const isRepeated = ({ spec }: (typeof lanes)[number]): boolean =>
+    hasFailed && spec.series[0]?.metric === 'errorsPerSec';
+  const [others, failed] = [lanes.slice(0, -1).filter((lane) => !isRepeated(lane)), lanes.slice(-1)];
+  // Where room is short, failures take the place of the lab's own figure, and of nothing else.
+  const hasRoom = others.length < MOST_LANES || others.at(-1)?.spec.id !== 'hit-ratio';
+  return hasFailed && hasRoom ? [...others.slice(0, MOST_LANES - 1), ...failed] : others;
+}
+
+/** Outside the beats, failed requests are the harm when the user's fault has done no other. */
+function countsOwn({ harm }: Story, { staged }: Subject): boolean {
+  const isFailing = harm.sinceUs < Infinity && harm.failed.some((count) => count > 0);
+  return harm.own !== null && (staged !== null || harm.total > 0 || !isFailing);
+}
+
+function barsOf({ columns, harm }: Story, isOwn: boolean): Bar[] {
+  return columnsOf(columns).map(({ atUs, answered, undecided }, i) => {
+    const failed = harm.failed[i] ?? 0;
+    const down = (isOwn ? harm.own?.[i] : undefined) ?? failed;
+    if (isOwn && harm.opposite) return { atUs, up: harm.opposite[i] ?? 0, down, undecided: 0, failed: 0 };
+    return { atUs, up: answered, down, undecided, failed: isOwn ? failed : 0 };
+  });
+}
+
+/** The part of a lane after a time, from the last value before it on. */
+function after(lane: Lane | undefined, us: number): Lane | null {
+  if (!lane) return null;
+  const cut = (points: Lane['line']): Lane['line'] =>
+    points.slice(Math.max(0, points.findIndex(({ sec }) => sec * 1e6 >= us) - 1));
+  return { ...lane, line: cut(lane.line), edge: cut(lane.edge) };
+}
+
+/** The line of a lane up to a time, without its band. */
+function until(lane: Lane | null, us: number): Lane | null {
+  const line = lane?.line.filter(({ sec }) => sec * 1e6 <= us) ?? [];
+  return lane && { ...lane, line, edge: [], top: Math.max(0, ...line.map(({ value }) => value || 0)) };
+}

@@ -1,0 +1,60 @@
+/** Computes the range, steps, rows and marks of the timeline. */
+import type { Clip, Mark } from '../../../protocol/messages';
+
+const LEAST_US = 20_000_000;
+/** Marks that are closer than this share of the timeline are drawn as one. */
+const MARK_SHARE = 1 / 240;
+
+/**
+ * The range of the timeline, from 0 to somewhat after the end of the run. It grows in steps, so that the timeline
+ * does not move all the time.
+ */
+export function rangeOf(headUs: number): number {
+  let range = LEAST_US;
+  while (range < headUs * 1.02) range *= 1.5;
+  return range;
+}
+
+/** The time for one press of an arrow key, about 1/200 of the timeline. */
+export function stepOf(rangeUs: number): number {
+  return Math.max(10_000, Math.round(rangeUs / 200));
+}
+
+/**
+ * Tells whether an input is shown as a moment and not as a bar. This applies to inputs without a duration and to
+ * permanent changes of a knob.
+ */
+export function isMoment({ input, endsAtUs }: Clip): boolean {
+  return (input.action === 'set' && input.untilUs === null) || endsAtUs === input.atUs;
+}
+
+/**
+ * The clips with their rows. Overlapping clips are in different rows, and the number of rows is as small as possible.
+ */
+export function rowsOf(clips: readonly Clip[]): { clip: Clip; row: number }[] {
+  const ends: number[] = [];
+  return clips
+    .filter((clip) => !isMoment(clip))
+    .map((clip) => {
+      const free = ends.findIndex((end) => end <= clip.input.atUs);
+      const row = free < 0 ? ends.length : free;
+      ends[row] = clip.endsAtUs ?? Infinity;
+      return { clip, row };
+    });
+}
+
+/** The marks with different positions. If several marks have the same position, the most serious one stays. */
+export function thinMarks(marks: readonly Mark[], rangeUs: number): Mark[] {
+  const kept: Mark[] = [];
+  for (const mark of marks) {
+    if (mark.kind === 'note' || mark.kind === 'epoch' || mark.moved?.change.routine) continue;
+    const last = kept[kept.length - 1];
+    if (!last || mark.atUs - last.atUs > rangeUs * MARK_SHARE) kept.push(mark);
+    else if (weight(mark) > weight(last)) kept[kept.length - 1] = mark;
+  }
+  return kept;
+}
+
+function weight(mark: Mark): number {
+  return { note: 0, epoch: 0, mode: 1, life: 2, broken: 3 }[mark.kind];
+}

@@ -1,0 +1,61 @@
+import { ViewportPortal } from '@xyflow/react';
+import { useEffect } from 'react';
+import { classes } from '../../../ui/classes';
+import type { Picture } from '../layout/types';
+import { useLab } from '../../state/run/store';
+import { THUMB } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import { ActionButtons } from './action-buttons';
+import styles from './action-bar.module.css';
+import { useBarPlace } from './bar-place';
+import { middlePoint, touch } from './geometry';
+import type { Cable } from './scene';
+import { showsState } from './shows-state';
+
+const LEAST_WIDTH = 560;
+const LINK_BAR = { width: 264, height: 36 };
+
+/** The actions for the selected thing, beside it. The bar never moves the picture. */
+export function ActionBar({ picture, cables }: { picture: Picture; cables: readonly Cable[] }) {
+  const selection = useLab((state) => state.selection);
+  // The state of a server needs room beside its bar, and the letter needs the same room.
+  const isTight = useLab(
+    (state) => showsState(state) && (state.step !== null || picture.width < LEAST_WIDTH),
+  );
+  const place = useMedia(THUMB) || isTight ? null : placeFor(selection, picture, cables);
+  const isAtThing = place !== null;
+  useEffect(() => {
+    useBarPlace.setState({ isAtThing });
+    return () => {
+      useBarPlace.setState({ isAtThing: false });
+    };
+  }, [isAtThing]);
+  if (!place || !selection || selection.kind === 'message') return null;
+  return (
+    <ViewportPortal>
+      <div
+        className={classes(styles.place, place.x + place.width < LINK_BAR.width && styles.atEdge)}
+        style={{ transform: `translate(${place.x}px, ${place.y}px)`, width: place.width }}
+      >
+        <ActionButtons about={selection} />
+      </div>
+    </ViewportPortal>
+  );
+}
+
+function placeFor(
+  selection: ReturnType<typeof useLab.getState>['selection'],
+  { cards, width, height }: Picture,
+  cables: readonly Cable[],
+): { x: number; y: number; width: number } | null {
+  if (selection?.kind === 'node') return cards.find(({ nodes }) => nodes.includes(selection.id))?.bar ?? null;
+  if (selection?.kind !== 'link') return null;
+  const cable = cables.find(({ a, b }) => a === selection.from && b === selection.to);
+  if (!cable) return null;
+  const middle = middlePoint(cable.curves);
+  const clamp = (value: number, most: number): number => Math.max(0, Math.min(most, value));
+  const x = clamp(middle.x - LINK_BAR.width / 2, width - LINK_BAR.width);
+  const y = clamp(middle.y + 14, height - LINK_BAR.height);
+  const covers = cards.some((card) => touch(card, { x, y, ...LINK_BAR }));
+  return covers ? null : { x, y, width: LINK_BAR.width };
+}

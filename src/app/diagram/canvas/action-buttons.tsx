@@ -1,0 +1,231 @@
+import {
+  ChevronLeft,
+  CircleQuestionMark,
+  Ellipsis,
+  Hourglass,
+  Link2,
+  MailX,
+  OctagonX,
+  Power,
+  Unplug,
+  Zap,
+  type LucideIcon,
+} from 'lucide-react';
+import { useState, type MouseEvent } from 'react';
+import { Tip } from '../../../ui/tip';
+import { classes } from '../../../ui/classes';
+import { act } from '../../state/actions/action';
+import { CRASH_HELP, KILL_HELP } from '../../state/down-words';
+import { part } from '../../state/loading/part';
+import { useLab, type Selection } from '../../state/run/store';
+import { askWhy } from '../../state/why/ask-why';
+import styles from './action-bar.module.css';
+import { openActionMenu } from './open-menu';
+import { showsState } from './shows-state';
+
+type Thing = Exclude<Selection, { kind: 'message' }>;
+
+const MainValues = part('The state', async () => (await import('./main-values')).MainValues, {
+  waiting: null,
+});
+
+interface Choice {
+  title: string;
+  /** Shown on a phone, where the bar is as high as a thumb. */
+  Icon: LucideIcon;
+  /** What follows the title on a phone. */
+  of?: string;
+  help?: string;
+  /** The reason why it cannot be done now. */
+  refusal?: string | null;
+  run: () => void;
+}
+
+/** The actions of a node or a link, always in the same order. *Slow* and *Lose some* open their choices in place. */
+export function ActionButtons({ about }: { about: Thing }) {
+  const hasValues = useLab(showsState);
+  return about.kind === 'node' ? (
+    <>
+      {hasValues && <MainValues id={about.id} />}
+      <NodeButtons key={about.id} id={about.id} />
+    </>
+  ) : (
+    <LinkButtons key={`${about.from} ${about.to}`} from={about.from} to={about.to} />
+  );
+}
+
+function NodeButtons({ id }: { id: string }) {
+  const face = useLab((state) => state.faces[id]);
+  const [slow, setSlow] = useState(false);
+  if (!face) return null;
+  const isDown = face.life === 'down';
+  const down = isDown ? `${id} is down.` : null;
+  if (slow && !isDown) {
+    const by = (factor: number): Choice => ({
+      title: `×${factor}`,
+      Icon: Hourglass,
+      run: () => {
+        act('slow', id, factor)();
+        setSlow(false);
+      },
+    });
+    return (
+      <Bar
+        about={`How slow is ${id}?`}
+        asks="How slow?"
+        choices={[by(2), by(5), by(20)]}
+        onBack={() => {
+          setSlow(false);
+        }}
+      />
+    );
+  }
+  const choices: Choice[] = [
+    isDown
+      ? {
+          title: 'Restart',
+          Icon: Power,
+          help: 'It starts again from what is on its disk.',
+          run: act('restart', id),
+        }
+      : { title: 'Crash', Icon: Zap, help: CRASH_HELP, run: act('crash', id) },
+    { title: 'Kill', of: 'process', Icon: OctagonX, help: KILL_HELP, refusal: down, run: act('kill', id) },
+    face.slow > 1
+      ? { title: 'Full speed', Icon: Hourglass, refusal: down, run: act('heal', id) }
+      : {
+          title: 'Slow',
+          Icon: Hourglass,
+          refusal: down,
+          run: () => {
+            setSlow(true);
+          },
+        },
+    face.isolated
+      ? { title: 'Reconnect', Icon: Link2, run: act('heal', id) }
+      : { title: 'Cut off', Icon: Unplug, run: act('isolate', id) },
+    { title: 'Why?', Icon: CircleQuestionMark, run: () => void askWhy({ about: 'node', node: id }) },
+  ];
+  return <Bar about={id} choices={choices} onMore={menuOf({ kind: 'node', id })} />;
+}
+
+function LinkButtons({ from, to }: { from: string; to: string }) {
+  const both = useLab(
+    (state) => state.opened?.links.some((link) => link.from === to && link.to === from) === true,
+  );
+  const [open, setOpen] = useState<'slow' | 'lose' | null>(null);
+  const target = both ? `${from}<->${to}` : `${from}->${to}`;
+  const back = (): void => {
+    setOpen(null);
+  };
+  const choose = (title: string, action: string, value: number): Choice => ({
+    title,
+    Icon: action === 'loss' ? MailX : Hourglass,
+    run: () => {
+      act(action, target, value)();
+      back();
+    },
+  });
+  if (open === 'slow') {
+    const choices = [50, 200, 1000].map((ms) => choose(`+${ms} ms`, 'latency', ms * 1000));
+    return <Bar about="How much later do messages arrive?" asks="Later by" choices={choices} onBack={back} />;
+  }
+  if (open === 'lose') {
+    const choices = [5, 20, 50].map((percent) => choose(`${percent} %`, 'loss', percent / 100));
+    return <Bar about="How many messages are lost?" asks="How many?" choices={choices} onBack={back} />;
+  }
+  return (
+    <Bar
+      about={`${from} ${both ? '↔' : '→'} ${to}`}
+      choices={[
+        { title: 'Cut', Icon: Unplug, run: act('cut', target) },
+        {
+          title: 'Slow',
+          Icon: Hourglass,
+          run: () => {
+            setOpen('slow');
+          },
+        },
+        {
+          title: 'Lose some',
+          Icon: MailX,
+          run: () => {
+            setOpen('lose');
+          },
+        },
+        { title: 'Restore', Icon: Link2, run: act('restore', target) },
+      ]}
+      onMore={menuOf({ kind: 'link', from, to })}
+    />
+  );
+}
+
+function menuOf(about: Thing) {
+  return (event: MouseEvent): void => {
+    const { left, bottom } = event.currentTarget.getBoundingClientRect();
+    openActionMenu(about, left, bottom);
+  };
+}
+
+interface BarProps {
+  about: string;
+  label?: string;
+  choices: readonly Choice[];
+  /** The question that the choices answer, in a few words. */
+  asks?: string;
+  onMore?: (event: MouseEvent) => void;
+  onBack?: () => void;
+}
+
+export function Bar({ about, label = about, choices, asks, onMore, onBack }: BarProps) {
+  return (
+    <div className={styles.bar} data-action-bar role="toolbar" aria-label={label}>
+      {onBack && (
+        <button type="button" className={styles.icon} aria-label="Back" onClick={onBack}>
+          <ChevronLeft size={16} aria-hidden="true" />
+        </button>
+      )}
+      {asks !== undefined && <span className={styles.asks}>{asks}</span>}
+      {choices.map(({ title, Icon, of, help, refusal, run }, i) => {
+        const isFirst = i === 0 && !onBack;
+        const named = isFirst ? about : of;
+        const tip = refusal ?? help;
+        const refused = typeof refusal === 'string';
+        const button = (
+          <button
+            // By place, so that the focus stays when Crash becomes Restart.
+            key={i}
+            type="button"
+            className={classes(isFirst && styles.first)}
+            aria-disabled={refused || undefined}
+            onClick={refused ? undefined : run}
+          >
+            <Icon size={20} aria-hidden="true" />
+            <span>
+              {title}
+              {named !== undefined && <span className={styles.named}> {named}</span>}
+            </span>
+          </button>
+        );
+        return tip !== undefined ? (
+          <Tip key={i} text={tip}>
+            {button}
+          </Tip>
+        ) : (
+          button
+        );
+      })}
+      {onMore && (
+        <button
+          type="button"
+          className={styles.icon}
+          aria-label={`More actions: ${about}`}
+          aria-haspopup="menu"
+          onClick={onMore}
+        >
+          <Ellipsis size={20} aria-hidden="true" />
+          <span className={styles.named}>More</span>
+        </button>
+      )}
+    </div>
+  );
+}

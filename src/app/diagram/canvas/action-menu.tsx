@@ -1,0 +1,55 @@
+import { useEffect, useState } from 'react';
+import type { NodeDetails } from '../../../protocol/messages';
+import type { ActionGroup } from '../../state/actions/action';
+import { linkActions, messageActions, nodeActions } from '../../state/actions/actions';
+import { MenuAt } from '../../state/loading/menus';
+import { controller } from '../../state/run/controller';
+import { useLab, type Selection } from '../../state/run/store';
+import { useActionMenu } from './open-menu';
+
+/** The action menu of all views. A right-click, Shift+F10 or a long press opens it. */
+export function ActionMenu() {
+  const { about, x, y } = useActionMenu();
+  const groups = useGroups(about);
+  return (
+    <MenuAt
+      x={x}
+      y={y}
+      open={about !== null && groups.length > 0}
+      onOpen={(open) => {
+        if (!open) useActionMenu.setState({ about: null });
+      }}
+      groups={() =>
+        groups.map(({ title, actions }) => ({
+          title,
+          items: actions.map(({ refusal, ...action }) => {
+            const refused = typeof refusal === 'string';
+            return { ...action, note: refused ? refusal : undefined, disabled: refused };
+          }),
+        }))
+      }
+    />
+  );
+}
+
+/** The actions for an element. The actions of a node's kind appear when the worker has sent them. */
+function useGroups(about: Selection | null): ActionGroup[] {
+  const [details, setDetails] = useState<NodeDetails | null>(null);
+  const node = about?.kind === 'node' ? about.id : null;
+  const face = useLab((state) => (node === null ? undefined : state.faces[node]));
+  useEffect(() => {
+    if (node === null) return;
+    let ended = false;
+    void controller.look('inspect', { node }).then((found) => {
+      if (!ended) setDetails(found);
+    });
+    return () => {
+      ended = true;
+    };
+  }, [node]);
+  if (about === null) return [];
+  if (about.kind === 'link') return linkActions(about.from, about.to);
+  if (about.kind === 'node') return face ? nodeActions(face, details?.id === node ? details : null) : [];
+  const link = useLab.getState().opened?.links[about.link];
+  return link ? messageActions(link.from, link.to, about.number) : [];
+}

@@ -1,0 +1,41 @@
+import { ViewportPortal } from '@xyflow/react';
+import { Minimize2 } from 'lucide-react';
+import { classes } from '../../../ui/classes';
+import type { Picture } from '../layout/types';
+import { select } from '../../state/run/store';
+import styles from './canvas.module.css';
+import type { Box } from './geometry';
+
+const placed = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
+
+/** The frames of folded teams, and the headings of systems that stand side by side. */
+export function Backdrop({ picture: { frames, headings = [] } }: { picture: Picture }) {
+  return (
+    <ViewportPortal>
+      {frames
+        .filter(({ shape }) => shape !== 'ring')
+        .map((frame) => (
+          <div key={frame.group} className={styles.frame} style={placed(frame)}>
+            {frame.shape === 'open' && (
+              <button
+                type="button"
+                className={classes(styles.fold, 'nopan')}
+                aria-label={`Fold ${frame.group}`}
+                onClick={() => {
+                  select(null);
+                }}
+              >
+                <strong>{frame.group}</strong> ×{frame.nodes.length}
+                <Minimize2 size={14} aria-hidden="true" />
+              </button>
+            )}
+          </div>
+        ))}
+      {headings.map((heading) => (
+        <p key={heading.title} className={styles.heading} style={placed(heading)}>
+          <strong>{heading.title}</strong> <span>{heading.says}</span>
+        </p>
+      ))}
+    </ViewportPortal>
+  );
+}

@@ -1,0 +1,319 @@
+import '@xyflow/react/dist/base.css';
+import {
+  ReactFlow,
+  ReactFlowProvider,
+  useReactFlow,
+  useStore,
+  type EdgeChange,
+  type NodeChange,
+} from '@xyflow/react';
+import {
+  useCallback,
+  useEffect,
+  useMemo,
+  useRef,
+  type MouseEvent,
+  type ReactNode,
+  type RefObject,
+} from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Clip } from '../../../protocol/messages';
+import type { Opening } from '../../../scenario/types';
+import { CanOpen, toggleCard } from '../inside/open-cards';
+import { OpenedWires } from '../inside/opened-wires';
+import { useWish } from '../inside/use-wish';
+import { openClips } from '../../state/run/open-clips';
+import { select, useLab } from '../../state/run/store';
+import { ROOMY, WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import styles from './canvas.module.css';
+import { useFitRequests } from './fit';
+import type { Picture } from '../layout/types';
+import { ActionBar } from './action-bar';
+import { isLinkBetween } from './aimed';
+import { Backdrop } from './backdrop';
+import { useBarPlace } from './bar-place';
+import { useBlaming } from './blamed';
+import type { Box, Point } from './geometry';
+import { isPointed, nearestMessage, placeOfMenu, pointIn, thingAt } from './hit';
+import { NextLetter } from './letter';
+import type { LetterProps } from './letter/props';
+import { chooseMessage } from './letter/choose';
+import { LinkEdgeView, type LinkEdge } from './link-edge';
+import { MessageLayer } from './message-layer';
+import { NodeCard, type CardNode } from './node-card';
+import { worstOf } from './group-face';
+import { PartitionTool } from './partition';
+import { openActionMenu } from './open-menu';
+import { Faults } from './faults';
+import { useOverlay } from './overlay';
+import { sceneOf, type Scene } from './scene';
+import { SideContext, useSide, type Side } from './side';
+import { useSize, type Size } from '../../../ui/use-size';
+import { useLongPress } from './use-long-press';
+import { boxesOf, usePicture } from './use-picture';
+
+const nodeTypes = { card: NodeCard };
+const edgeTypes = { link: LinkEdgeView };
+/** A click selects a message within this distance, in pixels of the screen. */
+const MESSAGE_REACH = 14;
+
+interface CanvasProps {
+  /** The run that the canvas shows. The pinned run can only be looked at. */
+  side?: Side;
+  /** The caption that names the run, when two runs are visible. */
+  caption?: ReactNode;
+  /** The size of the lower left corner that something else covers. */
+  corner?: Size | null;
+  /** Ids of the nodes and groups that the canvas is limited to. */
+  cards?: readonly string[] | null;
+  /** The cards can be opened. `opening` is the first picture of the lab, when that is shown. */
+  opens?: { opening: Opening | null };
+  /** Is told how high the picture is. */
+  onHeight?: (height: number) => void;
+  /** Is told the picture, with the room that it was placed in. */
+  onPlaced?: (picture: Picture, room: Size) => void;
+}
+
+/** The topology: nodes, links and messages, and all actions on them by pointer and keyboard. */
+export function Canvas({ side = 'own', ...props }: CanvasProps) {
+  return (
+    <SideContext value={side}>
+      <ReactFlowProvider>
+        <CanOpen value={props.opens !== undefined}>
+          <Topology {...props} />
+        </CanOpen>
+      </ReactFlowProvider>
+    </SideContext>
+  );
+}
+
+function Topology(props: Omit<CanvasProps, 'side'>) {
+  const { caption, corner = null, cards = null, opens, onHeight, onPlaced } = props;
+  const own = useSide() === 'own';
+  const labId = useLab((state) => state.labId);
+  const room = useRef<HTMLDivElement>(null);
+  const size = useSize(room);
+  const wish = useWish(cards, opens);
+  const { picture: placed, dragged, drag, drop } = usePicture(labId, size, corner, wish);
+  const picture = useOverlay(({ instead }) => (instead?.of === placed ? instead.picture : placed));
+  const boxes = useMemo(() => boxesOf(picture), [picture]);
+  useEffect(() => {
+    onHeight?.(picture.height);
+  }, [onHeight, picture.height]);
+  useEffect(() => {
+    if (size) onPlaced?.(picture, size);
+  }, [onPlaced, picture, size]);
+  const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
+  const flow = useReactFlow();
+  // In a small window, fingers and the wheel scroll the page.
+  const wide = useMedia(WIDE);
+  const isRoomy = useMedia(ROOMY);
+  const whole = useRef<HTMLElement>(null);
+  useWholePicture(room, size, useSize(whole));
+  useBlaming(own);
+  const { scene, nodes, edges } = useGraph(picture, dragged);
+  const onNodesChange = useCallback(
+    (changes: NodeChange<CardNode>[]) => {
+      for (const change of changes) {
+        if (change.type === 'position' && change.position) {
+          if (change.dragging === false) drop(change.id, change.position);
+          else drag({ id: change.id, ...change.position });
+        } else if (change.type === 'select' && change.selected)
+          select({ kind: 'node', id: nodeBehind(picture, change.id) });
+      }
+    },
+    [drag, drop, picture],
+  );
+  const messageAt = (at: Point) => {
+    if (!own || !whole.current) return null;
+    const [{ x, y }, view] = [pointIn(whole.current, at), flow.getViewport()];
+    const found = { x: (x - view.x) / view.zoom, y: (y - view.y) / view.zoom };
+    return nearestMessage(scene, found, MESSAGE_REACH / view.zoom);
+  };
+  const onClick = (event: MouseEvent): boolean => {
+    const at = { x: event.clientX, y: event.clientY };
+    const found = messageAt(at);
+    if (found) void chooseMessage(found, at);
+    return found !== null;
+  };
+  const covered = useMemo(
+    () => corner && size && { x: 0, y: size.height - corner.height, ...corner },
+    [corner, size],
+  );
+  const menus = useMenus(picture, messageAt, paused);
+  return (
+    <section
+      ref={whole}
+      className={styles.canvas}
+      aria-label={own ? 'Topology' : 'Topology of the pinned run'}
+      {...(own && menus)}
+    >
+      {caption !== undefined && <div className={styles.caption}>{caption}</div>}
+      <div ref={room} className={styles.room} />
+      <MessageLayer picture={picture} scene={scene} boxes={boxes} />
+      <div className={styles.flow}>
+        <ReactFlow
+          nodes={nodes}
+          edges={edges}
+          nodeTypes={nodeTypes}
+          edgeTypes={edgeTypes}
+          onNodesChange={onNodesChange}
+          onEdgesChange={selectLink}
+          onEdgeClick={onClick}
+          onPaneClick={(event) => {
+            if (!onClick(event)) select(null);
+          }}
+          minZoom={0.5}
+          maxZoom={3}
+          nodesConnectable={false}
+          nodesDraggable={
+            own &&
+            wide &&
+            !picture.headings &&
+            !picture.isSparse &&
+            !(wish.opening?.columns ?? wish.opening?.rows)
+          }
+          panOnDrag={wide || picture.width > (size?.width ?? 0) + 1}
+          preventScrolling={isRoomy}
+          nodesFocusable={own}
+          edgesFocusable={own}
+          nodeDragThreshold={4}
+          deleteKeyCode={null}
+          selectionKeyCode={null}
+          multiSelectionKeyCode={null}
+          panActivationKeyCode={null}
+          zoomActivationKeyCode={null}
+          zoomOnDoubleClick={false}
+          onNodeDoubleClick={(_, { id }) => {
+            if (opens) toggleCard(id);
+          }}
+        >
+          <Backdrop picture={picture} />
+          {own && <ActionBar picture={picture} cables={scene.cables} />}
+        </ReactFlow>
+      </div>
+      {own && (
+        <>
+          {picture === placed && (
+            <MovedLetter scene={scene} boxes={boxes} picture={picture} corner={covered} />
+          )}
+          <Faults placed={placed} boxes={boxes} corner={covered} />
+          <PartitionTool boxes={boxes} />
+        </>
+      )}
+      <OpenedWires picture={picture} scene={scene} opened={wish.opened} />
+    </section>
+  );
+}
+
+/** The letter under pan and zoom. It leaves the headings, the covered corner and the action bar free. */
+function MovedLetter({ picture, corner, ...props }: LetterProps & { picture: Picture; corner: Box | null }) {
+  const bar = useLab(
+    ({ selection }) =>
+      picture.cards.find(({ nodes }) => selection?.kind === 'node' && nodes.includes(selection.id))?.bar,
+  );
+  const isAtThing = useBarPlace((place) => place.isAtThing);
+  const avoid = useMemo(
+    () => [...(picture.headings ?? []), ...(corner ? [corner] : []), ...(bar && isAtThing ? [bar] : [])],
+    [picture, corner, bar, isAtThing],
+  );
+  return <NextLetter {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
+}
+
+/** The handlers that open the menu of a node, a link or a message: by the other button, or by a long press. */
+function useMenus(
+  picture: Picture,
+  messageAt: (at: Point) => ReturnType<typeof nearestMessage>,
+  paused: boolean,
+) {
+  const open = (target: Element, at: Point, message: ReturnType<typeof messageAt>): void => {
+    const found = thingAt(target, paused ? message : null) ?? message;
+    if (found)
+      openActionMenu(
+        found.kind === 'node' ? { ...found, id: nodeBehind(picture, found.id) } : found,
+        at.x,
+        at.y,
+      );
+  };
+  const longPress = useLongPress((target, at) => {
+    open(target, at, messageAt(at));
+  });
+  const onContextMenu = (event: MouseEvent): void => {
+    const at = placeOfMenu(event);
+    event.preventDefault();
+    open(event.target as Element, at, isPointed(event) ? messageAt(at) : null);
+  };
+  return { onContextMenu, ...longPress };
+}
+
+/** The node that a card selects. For a group it is the member that is worst off, and the group then opens. */
+function nodeBehind({ cards }: Picture, id: string): string {
+  const { faces } = useLab.getState();
+  const members = cards.find((card) => card.id === id)?.nodes ?? [];
+  return worstOf(members.flatMap((member) => faces[member] ?? []))?.id ?? id;
+}
+
+function selectLink(changes: EdgeChange<LinkEdge>[]): void {
+  for (const change of changes) {
+    if (change.type !== 'select' || !change.selected) continue;
+    const [from = '', to = ''] = change.id.split(' ');
+    select({ kind: 'link', from, to });
+  }
+}
+
+/** The data for drawing the picture: the path of every link, and the nodes and links in the format of React Flow. */
+function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
+  const opened = useLab((state) => state.opened);
+  const selection = useLab((state) => state.selection);
+  const faults = useLab(useShallow(openClips));
+  const scene = useMemo<Scene>(() => sceneOf(opened?.links ?? [], picture), [opened, picture]);
+  const nodes = useMemo(() => {
+    const known = new Map(opened?.nodes.map((node) => [node.id, node]));
+    return picture.cards.flatMap(({ id, level, nodes: members, x, y, width, height }): CardNode[] => {
+      const node = known.get(members[0] ?? id);
+      if (!node) return [];
+      const { glyph, title, hasInside = false } = node;
+      const selected = selection?.kind === 'node' && members.includes(selection.id);
+      const position = dragged?.id === id ? { x: dragged.x, y: dragged.y } : { x, y };
+      const data = { glyph, title, level, members, hasInside };
+      const card = { id, type: 'card', position, width, height, selected, data } as const;
+      return members.length > 1
+        ? [{ ...card, draggable: false, ariaLabel: `Group ${id} of ${members.length}` }]
+        : [{ ...card, ariaLabel: `${title} ${id}` }];
+    });
+  }, [opened, picture, dragged, selection]);
+  const edges = useMemo(() => {
+    const cardOf = new Map(nodes.flatMap(({ id, data }) => data.members.map((member) => [member, id])));
+    return scene.cables
+      .filter(({ a, b }) => cardOf.has(a) && cardOf.has(b))
+      .map(({ a, b, curves, there, back }): LinkEdge => ({
+        id: `${a} ${b}`,
+        type: 'link',
+        source: cardOf.get(a) ?? a,
+        target: cardOf.get(b) ?? b,
+        selected: selection?.kind === 'link' && selection.from === a && selection.to === b,
+        data: { curves, links: [there, back] },
+        ariaLabel: [`Link between ${a} and ${b}`, ...faultsOn(faults, a, b)].join(': '),
+      }));
+  }, [scene, nodes, selection, faults]);
+  return { scene, nodes, edges };
+}
+
+/** The faults on the link between two nodes, in either direction, in words. */
+function faultsOn(faults: readonly Clip[], a: string, b: string): string[] {
+  return faults.filter(({ input }) => isLinkBetween(input.target, a, b)).map(({ words }) => words);
+}
+
+/**
+ * Shows the picture as it was placed, at its own size, whenever its room changes and when somebody asks for it.
+ * @param outer the size with the margins, which can change while the room keeps its size
+ */
+function useWholePicture(room: RefObject<HTMLElement | null>, size: Size | null, outer: Size | null) {
+  const { setViewport } = useReactFlow();
+  const asked = useFitRequests((requests) => requests.count);
+  useEffect(() => {
+    if (!room.current || !size) return;
+    void setViewport({ x: room.current.offsetLeft, y: room.current.offsetTop, zoom: 1 });
+  }, [room, setViewport, size, outer, asked]);
+}

@@ -1,0 +1,98 @@
+/** What a card says in the room that it has. Words that do not fit are left out whole, and its tip tells them. Pure. */
+import type { ShownFace, Tone } from '../../../protocol/messages';
+import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
+import { nameWidth } from '../layout/sizes';
+import type { Card } from '../layout/types';
+import { downWord } from '../../state/down-words';
+
+export type CardRoom = Pick<Card, 'id' | 'level' | 'width'>;
+
+/** Widths in the style sheet of cards. */
+const PX = { edges: 28, tileEdges: 6, glyph: 24, gap: 8, tally: 108, places: 62 };
+/** Widths of other type beside that of names. */
+const TYPE = { small: 0.72, number: 1.6, large: 1.85 };
+/** A few slow requests are no trouble: overdue ones count from this number on, and from this share of the answered. */
+const MANY = { count: 3, share: 0.05 };
+
+const smallWidth = (text: string): number => nameWidth(text) * TYPE.small;
+/** Short numbers count as three digits, so that words do not come and go with them. */
+const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidth('000'));
+
+/** A reading with no more digits than can be read while it changes. */
+export function readingOf(value: number | string, unit: string): string {
+  if (typeof value === 'string') return value;
+  return formatGlance(Number(value.toFixed(unit.startsWith('%') ? 0 : 1)));
+}
+
+/** The large number of a card with its unit, in full. */
+export function headlineWords({ headline: { value, unit } }: ShownFace): string {
+  const number = formatNumber(value);
+  return `${number} ${afterNumber(number, unit)}`;
+}
+
+/** The number of overdue requests of clients, when they are many; else 0. */
+export function manyOverdue({ tally }: ShownFace): number {
+  return tally && tally.overdue >= Math.max(MANY.count, MANY.share * tally.answered) ? tally.overdue : 0;
+}
+
+/** A fault in words, else the mode of the node, else how busy it is. */
+export function stateOf(face: ShownFace, fault: string): [text: string, tone: Tone] {
+  if (face.life === 'down') return [face.died === '' ? downWord(face) : face.died, 'muted'];
+  if (face.paused) return ['paused', 'chosen'];
+  if (face.isolated) return ['cut off', 'chosen'];
+  if (face.slow > 1) return [`slow ×${formatNumber(face.slow)}`, 'chosen'];
+  if (fault !== '') return [fault, 'chosen'];
+  if (face.getsOld) return ['old answers', 'warn'];
+  if (face.tally && face.leads === undefined) return ['last 10 s', 'muted'];
+  if (face.chip) return [face.chip.text + (face.tally ? ' · 10 s totals' : ''), face.chip.tone];
+  const [meter] = face.meters;
+  if (!meter) return ['', 'muted'];
+  const reading = readingOf(meter.text, meter.unit);
+  return [`${reading} ${afterNumber(reading, `${meter.unit} ${meter.label}`.trim())}`.trim(), 'muted'];
+}
+
+export function fitsState({ level, width }: CardRoom, { headline, tally }: ShownFace, text: string): boolean {
+  if (level === 'grid') return false;
+  if (level === 'name') return smallWidth(text) <= width - PX.tileEdges;
+  // A tile has four lines, and a long unit takes two.
+  if (level === 'tile')
+    return Math.max(smallWidth(text), tally ? 0 : smallWidth(headline.unit)) <= width - PX.tileEdges;
+  if (level !== 'line') return smallWidth(text) <= width - PX.edges;
+  const number = numberWidth(readingOf(headline.value, headline.unit)) * TYPE.number;
+  const beside = tally ? PX.tally : Math.max(number, smallWidth(headline.unit));
+  return smallWidth(text) <= width - PX.edges - PX.gap - beside;
+}
+
+/** The width of a large number beside its unit, which may take two lines. */
+function headlineWidth(value: string, unit: string): number {
+  const lines = Math.max(0.6 * smallWidth(unit), ...unit.split(' ').map(smallWidth));
+  return numberWidth(value) * TYPE.large + PX.gap + lines;
+}
+
+/** The place of the squares and their label: beside the number, in a line below it, or none. */
+export function placeOfSlots(
+  { level, width }: CardRoom,
+  { headline: { value, unit }, slots }: ShownFace,
+): 'beside' | 'below' | null {
+  if ((level !== 'full' && level !== 'plain') || !slots) return null;
+  const label = smallWidth(slots.label.replaceAll(/\d{1,2}/g, '00'));
+  const free = width - PX.edges;
+  if (headlineWidth(readingOf(value, unit), unit) + Math.max(PX.places, label) <= free) return 'beside';
+  return label + PX.places <= free ? 'below' : null;
+}
+
+/** Tells whether a headline, such as the name of a policy, needs smaller type. */
+export function isLong({ id, level, width }: CardRoom, value: string, unit: string): boolean {
+  const number = nameWidth(value) * TYPE.number;
+  if (level === 'tile') return number > width;
+  if (level === 'grid') return number > width - PX.gap - nameWidth(id);
+  if (level === 'line') return number > width - PX.edges - PX.glyph - PX.gap - nameWidth(id);
+  return value.length > 3 && headlineWidth(value, unit) > width - PX.edges;
+}
+
+/** The kind of a node, its state, and the meaning of its numbers. */
+export function tipOf(title: string, face: ShownFace, state: string): string {
+  if (face.life === 'down') return `${title}: ${state}.`;
+  if (face.tally) return `${title}. The numbers count the requests of the last 10 seconds.`;
+  return `${title}${state === '' ? '' : `: ${state}`}. Its number: ${face.headline.help}.`;
+}

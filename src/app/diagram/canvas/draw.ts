@@ -1,0 +1,299 @@
+/** Draws links, messages and flashes of a frame. The canvas shows only what was simulated. */
+import { LOOK, MESSAGE_STRIDE, type Traffic } from '../../../protocol/messages';
+import type { Pen } from '../../../ui/pen';
+import { formatNumber } from '../../../ui/format';
+import { curvePoint, headingOnTrack, placeOnTrack, type Curve, type Point } from './geometry';
+import { flightKey, type Lit } from '../../state/why/lit';
+import type { Palette } from '../../../ui/colours';
+import { drawLabels, type Label } from './link-labels';
+import { labelOf, sufferingOf, type Suffering } from './link-state';
+import { middleOf, type Cable, type Scene } from './scene';
+
+/** The data that is drawn in addition to the frame. */
+export interface View {
+  palette: Palette;
+  /** Smoothed number of requests per second on each link. */
+  rates: Float64Array;
+  paused: boolean;
+  /** The selected message, or null. */
+  chosen: { link: number; number: number } | null;
+  /** Nodes that are down: their links are dotted. */
+  down: ReadonlySet<string>;
+  zoom: number;
+  /** The elements that a chain of causes highlights, or null. */
+  lit: Lit | null;
+}
+
+/** A flash on the canvas. Its age runs from 0 to 1. */
+export interface ShownFlash {
+  kind: 'drop' | 'refuse' | 'timeout';
+  at: Point;
+  age: number;
+}
+
+const TAU = 2 * Math.PI;
+/** A link is one pixel wider each time its traffic doubles from this number of requests per second. */
+const RATE_UNIT = 10;
+const WIDEST = 5;
+
+/** The width of a link for its traffic. The legend shows the same scale. */
+export function widthOfRate(ratePerSec: number): number {
+  return 1.25 + Math.min(WIDEST, Math.log2(1 + ratePerSec / RATE_UNIT));
+}
+
+/** The strength of an idle link of a mesh, and the requests per second from which it has its full strength. */
+const MESH = { idle: 0.3, busyRate: 16 };
+
+/** Links of a mesh are faint unless they carry traffic, a fault or a label. */
+function strengthOf({ isInMesh }: Cable, state: Suffering, { detail }: Traffic): number {
+  const { rate, cutThere, cutBack } = state;
+  if (!isInMesh || cutThere || cutBack || labelOf(state, detail === 'flow') !== '') return 1;
+  return MESH.idle + (1 - MESH.idle) * Math.min(1, rate / MESH.busyRate);
+}
+
+export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View): void {
+  const flowing = frame.detail === 'flow';
+  const labels: Label[] = [];
+  for (const bundle of scene.bundles) {
+    const [cable] = bundle;
+    const state = sufferingOf(bundle, frame, view.rates);
+    const isDead = bundle.every(({ a, b }) => view.down.has(a) || view.down.has(b));
+    const links = view.lit?.links;
+    const lit = links ? bundle.some(({ there, back }) => links.has(there) || links.has(back)) : null;
+    context.globalAlpha =
+      lit === true ? 1 : Math.min(lit === false ? 0.3 : 1, strengthOf(cable, state, frame));
+    drawCable(context, cable, state, view.palette, { flowing, lit: lit === true, isDead });
+    const text = labelOf(state, flowing);
+    if (text === '') continue;
+    const isFault = labelOf(state, false) !== '';
+    labels.push({ text, at: curvePoint(middleOf(cable), 0.5), isFault, alpha: context.globalAlpha });
+  }
+  drawLabels(context, labels, scene.covered ?? [], view.palette);
+  context.globalAlpha = 1;
+}
+
+function drawCable(
+  context: Pen,
+  cable: Cable,
+  state: Suffering,
+  palette: Palette,
+  { flowing, lit, isDead }: Record<'flowing' | 'lit' | 'isDead', boolean>,
+): void {
+  const cut = state.cutThere || state.cutBack;
+  const middle = middleOf(cable);
+  context.lineWidth = widthOfRate(state.rate) + (lit ? 1.5 : 0);
+  context.strokeStyle = lit ? palette.you : flowing && state.rate > 0 ? palette.acc : palette.link;
+  if (isDead && !lit) {
+    context.lineWidth = 1.75;
+    context.strokeStyle = palette.line;
+  }
+  if (cut) context.setLineDash([5, 6]);
+  else if (isDead) context.setLineDash([3, 6]);
+  context.beginPath();
+  for (const { from, controlA, controlB, to } of cable.curves) {
+    context.moveTo(from.x, from.y);
+    context.bezierCurveTo(controlA.x, controlA.y, controlB.x, controlB.y, to.x, to.y);
+  }
+  context.stroke();
+  context.setLineDash([]);
+  if (state.delayUs > 0) dashMiddle(context, middle, palette);
+  if (cut) drawCut(context, middle, state, palette);
+}
+
+/** Draws a dashed part in the middle of a slowed link. */
+function dashMiddle(context: Pen, curve: Curve, palette: Palette): void {
+  context.strokeStyle = palette.you;
+  context.lineWidth = 3;
+  context.setLineDash([3, 5]);
+  context.beginPath();
+  for (let i = 0; i <= 20; i++) {
+    const { x, y } = curvePoint(curve, 0.3 + (0.4 * i) / 20);
+    if (i === 0) context.moveTo(x, y);
+    else context.lineTo(x, y);
+  }
+  context.stroke();
+  context.setLineDash([]);
+}
+
+/**
+ * Draws a gap with a mark. It is in the middle when both directions are cut, and otherwise nearer to the end that
+ * receives nothing.
+ */
+function drawCut(context: Pen, curve: Curve, { cutThere, cutBack }: Suffering, palette: Palette): void {
+  const at = curvePoint(curve, cutThere && cutBack ? 0.5 : cutThere ? 0.64 : 0.36);
+  context.fillStyle = palette.ground;
+  context.beginPath();
+  context.arc(at.x, at.y, 11, 0, TAU);
+  context.fill();
+  cross(context, at, 5, palette.you, 2.5);
+}
+
+function cross(context: Pen, at: Point, size: number, colour: string, width: number): void {
+  context.strokeStyle = colour;
+  context.lineWidth = width;
+  context.lineCap = 'round';
+  context.beginPath();
+  context.moveTo(at.x - size, at.y - size);
+  context.lineTo(at.x + size, at.y + size);
+  context.moveTo(at.x + size, at.y - size);
+  context.lineTo(at.x - size, at.y + size);
+  context.stroke();
+  context.lineCap = 'butt';
+}
+
+/** The share of its way that a message has covered. */
+export function shareOfWay(frame: Traffic, row: number): number {
+  const base = row * MESSAGE_STRIDE;
+  const sentUs = frame.messages[base + 2] ?? 0;
+  const span = (frame.messages[base + 3] ?? 0) - sentUs;
+  return span > 0 ? (frame.position.us - sentUs) / span : 1;
+}
+
+const LOOKS = Object.keys(LOOK).length;
+/** The least distance of two marks, and the length of a link that has no room for arrowheads. */
+const APART = 10;
+const SHORT_TRACK = 110;
+/** Nearer to a card, half of a mark would be under it. */
+const AT_CARD = 4;
+
+export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: View): void {
+  const at = { x: 0, y: 0 };
+  const rows = frame.messages.length / MESSAGE_STRIDE;
+  const taken = new Map<number, number[]>();
+  for (let row = 0; row < rows; row++) {
+    const base = row * MESSAGE_STRIDE;
+    const link = frame.messages[base] ?? 0;
+    const track = scene.tracks[link];
+    if (!track) continue;
+    const share = shareOfWay(frame, row);
+    placeOnTrack(track, share, at);
+    const look = frame.messages[base + 4] ?? 0;
+    const count = frame.messages[base + 5] ?? 1;
+    const isSmall = scene.labelled?.has(link) === true;
+    // Marks that look the same and would cover each other are one.
+    const [kind, place] = [link * LOOKS + look, share * track.length];
+    const places = taken.get(kind) ?? [];
+    const isClear = Math.min(place, track.length - place) >= AT_CARD;
+    if (count > 1 || (isClear && places.every((other) => Math.abs(other - place) >= APART))) {
+      taken.set(kind, [...places, place]);
+      drawMark(context, at, look, count, view.palette, isSmall);
+      if (view.paused && !isSmall && count === 1 && look !== LOOK.control && track.length > SHORT_TRACK)
+        arrowhead(context, at, headingOnTrack(track, share), view.palette);
+    }
+    const { chosen } = view;
+    const number = frame.messages[base + 1] ?? 0;
+    const marked = chosen?.link === link && chosen.number === number;
+    if (marked || view.lit?.flights.has(flightKey(link, number)) === true) ring(context, at, view.palette);
+  }
+}
+
+/** Draws a message. Requests are filled and replies are hollow. Errors also have another shape. */
+function drawMark(
+  context: Pen,
+  at: Point,
+  look: number,
+  count: number,
+  palette: Palette,
+  isSmall: boolean,
+): void {
+  const radius = count > 1 ? 6 + Math.min(8, Math.log2(count) * 1.4) : isSmall ? 4 : 4.6;
+  context.lineWidth = isSmall ? 1.5 : 2;
+  if (look === LOOK.control) {
+    disc(context, at, 2.2, palette.ink3, null);
+    return;
+  }
+  if (look === LOOK.failure || look === LOOK.refusal) {
+    const colour = look === LOOK.failure ? palette.bad : palette.warn;
+    diamond(context, at, radius + 1, colour, palette.ground);
+    if (look === LOOK.refusal) bar(context, at, colour);
+  } else if (look === LOOK.reply) disc(context, at, radius, palette.ground, palette.acc);
+  else disc(context, at, radius, palette.acc, null);
+  if (count > 1) {
+    context.font = `650 12px ${palette.sans}`;
+    context.textAlign = 'center';
+    context.textBaseline = 'middle';
+    context.fillStyle = palette.ink;
+    context.fillText(`×${formatNumber(count)}`, at.x, at.y - radius - 8);
+  }
+}
+
+function disc(context: Pen, at: Point, radius: number, fill: string, stroke: string | null): void {
+  context.beginPath();
+  context.arc(at.x, at.y, stroke === null ? radius : radius - 1, 0, TAU);
+  context.fillStyle = fill;
+  context.fill();
+  if (stroke === null) return;
+  context.strokeStyle = stroke;
+  context.stroke();
+}
+
+function diamond(context: Pen, at: Point, size: number, stroke: string, fill: string): void {
+  context.beginPath();
+  context.moveTo(at.x, at.y - size);
+  context.lineTo(at.x + size, at.y);
+  context.lineTo(at.x, at.y + size);
+  context.lineTo(at.x - size, at.y);
+  context.closePath();
+  context.fillStyle = fill;
+  context.fill();
+  context.strokeStyle = stroke;
+  context.stroke();
+}
+
+function bar(context: Pen, at: Point, colour: string): void {
+  context.fillStyle = colour;
+  context.fillRect(at.x - 2.5, at.y - 1, 5, 2);
+}
+
+/** Draws an arrowhead for the direction, for displays without motion. */
+function arrowhead(context: Pen, at: Point, heading: number, palette: Palette): void {
+  const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
+  const tip = { x: at.x + cos * 12, y: at.y + sin * 12 };
+  context.strokeStyle = palette.ink2;
+  context.lineWidth = 1.5;
+  context.beginPath();
+  context.moveTo(tip.x - cos * 4 + sin * 3.5, tip.y - sin * 4 - cos * 3.5);
+  context.lineTo(tip.x, tip.y);
+  context.lineTo(tip.x - cos * 4 - sin * 3.5, tip.y - sin * 4 + cos * 3.5);
+  context.stroke();
+}
+
+function ring(context: Pen, at: Point, palette: Palette): void {
+  context.beginPath();
+  context.arc(at.x, at.y, 10, 0, TAU);
+  context.strokeStyle = palette.you;
+  context.lineWidth = 2;
+  context.stroke();
+}
+
+/**
+ * Draws the end of a message. The mark of a dropped message is a fading cross, a refused message bounces back, and a
+ * timeout drains.
+ */
+export function drawFlash(context: Pen, flash: ShownFlash, palette: Palette): void {
+  const { kind, at, age } = flash;
+  context.globalAlpha = 1 - age;
+  if (kind === 'drop') cross(context, { x: at.x, y: at.y + age * 14 }, 5, palette.bad, 2.5);
+  else if (kind === 'refuse') {
+    const bounced = { x: at.x - 16 * age, y: at.y - 26 * Math.sin(age * Math.PI) };
+    diamond(context, bounced, 5.5, palette.warn, palette.ground);
+    bar(context, bounced, palette.warn);
+  } else {
+    context.beginPath();
+    context.moveTo(at.x, at.y);
+    context.arc(at.x, at.y, 5, -TAU / 4, -TAU / 4 + TAU * (1 - age));
+    context.closePath();
+    context.fillStyle = palette.warn;
+    context.fill();
+  }
+  context.globalAlpha = 1;
+}
+
+/** The word beside the draining circles of a node. */
+export function nameTimeouts(context: Pen, at: Point, palette: Palette): void {
+  context.font = `550 12px ${palette.sans}`;
+  context.fillStyle = palette.warn;
+  context.textAlign = 'right';
+  context.textBaseline = 'middle';
+  context.fillText('timeout', at.x - 9, at.y);
+}

@@ -1,0 +1,72 @@
+/** The face of a folded group: the sum of its members, and the worst that is to be said of one. */
+import type { ShownFace } from '../../../protocol/messages';
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+/** A share is the mean of the members, a time that of the slowest one, and all else their sum, which needs every part. */
+function combined(faces: readonly ShownFace[], first: ShownFace): ShownFace['headline'] {
+  const { unit, help } = first.headline;
+  const parts = faces
+    .filter(({ headline }) => headline.unit === unit)
+    .flatMap(({ headline: { value } }) => (typeof value === 'number' ? [value] : []));
+  const values = parts.filter((value) => Number.isFinite(value));
+  if (values.length === 0) return first.headline;
+  if (unit.startsWith('%'))
+    return { value: sum(values) / values.length, unit, help: `${help}, as the mean of all members` };
+  if (/^m?s\b/.test(unit))
+    return { value: Math.max(...values), unit, help: `${help}, of the slowest member` };
+  return { value: sum(parts), unit, help: `${help}, of all members together` };
+}
+
+function troubleOf({ life, paused, isolated, slow }: ShownFace): string {
+  if (life === 'down') return 'down';
+  if (paused) return 'paused';
+  if (isolated) return 'cut off';
+  return slow > 1 ? 'slow' : '';
+}
+
+/** The member to look at first: one with a fault, else one with a warning, else the first. */
+export function worstOf(faces: readonly ShownFace[]): ShownFace | undefined {
+  return (
+    faces.find((face) => troubleOf(face) !== '') ??
+    faces.find(({ chip }) => chip?.tone === 'bad') ??
+    faces.find(({ chip }) => chip?.tone === 'warn') ??
+    faces[0]
+  );
+}
+
+function chipOf(faces: readonly ShownFace[], worst: ShownFace): ShownFace['chip'] {
+  const trouble = troubleOf(worst);
+  if (trouble !== '') {
+    const alike = faces.filter((face) => troubleOf(face) === trouble).length;
+    return { text: `${alike} ${trouble}`, tone: 'bad' };
+  }
+  const { chip } = worst;
+  return chip?.tone === 'bad' || chip?.tone === 'warn' ? chip : { text: `×${faces.length}`, tone: 'muted' };
+}
+
+/** @param faces those of the nodes that a card stands for */
+export function cardFace(id: string, faces: readonly ShownFace[]): ShownFace | undefined {
+  const working = faces.filter(({ life }) => life === 'up');
+  const [first, worst] = [working[0], worstOf(faces)];
+  if (!first || !worst || faces.length === 1) return worst;
+  const tallies = working.flatMap(({ tally }) => tally ?? []);
+  const total = (field: 'answered' | 'givenUp' | 'overdue'): number => sum(tallies.map((one) => one[field]));
+  return {
+    id,
+    life: 'up',
+    died: '',
+    sinceUs: 0,
+    paused: false,
+    slow: 1,
+    isolated: false,
+    headline: combined(working, first),
+    chip: chipOf(faces, worst),
+    meters: [],
+    slots: null,
+    note: '',
+    ...(first.tally && {
+      tally: { answered: total('answered'), givenUp: total('givenUp'), overdue: total('overdue') },
+    }),
+  };
+}

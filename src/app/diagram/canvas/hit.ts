@@ -1,0 +1,75 @@
+/** Finds the element under the pointer. */
+import type { MouseEvent } from 'react';
+import { LINK_FRAME_STRIDE, MESSAGE_STRIDE } from '../../../protocol/messages';
+import { controller } from '../../state/run/controller';
+import { useLab, type Selection } from '../../state/run/store';
+import { shareOfWay } from './draw';
+import { placeOnTrack, type Point } from './geometry';
+import type { Scene } from './scene';
+
+/**
+ * The node or link to which an element of the page belongs.
+ * @param message the message under the pointer, if any. It has priority over the link on which it is
+ */
+export function thingAt(element: Element, message: MessageSelection | null = null) {
+  const node = element.closest('.react-flow__node');
+  const id = node?.getAttribute('data-id');
+  if (typeof id === 'string') return { kind: 'node', id } as const;
+  if (message) return message;
+  const edge = element.closest('.react-flow__edge')?.getAttribute('data-id');
+  if (typeof edge !== 'string') return null;
+  const [from = '', to = ''] = edge.split(' ');
+  return { kind: 'link', from, to } as const;
+}
+
+type MessageSelection = Extract<Selection, { kind: 'message' }>;
+
+/** The position at which a menu opens: at the pointer, or in the middle of the focused element. */
+export function placeOfMenu(event: MouseEvent): Point {
+  if (event.clientX !== 0 || event.clientY !== 0) return { x: event.clientX, y: event.clientY };
+  const bounds = (event.target as Element).getBoundingClientRect();
+  return { x: bounds.left + bounds.width / 2, y: bounds.top + bounds.height / 2 };
+}
+
+/** Tells whether a menu was requested with a pointer and not with a key. */
+export function isPointed({ button, ctrlKey }: MouseEvent): boolean {
+  return button === 2 || ctrlKey;
+}
+
+/** A point of the window in the pixels of an element, which the stage scales. */
+export function pointIn(element: HTMLElement, { x, y }: Point): Point {
+  const { left, top, width } = element.getBoundingClientRect();
+  const scale = width / element.offsetWidth;
+  return { x: (x - left) / scale, y: (y - top) / scale };
+}
+
+/** Nobody can aim at a message that crosses its wire in less real time. */
+const LEAST_SEEN_US = 150_000;
+
+/**
+ * The message in flight that is nearest to a position of the canvas, within a distance. While the run plays, only a
+ * message that is slow enough to be aimed at counts, at half the distance: a click beside it means its link.
+ */
+export function nearestMessage(scene: Scene, at: Point, reach: number) {
+  const frame = controller.frames.latest;
+  if (frame?.detail !== 'single' || frame.links.length / LINK_FRAME_STRIDE !== scene.tracks.length)
+    return null;
+  let found: MessageSelection | null = null;
+  const { life, speed } = useLab.getState();
+  const isMoving = life === 'running';
+  let nearest = isMoving ? reach / 2 : reach;
+  const place = { x: 0, y: 0 };
+  for (let row = 0; row < frame.messages.length / MESSAGE_STRIDE; row++) {
+    const link = frame.messages[row * MESSAGE_STRIDE] ?? 0;
+    const track = scene.tracks[link];
+    const spanUs =
+      (frame.messages[row * MESSAGE_STRIDE + 3] ?? 0) - (frame.messages[row * MESSAGE_STRIDE + 2] ?? 0);
+    if (!track || (isMoving && spanUs < LEAST_SEEN_US * speed)) continue;
+    placeOnTrack(track, shareOfWay(frame, row), place);
+    const distance = Math.hypot(place.x - at.x, place.y - at.y);
+    if (distance >= nearest) continue;
+    nearest = distance;
+    found = { kind: 'message', link, number: frame.messages[row * MESSAGE_STRIDE + 1] ?? 0 };
+  }
+  return found;
+}

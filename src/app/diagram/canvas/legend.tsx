@@ -1,0 +1,85 @@
+import { Popover } from 'radix-ui';
+import type { ReactNode } from 'react';
+import { MessageMark, type MarkName } from '../../../ui/message-mark';
+import styles from './legend.module.css';
+
+const MESSAGES: readonly (readonly [MarkName, string])[] = [
+  ['request', 'request'],
+  ['reply', 'reply'],
+  ['failure', 'reply with an error'],
+  ['refusal', 'refusal: the message bounces off the node'],
+  ['probe', 'health probe'],
+  ['loss', 'message lost here'],
+  ['timeout', 'timeout: the sender stopped waiting'],
+];
+
+/** Explains the marks of the canvas. It is always available. */
+export function Legend() {
+  return (
+    <Popover.Root>
+      <Popover.Trigger className={styles.trigger}>Legend</Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Content
+          className={styles.legend}
+          align="end"
+          sideOffset={6}
+          collisionPadding={8}
+          aria-label="Legend"
+        >
+          {MESSAGES.map(([mark, text]) => (
+            <p key={mark} className={styles.row}>
+              <MessageMark mark={mark} />
+              {text}
+            </p>
+          ))}
+          <hr className={styles.rule} />
+          <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="1.5" />}>link, hardly used</Row>
+          <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="5" />}>
+            link, about 100 messages a second
+          </Row>
+          <Row mark={<path d="M1 8h4m6 0h4M6 6l4 4m0-4-4 4" stroke="var(--you)" strokeWidth="2" />}>
+            cut by you
+          </Row>
+          <hr className={styles.rule} />
+          <Row
+            mark={
+              <>
+                <rect x="1" y="5" width="6" height="6" rx="2" fill="var(--acc)" />
+                <rect x="9.5" y="5.5" width="5" height="5" rx="1.5" fill="none" stroke="var(--link)" />
+              </>
+            }
+          >
+            on a card: places, taken and free. Their tip says what for
+          </Row>
+          <Row mark={<rect x="4.5" y="4.5" width="7" height="7" fill="none" stroke="var(--acc)" />}>
+            in the chart: a request without an answer yet
+          </Row>
+          <hr className={styles.rule} />
+          <Row
+            mark={
+              <text x="8" y="12" textAnchor="middle" fontSize="9" fontWeight="700" fill="var(--ink)">
+                ×50
+              </text>
+            }
+          >
+            a bundle of 50 messages in flight
+          </Row>
+          <Row mark={<path d="M1 8h14" stroke="var(--acc)" strokeWidth="4" />}>
+            flow: too many messages to draw; the number is their rate
+          </Row>
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+function Row({ mark, children }: { mark: ReactNode; children: ReactNode }) {
+  return (
+    <p className={styles.row}>
+      <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
+        {mark}
+      </svg>
+      {children}
+    </p>
+  );
+}

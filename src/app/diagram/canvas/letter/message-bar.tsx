@@ -1,0 +1,132 @@
+import { ChevronRight, Copy, Hourglass, MailCheck, MailX, X } from 'lucide-react';
+import { useCallback, useEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { MessageDetails, Plain } from '../../../../protocol/messages';
+import { classes } from '../../../../ui/classes';
+import { messageActions } from '../../../state/actions/actions';
+import { formatSpan } from '../../../../ui/format';
+import { PlainText, PlainTree } from '../../inspect/plain-tree';
+import { select, useLab } from '../../../state/run/store';
+import { THUMB } from '../../../state/sheet';
+import { useMedia } from '../../../../ui/use-media';
+import { Bar } from '../action-buttons';
+import type { Point } from '../geometry';
+import { isSame, useChosen, type MessageRef } from './choose';
+import styles from './letter.module.css';
+import { centreOf } from '../place-card';
+import { Sheet } from './sheet';
+import { boxOf, useFloating } from '../use-floating';
+import { useMessage } from './use-message';
+
+const ICONS = [MailX, Hourglass, Copy, MailCheck];
+const LETTER = '[data-letter]';
+
+/** The bar of a message. It closes when the message has arrived, or when the run plays on. */
+export function MessageBar({ message, at }: { message: MessageRef; at: Point | null }) {
+  const details = useMessage(message);
+  const isOver = useLab(({ life }) => life === 'running' || (life === 'paused' && details === null));
+  useEffect(() => {
+    if (isOver) useChosen.setState({ message: null });
+  }, [isOver]);
+  return details ? createPortal(<Opened {...{ message, details, at }} />, document.body) : null;
+}
+
+function Opened({
+  message,
+  details,
+  at,
+}: {
+  message: MessageRef;
+  details: MessageDetails;
+  at: Point | null;
+}) {
+  const { from, to, letter } = details;
+  const card = useRef<HTMLDivElement>(null);
+  const [isWhole, setWhole] = useState(details.text !== undefined);
+  const isThumb = useMedia(THUMB);
+  const isLetter = useLab(({ step }) => isSame(message, step?.next?.letter));
+  const waitUs = useLab(({ position }) => details.arrivesAtUs - position.us);
+  const ask = useCallback(() => {
+    const own = isLetter && !at ? document.querySelector(LETTER) : null;
+    const keeps = `[aria-label="What happens"]${isLetter ? '' : `, ${LETTER}`}`;
+    return { nodes: [from, to], at: own ? centreOf(boxOf(own)) : at, keeps, liesOn: own !== null };
+  }, [from, to, at, isLetter]);
+  const placed = useFloating(card, ask);
+  useEffect(() => {
+    const [before, own] = [document.activeElement, card.current];
+    own?.focus({ preventScroll: true });
+    return () => {
+      if (before instanceof HTMLElement && document.activeElement === document.body)
+        before.focus({ preventScroll: true });
+    };
+  }, []);
+  const choices = messageActions(from, to, message.number)
+    .flatMap(({ actions }) => actions)
+    .map(({ title, help, run }, i) => ({ title, help, run, Icon: ICONS[i] ?? MailX }));
+  const tie = !isThumb && at && placed?.tie;
+  return (
+    <>
+      {tie && (
+        <svg className={styles.floatingTie} aria-hidden="true">
+          <line x1={tie[0].x} y1={tie[0].y} x2={tie[1].x} y2={tie[1].y} />
+        </svg>
+      )}
+      <div
+        ref={card}
+        className={classes(styles.opened, isThumb && styles.underThumb)}
+        style={isThumb ? undefined : placed ? { left: placed.x, top: placed.y } : { opacity: 0 }}
+        role="group"
+        aria-label={`Message ${letter.title} from ${from} to ${to}`}
+        tabIndex={-1}
+        data-opened-letter={(isLetter && !isThumb) || undefined}
+      >
+        <div className={styles.letter}>
+          <Sheet letter={{ ...letter, from, to }} />
+          <div className={styles.foot}>
+            <button
+              type="button"
+              aria-expanded={isWhole}
+              onClick={() => {
+                setWhole(!isWhole);
+              }}
+            >
+              <ChevronRight size={14} aria-hidden="true" /> All fields
+            </button>
+            {waitUs > 0 ? `arrives in ${formatSpan(waitUs)}` : 'arrives now'}
+            <button
+              type="button"
+              aria-label="Close"
+              onClick={() => {
+                select(null);
+              }}
+            >
+              <X size={14} aria-hidden="true" />
+            </button>
+          </div>
+          {isWhole && (
+            <div className={styles.whole} role="group" aria-label="All fields" tabIndex={0}>
+              {details.text ? (
+                <PlainText title="JSON" text={details.text} />
+              ) : (
+                <PlainTree value={wholeOf(details)} depth={4} />
+              )}
+            </div>
+          )}
+        </div>
+        <Bar about="" label="Actions on the message" choices={choices} />
+      </div>
+    </>
+  );
+}
+
+function wholeOf({ body, request, status, sentAtUs, bytes }: MessageDetails): Plain {
+  const isRecord = typeof body === 'object' && body?.constructor === Object;
+  const fields = (isRecord ? body : body === null || body === undefined ? {} : { body }) as Record<
+    string,
+    Plain
+  >;
+  return {
+    ...fields,
+    envelope: { ...(request > 0 && { request }), ...(status !== '' && { status }), sentAtUs, bytes },
+  };
+}

@@ -1,0 +1,79 @@
+import { useMemo, useRef } from 'react';
+import type { ShownLetter } from '../../../../protocol/messages';
+import { useSize } from '../../../../ui/use-size';
+import { placeOnTrack, type Box, type Point } from '../geometry';
+import { chooseMessage } from './choose';
+import styles from './letter.module.css';
+import { centreOf, placeCard } from '../place-card';
+import type { LetterProps } from './props';
+import { Sheet } from './sheet';
+
+const SHARES = Array.from({ length: 41 }, (_, i) => i / 40);
+const UNMOVED = [0, 0, 1] as const;
+const NO_BOXES: readonly Box[] = [];
+
+/** The letter, its wire and their places. Pan and zoom move the letter, and it keeps its size. */
+export function OnWire({ letter, ...picture }: LetterProps & { letter: ShownLetter }) {
+  const { scene, boxes, avoid = NO_BOXES, transform = UNMOVED } = picture;
+  const layer = useRef<HTMLDivElement>(null);
+  const card = useRef<HTMLDivElement>(null);
+  const [room, size] = [useSize(layer), useSize(card)];
+  const { from, to, link } = letter;
+  const { wire, placed } = useMemo(() => {
+    const [dx, dy, zoom] = transform;
+    const point = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
+    const box = (one: Box): Box => ({ ...point(one), width: one.width * zoom, height: one.height * zoom });
+    const ends = [to, from].flatMap((id) => boxes.get(id) ?? []).map(box);
+    const track = scene.tracks[link];
+    const points = track ? SHARES.map((share) => point(placeOnTrack(track, share, { x: 0, y: 0 }))) : [];
+    if (!room || !size || ends.length === 0) return { wire: points, placed: null };
+    const others = [...new Set(boxes.values()), ...avoid].map(box);
+    const at = track ? points : ends.slice(0, 1).map(centreOf);
+    const found = placeCard(size, { room, wire: at, ends, others });
+    return { wire: points, placed: track ? found : { ...found, tie: null } };
+  }, [scene, boxes, avoid, transform, from, to, link, room, size]);
+  return (
+    <div ref={layer} className={styles.layer}>
+      <svg aria-hidden="true">
+        {placed?.tie && <path className={styles.tie} d={pathOf(placed.tie)} />}
+        <path className={styles.wire} d={`${pathOf(wire)} ${pathOf(arrowhead(wire))}`} />
+      </svg>
+      <div
+        ref={card}
+        className={styles.place}
+        style={placed ? { left: placed.x, top: placed.y } : { visibility: 'hidden' }}
+      >
+        <span className={styles.tag} aria-hidden="true">
+          Next
+        </span>
+        <button
+          type="button"
+          className={styles.letter}
+          data-letter
+          onClick={(event) => {
+            event.stopPropagation();
+            void chooseMessage(letter);
+          }}
+        >
+          <span className="visually-hidden">Next message: </span>
+          <Sheet letter={letter} />
+        </button>
+      </div>
+    </div>
+  );
+}
+
+function pathOf(points: readonly Point[]): string {
+  return points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(1)},${y.toFixed(1)}`).join('');
+}
+
+function arrowhead(wire: readonly Point[]): Point[] {
+  const [before, tip] = [wire.at(-2), wire.at(-1)];
+  if (!before || !tip) return [];
+  const heading = Math.atan2(tip.y - before.y, tip.x - before.x);
+  const barb = (turn: number): Point => ({
+    x: tip.x - 11 * Math.cos(heading + turn),
+    y: tip.y - 11 * Math.sin(heading + turn),
+  });
+  return [barb(0.55), tip, barb(-0.55)];
+}

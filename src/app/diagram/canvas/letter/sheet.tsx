@@ -1,0 +1,24 @@
+import type { ShownLetter } from '../../../../protocol/messages';
+import styles from './letter.module.css';
+
+export type Written = Pick<ShownLetter, 'title' | 'fields' | 'from' | 'to'>;
+
+/** What stands on a letter: its name, its ends and its fields. */
+export function Sheet({ letter: { title, from, to, fields } }: { letter: Written }) {
+  return (
+    <>
+      <span className={styles.head}>
+        <b>{title}</b>{' '}
+        <span>
+          {from} to {to}
+        </span>
+      </span>
+      {fields.map(([name, value]) => (
+        <span key={name} className={styles.field}>
+          {' '}
+          {name} <b>{value}</b>
+        </span>
+      ))}
+    </>
+  );
+}

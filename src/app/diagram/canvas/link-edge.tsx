@@ -1,0 +1,34 @@
+import { BaseEdge, type Edge, type EdgeProps } from '@xyflow/react';
+import { memo } from 'react';
+import { classes } from '../../../ui/classes';
+import { lookOf, useGuide } from '../../state/guide';
+import { isLinkBetween, useAimed } from './aimed';
+import { useBlamed } from './blamed';
+import styles from './canvas.module.css';
+import { curvePath, type Curve } from './geometry';
+
+export type LinkEdge = Edge<{ curves: readonly Curve[]; links: readonly number[] }, 'link'>;
+
+/** The area of a link that reacts to the pointer. The canvas layer draws the visible link. */
+export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: EdgeProps<LinkEdge>) {
+  // The ends of the edge may be cards of groups; its id names the nodes.
+  const [source = '', target = ''] = id.split(' ');
+  const isAimed = useAimed((aimed) => isLinkBetween(aimed.target ?? '', source, target));
+  const isBlamed = useBlamed(({ blamed }) => data?.links.some((link) => blamed?.links.has(link)) === true);
+  const isShown = useGuide((state) => isLinkBetween(lookOf(state)?.link?.join('->') ?? '', source, target));
+  if (!data) return null;
+  return (
+    <BaseEdge
+      id={id}
+      path={curvePath(data.curves)}
+      interactionWidth={18}
+      className={classes(
+        styles.edge,
+        isShown && styles.edgeShown,
+        isBlamed && styles.edgeBlamed,
+        isAimed && styles.edgeAimed,
+        selected && styles.edgeChosen,
+      )}
+    />
+  );
+});

@@ -1,0 +1,41 @@
+/** Measures the traffic of each link from its total number of messages. */
+import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
+
+/** Rates are smoothed over about 1.5 seconds of simulated time. Only the display uses them. */
+const RATE_SEC = 1.5;
+/** A shorter step back than this keeps the measured traffic. */
+const STEP_BACK_SEC = 0.2;
+
+export interface LinkRates {
+  us: number;
+  sent: Float64Array;
+  /** Messages per second. */
+  rates: Float64Array;
+}
+
+/**
+ * The traffic of each link at a later moment. After a jump back, and in another run, it is the mean since the start,
+ * because later measurements and those of other runs do not apply to this moment.
+ */
+export function measureLinks(known: LinkRates | null, us: number, sent: Float64Array): LinkRates {
+  const wentBack = known !== null && (known.us - us) / 1e6 > STEP_BACK_SEC;
+  const isAnother = known?.sent.length !== sent.length || wentBack;
+  const before = isAnother
+    ? { us: 0, sent: new Float64Array(sent.length), rates: new Float64Array(sent.length) }
+    : known;
+  const seconds = (us - before.us) / 1e6;
+  if (seconds <= 0) return { us, sent, rates: before.rates };
+  const weight = isAnother ? 1 : 1 - Math.exp(-seconds / RATE_SEC);
+  const rates = before.rates.map((rate, i) => {
+    const now = Math.max(0, (sent[i] ?? 0) - (before.sent[i] ?? 0)) / seconds;
+    return rate + (now - rate) * weight;
+  });
+  return { us, sent, rates };
+}
+
+/** The total number of messages of each link. */
+export function sentOn(links: Traffic['links']): Float64Array {
+  const sent = new Float64Array(links.length / LINK_FRAME_STRIDE);
+  for (let i = 0; i < sent.length; i++) sent[i] = links[i * LINK_FRAME_STRIDE + 1] ?? 0;
+  return sent;
+}

@@ -1,0 +1,58 @@
+/** The traffic and the faults of a drawn line, and its label. A line to a group stands for the links of all members. */
+import { LINK_FRAME_STRIDE, type Traffic } from '../../../protocol/messages';
+import { formatGlance, formatNumber, formatSpan } from '../../../ui/format';
+import type { Bundle } from './scene';
+
+export interface Suffering {
+  cutThere: boolean;
+  cutBack: boolean;
+  /** Such as `1/6 cut`, when the line as a whole is not cut; else empty. */
+  partlyCut: string;
+  delayUs: number;
+  loss: number;
+  twice: number;
+  overtaken: number;
+  /** Messages per second, in the direction that has more. */
+  rate: number;
+}
+
+const FIELD = { cut: 3, delayUs: 4, loss: 5, twice: 6, overtaken: 7 };
+
+/** The rate is the sum of all links of the line, and a fault is that of the worst. */
+export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates: Float64Array): Suffering {
+  const read = (link: number, field: number): number =>
+    link < 0 ? 0 : (frame.links[link * LINK_FRAME_STRIDE + field] ?? 0);
+  const worst = (field: number): number =>
+    bundle.reduce((most, { there, back }) => Math.max(most, read(there, field), read(back, field)), 0);
+  const isCut = (link: number): boolean => read(link, FIELD.cut) > 0;
+  const cutThere = bundle.every(({ there }) => isCut(there));
+  const cutBack = bundle.every(({ back }) => isCut(back));
+  const cut =
+    cutThere || cutBack ? 0 : bundle.filter(({ there, back }) => isCut(there) || isCut(back)).length;
+  return {
+    cutThere,
+    cutBack,
+    partlyCut: cut > 0 ? `${cut}/${bundle.length} cut` : '',
+    delayUs: worst(FIELD.delayUs),
+    loss: worst(FIELD.loss),
+    twice: worst(FIELD.twice),
+    overtaken: worst(FIELD.overtaken),
+    rate: bundle.reduce((sum, { there, back }) => sum + Math.max(rates[there] ?? 0, rates[back] ?? 0), 0),
+  };
+}
+
+/** @param flowing single messages are not drawn, so the label tells their rate */
+export function labelOf(state: Suffering, flowing: boolean): string {
+  const share = (value: number, word: string): string | false =>
+    value > 0 && `${formatNumber(value * 100)} % ${word}`;
+  return [
+    flowing && state.rate >= 1 && `${formatGlance(Math.round(state.rate))} msg/s`,
+    state.partlyCut,
+    state.delayUs > 0 && `+${formatSpan(state.delayUs)}`,
+    share(state.loss, 'lost'),
+    share(state.twice, 'twice'),
+    share(state.overtaken, 'overtaken'),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}

@@ -1,0 +1,50 @@
+import { useCallback, useRef, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import { mainRows } from '../inspect/plain-words';
+import { useInspection } from '../../state/run/use-inspection';
+import { useBarPlace } from './bar-place';
+import styles from './main-values.module.css';
+import { useFloating } from './use-floating';
+
+/** The values of a node that matter most: beside it where its action bar is, and else above that bar. */
+export function MainValues({ id }: { id: string }) {
+  const details = useInspection(id);
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  if (!details || details.texts || details.main.length === 0) return null;
+  const values = (
+    <dl aria-label={`State of ${id}`} data-main-values>
+      {mainRows(details.main).map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+  if (isAtThing) return createPortal(<Beside id={id}>{values}</Beside>, document.body);
+  return (
+    <div className={styles.strip}>
+      <b>{id}</b>
+      {values}
+    </div>
+  );
+}
+
+function Beside({ id, children }: { id: string; children: ReactNode }) {
+  const card = useRef<HTMLDivElement>(null);
+  const keeps = '[data-action-bar]';
+  const placed = useFloating(
+    card,
+    useCallback(() => ({ nodes: [id], keeps, isInView: true }), [id]),
+  );
+  return (
+    <div
+      ref={card}
+      className={styles.place}
+      style={placed ? { left: placed.x, top: placed.y } : { opacity: 0 }}
+    >
+      <b>{id}</b>
+      {children}
+    </div>
+  );
+}

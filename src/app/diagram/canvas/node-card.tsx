@@ -1,0 +1,272 @@
+import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@xyflow/react';
+import { Maximize2, Minimize2 } from 'lucide-react';
+import { memo, use } from 'react';
+import type { Glyph, ShownFace } from '../../../protocol/messages';
+import { classes } from '../../../ui/classes';
+import { GlyphMark } from '../../../ui/glyph';
+import { Slots } from '../../../ui/meter';
+import { Tip } from '../../../ui/tip';
+import { useBeatAbout, useBeatTrouble } from '../../state/beats/about';
+import { afterNumber, formatNumber } from '../../../ui/format';
+import { CanOpen, toggleCard } from '../inside/open-cards';
+import { CardInside } from '../inside/parts';
+import { useIsPointed } from '../../state/pointed';
+import { part } from '../../state/loading/part';
+import type { Level } from '../layout/types';
+import { faultOn } from '../../state/run/open-clips';
+import { NONE, useLab } from '../../state/run/store';
+import { useWhy } from '../../state/why/store';
+import { useAimed } from './aimed';
+import { useBlamed } from './blamed';
+import {
+  placeOfSlots,
+  fitsState,
+  isLong,
+  manyOverdue,
+  readingOf,
+  stateOf,
+  tipOf,
+  type CardRoom,
+} from './card-words';
+import styles from './node-card.module.css';
+import { useCardFace, useSide } from './side';
+import { Tally } from './tally';
+
+const NodeInside = part('The inside of the node', async () => (await import('./node-inside')).NodeInside, {
+  waiting: null,
+});
+
+export type CardNode = Node<
+  {
+    glyph: Glyph;
+    title: string;
+    level: Level;
+    members: readonly string[];
+    hasInside: boolean;
+  },
+  'card'
+>;
+
+/** From this zoom on a card also shows what is inside its node. */
+const NEAR = 1.7;
+/** A card of clients that is higher than this has its numbers below its name, also among cards of one line. */
+const LOW = 80;
+/** A card of clients of this size has room for a third number. */
+const ROOMY = { width: 250, height: 90 };
+
+/** The card of a node, the same component for all kinds: its readings, and the effect of faults on it. */
+export const NodeCard = memo(function NodeCard({
+  id,
+  data,
+  selected,
+  width = 0,
+  height = 0,
+}: NodeProps<CardNode>) {
+  const own = useSide() === 'own';
+  const face = useCardFace(id, data.members);
+  const isGroup = data.members.length > 1;
+  const fault = useLab((state) => (own ? faultOn(state, id) : ''));
+  const marks = useMarks(id, data.members, own);
+  const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
+  const trouble = useBeatTrouble(own ? [id, ...data.members] : NONE);
+  // A card tells a fault itself while it lasts.
+  const tag = trouble !== '' && face?.life === 'up' && stateOf(face, fault)[1] !== 'chosen' && (
+    <span className={styles.trouble}>{trouble}</span>
+  );
+  const isNear = useStore((store) => store.transform[2] > NEAR);
+  const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
+  const room = { id, level, width };
+  const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
+  const mark = use(CanOpen) && data.hasInside && !isGroup && (
+    <OpenMark id={id} isOpened={level === 'opened'} />
+  );
+  const looks = classes(
+    styles.card,
+    face && looksOf(face),
+    selected && styles.selected,
+    isBlamed && styles.blamed,
+    marks,
+  );
+  if (level === 'opened') {
+    return (
+      <>
+        <div className={classes(looks, styles.opened)}>
+          <Handles />
+          <CardInside
+            id={id}
+            members={data.members}
+            glyph={data.glyph}
+            {...{ fault, width, height }}
+            condition={face ? looksOf(face) : 'unknown'}
+          />
+          {mark}
+        </div>
+        {tag}
+      </>
+    );
+  }
+  return (
+    <>
+      {isGroup && <span className={styles.behind} />}
+      <Tip
+        text={face && level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title}
+        isPassive
+      >
+        <div className={looks}>
+          <Handles />
+          <div className={styles.words} data-level={level}>
+            <header className={styles.head}>
+              <span className={styles.name}>
+                <GlyphMark glyph={data.glyph} />
+                {id}
+              </span>
+              {face && level !== 'team' && <State face={face} room={room} isRoomy={isRoomy} fault={fault} />}
+            </header>
+            {level === 'team' ? (
+              <Team members={data.members} />
+            ) : (
+              face && <Body face={face} room={room} isRoomy={isRoomy} />
+            )}
+            {isNear && own && !isGroup && face?.life !== 'down' && <NodeInside id={id} />}
+          </div>
+        </div>
+      </Tip>
+      {mark}
+      {tag}
+    </>
+  );
+});
+
+function Handles() {
+  return (
+    <>
+      <Handle type="target" position={Side.Left} className={styles.handle} isConnectable={false} />
+      <Handle type="source" position={Side.Right} className={styles.handle} isConnectable={false} />
+    </>
+  );
+}
+
+/** The mark in the corner of a card that has an inside. The key `O` does the same, so Tab passes over it. */
+function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
+  const label = `${isOpened ? 'Hide' : 'Show'} the inside`;
+  const Icon = isOpened ? Minimize2 : Maximize2;
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={classes(isOpened ? styles.closes : styles.opens, 'nodrag')}
+      aria-label={label}
+      title={`${label} (O)`}
+      data-opener
+      onClick={(event) => {
+        event.stopPropagation();
+        toggleCard(id);
+      }}
+      onDoubleClick={(event) => {
+        event.stopPropagation();
+      }}
+    >
+      <Icon size={isOpened ? 14 : 11} aria-hidden="true" />
+    </button>
+  );
+}
+
+/** The classes for the condition of a node. */
+function looksOf(face: ShownFace): string {
+  return classes(
+    face.leads === true && styles.leads,
+    face.isBlamed && styles.blamed,
+    manyOverdue(face) > 0 && styles.overdue,
+    face.life === 'down' && styles.down,
+    face.paused && styles.paused,
+    face.isolated && styles.isolated,
+    face.slow > 1 && styles.slow,
+  );
+}
+
+/** The classes by which other parts of the page point at a card. */
+function useMarks(id: string, members: readonly string[], own: boolean): string {
+  const next = useLab((state) => own && members.includes(state.step?.next?.node ?? ''));
+  const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
+  const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
+  const isAbout = useBeatAbout().some((one) => one === id || one === group);
+  const isPointed = useIsPointed(id);
+  const isAimed = useAimed(({ target }) => own && members.includes(target ?? ''));
+  return classes(
+    lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
+    next && styles.next,
+    (isPointed || isAbout) && styles.glow,
+  );
+}
+
+interface PartProps {
+  face: ShownFace;
+  room: CardRoom;
+  /** Overdue requests have a large number of their own. */
+  isRoomy: boolean;
+}
+
+function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
+  // A router has the name of its database, and must not be taken for it.
+  const isRouter = useLab(({ spec }) =>
+    spec?.scenario.nodes.some(({ id, part }) => id === room.id && part?.endsWith('-router')),
+  );
+  const overdue = isRoomy ? 0 : manyOverdue(face);
+  const [text, tone] = overdue > 0 ? [`${formatNumber(overdue)} overdue`, 'warn'] : stateOf(face, fault);
+  // The smallest cards tell only roles and what is unusual.
+  const isSmall = room.level === 'tile' || room.level === 'name';
+  const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
+  // Of `primary · term 2` the first part is better than nothing.
+  const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, face, words));
+  if (isRouter && isUsual && fitsState(room, face, 'router'))
+    return <span className={classes(styles.state, styles.muted)}>router</span>;
+  if (isSmall && isUsual) return null;
+  if (!shown) return face.life === 'down' && <span className="visually-hidden">{text}</span>;
+  return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
+}
+
+function Body({ face, room, isRoomy }: PartProps) {
+  const { headline, slots, tally } = face;
+  if (room.level === 'name') return null;
+  if (face.life === 'down') return <Down sinceUs={face.sinceUs} />;
+  if (tally)
+    return <Tally {...tally} overdue={isRoomy ? manyOverdue(face) : 0} isTile={room.level === 'tile'} />;
+  const value = readingOf(headline.value, headline.unit);
+  const place = placeOfSlots(room, face);
+  return (
+    <div className={classes(styles.row, place === 'below' && styles.stacked)}>
+      <p className={classes(styles.headline, isLong(room, value, headline.unit) && styles.long)}>
+        {value}
+        {headline.unit !== '' && <small> {afterNumber(value, headline.unit)}</small>}
+      </p>
+      {slots && place && <Slots {...slots} />}
+    </div>
+  );
+}
+
+/** A folded team: how many of it work, and who does not. */
+function Team({ members }: { members: readonly string[] }) {
+  const up = useLab((state) => members.filter((id) => state.faces[id]?.life === 'up').join(' '));
+  const working = new Set(up.split(' '));
+  const down = members.filter((id) => !working.has(id));
+  return (
+    <div className={styles.row}>
+      <p className={styles.headline}>
+        {members.length - down.length} <small>of {members.length} up</small>
+      </p>
+      {down.length > 0 && <span className={styles.bad}>{down.join(', ')} down</span>}
+    </div>
+  );
+}
+
+/** The time since a node went down, in steps that can be read. */
+function Down({ sinceUs }: { sinceUs: number }) {
+  const tenths = useLab((state) => Math.max(0, Math.round((state.position.us - sinceUs) / 100_000)));
+  return (
+    <div className={styles.row}>
+      <p className={styles.headline}>
+        {(tenths / 10).toFixed(tenths < 100 ? 1 : 0)} <small>s down</small>
+      </p>
+    </div>
+  );
+}

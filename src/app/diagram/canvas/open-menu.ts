@@ -1,0 +1,19 @@
+import { create } from 'zustand';
+import { controller } from '../../state/run/controller';
+import { useLab, type Selection } from '../../state/run/store';
+
+interface MenuState {
+  /** The element for which the menu is open; null while it is closed. */
+  about: Selection | null;
+  x: number;
+  y: number;
+}
+
+export const useActionMenu = create<MenuState>(() => ({ about: null, x: 0, y: 0 }));
+
+/** Opens the menu of an element at a position of the screen. A message is stopped for it. */
+export function openActionMenu(about: Selection, x: number, y: number): void {
+  if (about.kind === 'message') controller.pause();
+  useLab.setState({ selection: about });
+  useActionMenu.setState({ about, x, y });
+}

@@ -1,0 +1,235 @@
+/** Network partitions on the canvas: the user draws a line, sees both sides, and heals the partition with a click. */
+import { useStore } from '@xyflow/react';
+import { useEffect, useState, type PointerEvent } from 'react';
+import { partition } from '../../state/actions/actions';
+import { controller } from '../../state/run/controller';
+import { openClips } from '../../state/run/open-clips';
+import { notify, useLab } from '../../state/run/store';
+import { useAimed } from './aimed';
+import styles from './canvas.module.css';
+import { sideOfLine, type Box, type Point } from './geometry';
+import { disarmPartition, offerPicture, usePartitionTool } from './partition-tool';
+
+function middleOf(box: Box): Point {
+  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+}
+
+/**
+ * Lets the user draw a line that splits the nodes. The line may cross the whole canvas or only run between the nodes.
+ */
+export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
+  const armed = usePartitionTool((tool) => tool.armed);
+  const [panX, panY, zoom] = useStore((store) => store.transform);
+  const [line, setLine] = useState<{ from: Point; to: Point } | null>(null);
+  // A line between clients alone splits nothing.
+  const hasSides = useLab(
+    ({ opened }) =>
+      boxes.size > 1 && opened?.nodes.some(({ id, isSource }) => !isSource && boxes.has(id)) === true,
+  );
+  useEffect(() => (hasSides ? offerPicture() : undefined), [hasSides]);
+  if (!armed) return null;
+
+  const local = (event: PointerEvent): Point => {
+    const bounds = event.currentTarget.getBoundingClientRect();
+    return { x: event.clientX - bounds.left, y: event.clientY - bounds.top };
+  };
+  const end = (event: PointerEvent): void => {
+    setLine(null);
+    disarmPartition();
+    if (!line) return;
+    const inPicture = ({ x, y }: Point): Point => ({ x: (x - panX) / zoom, y: (y - panY) / zoom });
+    const [a, b] = [inPicture(line.from), inPicture(local(event))];
+    const [left, right] = split(boxes, a, b);
+    if (Math.hypot(b.x - a.x, b.y - a.y) < 20 || left.length === 0 || right.length === 0) {
+      notify('A partition needs nodes on both sides of its line.', 'warn');
+    } else partition(left, right);
+  };
+  return (
+    <div
+      className={styles.drawing}
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId);
+        const at = local(event);
+        setLine({ from: at, to: at });
+      }}
+      onPointerMove={(event) => {
+        if (line) setLine({ ...line, to: local(event) });
+      }}
+      onPointerUp={end}
+      onPointerCancel={() => {
+        setLine(null);
+      }}
+    >
+      <p className={styles.hint}>Draw a line between the two sides. Esc cancels.</p>
+      {line && (
+        <svg width="100%" height="100%">
+          <line className={styles.partitionReach} {...extended(line.from, line.to)} />
+          <line
+            className={styles.partitionLine}
+            x1={line.from.x}
+            y1={line.from.y}
+            x2={line.to.x}
+            y2={line.to.y}
+          />
+        </svg>
+      )}
+    </div>
+  );
+}
+
+/** Longer than any window: the whole line divides, not only the stretch that is drawn. */
+const BEYOND = 4000;
+
+function extended(a: Point, b: Point): { x1: number; y1: number; x2: number; y2: number } {
+  const size = Math.hypot(b.x - a.x, b.y - a.y) || 1;
+  const [dx, dy] = [((b.x - a.x) / size) * BEYOND, ((b.y - a.y) / size) * BEYOND];
+  return { x1: a.x - dx, y1: a.y - dy, x2: b.x + dx, y2: b.y + dy };
+}
+
+/** Ids on the two sides of the line through two points. */
+function split(boxes: ReadonlyMap<string, Box>, a: Point, b: Point): [string[], string[]] {
+  const left: string[] = [];
+  const right: string[] = [];
+  for (const [id, box] of boxes) (sideOfLine(a, b, middleOf(box)) > 0 ? left : right).push(id);
+  return [left, right];
+}
+
+/** Shows the open partitions: a click on the line between the sides heals one. That of the violet button is dotted. */
+export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
+  const transform = useStore((store) => store.transform);
+  const clips = useLab((state) => state.clips);
+  const position = useLab((state) => state.position);
+  const open = openClips({ clips, position }).filter(({ input }) => input.action === 'partition');
+  const aimed = useAimed(({ target }) => target ?? '');
+  const planned = cutOf(aimed, boxes);
+  const [x, y, zoom] = transform;
+  return (
+    <svg
+      width="100%"
+      height="100%"
+      style={{ position: 'absolute', inset: 0, zIndex: 2, pointerEvents: 'none' }}
+    >
+      <g transform={`translate(${x} ${y}) scale(${zoom})`}>
+        {planned && <line className={styles.partitionReach} {...planned.line} />}
+        {open.map(({ input }) => (
+          <Veil key={input.id} target={input.target} boxes={boxes} />
+        ))}
+      </g>
+    </svg>
+  );
+}
+
+const MARGIN = 6;
+const LINE_REACH = 420;
+const LEAST_GAP = 40;
+
+/** The line between the sides of a partition, and the areas to tint; null unless both sides are in the picture. */
+function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
+  const sides = target.split('|').map((side) =>
+    side
+      .split(',')
+      .map((id) => boxes.get(id.trim()))
+      .filter((box) => box !== undefined),
+  );
+  const [a, b] = sides;
+  if (!a || !b || a.length === 0 || b.length === 0) return null;
+  const all = boundsOf([...a, ...b]);
+  const [one, other] = [boundsOf(a), boundsOf(b)];
+  const [upper, lower] = one.y < other.y ? [one, other] : [other, one];
+  const fewer = a.length < b.length ? a : b;
+  const [left, right] = one.x < other.x ? [one, other] : [other, one];
+  if (upper.y + upper.height > lower.y && left.x + left.width < right.x) {
+    const x = (left.x + left.width + right.x) / 2;
+    return { line: { x1: x, y1: all.y, x2: x, y2: all.y + all.height }, tinted: [], isLevel: false };
+  }
+  if (upper.y + upper.height > lower.y)
+    return {
+      line: dividing(a.map(middleOf), b.map(middleOf)),
+      tinted: fewer.map((box) => boundsOf([box])),
+      isLevel: false,
+    };
+  const y = (upper.y + upper.height + lower.y) / 2;
+  const line = { x1: all.x, y1: y, x2: all.x + all.width, y2: y };
+  return { line, tinted: [{ ...all, height: y - all.y }], isLevel: true };
+}
+
+function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Box> }) {
+  const cut = cutOf(target, boxes);
+  if (!cut) return null;
+  const { line, tinted, isLevel } = cut;
+  const holes = [...boxes.values()].map(
+    ({ x, y, width, height }) => `M${[x, y].join()}h${[width, 'v', height, 'h', -width].join('')}z`,
+  );
+  const betweenCards = {
+    clipPath: `path(evenodd, 'M-9999,-9999H9999V9999H-9999z${holes.join('')}') view-box`,
+  };
+  const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
+  return (
+    <>
+      {tinted.map((box, index) => (
+        <rect
+          key={index}
+          {...box}
+          rx={Math.abs(box.width - box.height) < 1 ? box.width / 2 : 8}
+          fill="var(--youbg)"
+          opacity="0.6"
+        />
+      ))}
+      <line className={styles.partitionLine} {...line} style={betweenCards} />
+      {isLevel && (
+        <g className={styles.partitionName} transform={`translate(${(line.x1 + line.x2) / 2} ${line.y1})`}>
+          <rect x="-66" y="-13" width="132" height="26" rx="13" />
+          <text y="4.5">network is split</text>
+        </g>
+      )}
+      <line
+        className={styles.partitionHit}
+        {...line}
+        style={betweenCards}
+        role="button"
+        tabIndex={0}
+        aria-label={`Heal the partition ${target}`}
+        onClick={heal}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter') heal();
+        }}
+      />
+    </>
+  );
+}
+
+function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; height: number } {
+  const left = Math.min(...side.map((box) => box.x)) - MARGIN;
+  const top = Math.min(...side.map((box) => box.y)) - MARGIN;
+  const right = Math.max(...side.map((box) => box.x + box.width)) + MARGIN;
+  const bottom = Math.max(...side.map((box) => box.y + box.height)) + MARGIN;
+  return { x: left, y: top, width: right - left, height: bottom - top };
+}
+
+/**
+ * A line between two groups, in the middle of the widest gap between them.
+ */
+function dividing(
+  a: readonly Point[],
+  b: readonly Point[],
+): { x1: number; y1: number; x2: number; y2: number } {
+  const mean = (points: readonly Point[]): Point => ({
+    x: points.reduce((sum, point) => sum + point.x, 0) / points.length,
+    y: points.reduce((sum, point) => sum + point.y, 0) / points.length,
+  });
+  const from = mean([...a, ...b]);
+  const gapAt = (angle: number): number => {
+    const reach = ({ x, y }: Point): number => x * Math.cos(angle) + y * Math.sin(angle);
+    return Math.min(...b.map(reach)) - Math.max(...a.map(reach));
+  };
+  const angles = Array.from({ length: 180 }, (_, i) => (i * Math.PI) / 90);
+  const best = angles.reduce((one, other) => (gapAt(other) > gapAt(one) ? other : one));
+  const [ux, uy] = [Math.cos(best), Math.sin(best)];
+  const along = ({ x, y }: Point): number => (x - from.x) * ux + (y - from.y) * uy;
+  const half = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
+  const middle = { x: from.x + half * ux, y: from.y + half * uy };
+  // Where no straight line parts the sides, it would put nodes on the wrong one. The tint and the cut links remain.
+  const reach = gapAt(best) > LEAST_GAP ? LINE_REACH : 0;
+  const [dx, dy] = [-uy * reach, ux * reach];
+  return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
+}

@@ -1,0 +1,96 @@
+/** Finds the place of a card that belongs to a wire. Pure. */
+import type { Size } from '../../../ui/use-size';
+import type { Box, Point } from './geometry';
+
+export interface Surroundings {
+  room: Size;
+  /** Points at even distances, from the sender to the receiver. One point where there is no wire. */
+  wire: readonly Point[];
+  /** The sender and the receiver. They stay free wherever the room allows it. */
+  ends: readonly Box[];
+  /** What else is better left free. */
+  others: readonly Box[];
+  /** Unless this is false, the card leaves the first and the last point of the wire free. */
+  keepsTips?: boolean;
+}
+
+export interface Placed extends Box {
+  /** From the wire to the edge of the card; null for a card on its wire, or where a node is in the way. */
+  tie: readonly [Point, Point] | null;
+}
+
+/** The distance between the places that are tried, and from the card to its neighbours. */
+const GRID = 6;
+const CLEAR = 4;
+/** So much of the wire stays visible at the sender, and at the receiver, where the arrowhead is. */
+const TAIL = 10;
+const HEAD = 26;
+/** Costs, in pixels of distance from the middle of the wire: of a covered square pixel, and of a hidden arrowhead. */
+const COST = { end: 1_000, other: 0.12, tip: 400, tie: 2 };
+
+export function centreOf({ x, y, width, height }: Box): Point {
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+function apart(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
+function clamp(value: number, least: number, most: number): number {
+  return Math.max(least, Math.min(most, value));
+}
+
+export function nearestIn({ x, y, width, height }: Box, to: Point): Point {
+  return { x: clamp(to.x, x, x + width), y: clamp(to.y, y, y + height) };
+}
+
+function covered(card: Box, boxes: readonly Box[]): number {
+  let area = 0;
+  for (const { x, y, width, height } of boxes) {
+    const across = Math.min(card.x + card.width + CLEAR, x + width) - Math.max(card.x - CLEAR, x);
+    const down = Math.min(card.y + card.height + CLEAR, y + height) - Math.max(card.y - CLEAR, y);
+    if (across > 0 && down > 0) area += across * down;
+  }
+  return area;
+}
+
+function crosses([from, to]: readonly [Point, Point], boxes: readonly Box[]): boolean {
+  return [0.3, 0.5, 0.7].some((share) => {
+    const point = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+    return boxes.some((box) => apart(nearestIn(box, point), point) === 0);
+  });
+}
+
+/** The places along one side of the room. */
+function steps(room: number, card: number): number[] {
+  const free = Math.max(0, room - card);
+  const edge = Math.min(CLEAR, free / 2);
+  const count = Math.max(1, Math.ceil((free - 2 * edge) / GRID));
+  return Array.from({ length: count + 1 }, (_, i) => Math.round(edge + ((free - 2 * edge) * i) / count));
+}
+
+/** The place inside the room that is nearest to the middle of the wire and covers least. */
+export function placeCard(
+  { width, height }: Size,
+  { room, wire, ends, others, keepsTips = true }: Surroundings,
+): Placed {
+  const middle = wire[wire.length >> 1] ?? centreOf({ x: 0, y: 0, ...room });
+  const [tail = middle, head = middle] = [wire.at(0), wire.at(-1)];
+  const ys = steps(room.height, height);
+  let [best, least] = [{ x: 0, y: 0, width, height }, Infinity];
+  for (const x of steps(room.width, width)) {
+    for (const y of ys) {
+      const card = { x, y, width, height };
+      const gap = (point: Point): number => apart(nearestIn(card, point), point);
+      let cost = apart(centreOf(card), middle) + COST.tie * gap(middle);
+      if (cost >= least) continue;
+      if (keepsTips)
+        cost += COST.tip * (Math.max(0, 1 - gap(tail) / TAIL) / 2 + Math.max(0, 1 - gap(head) / HEAD));
+      cost += COST.end * covered(card, ends) + COST.other * covered(card, others);
+      if (cost < least) [best, least] = [card, cost];
+    }
+  }
+  const isOnWire = wire.some((point) => apart(nearestIn(best, point), point) === 0);
+  const tie = [middle, nearestIn(best, middle)] as const;
+  return { ...best, tie: isOnWire || crosses(tie, [...ends, ...others]) ? null : tie };
+}

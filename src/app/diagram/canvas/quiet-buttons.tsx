@@ -1,0 +1,47 @@
+import { HeartPulse, Scissors, TrendingUp } from 'lucide-react';
+import { Button } from '../../../ui/button';
+import { healEverything, trafficActions } from '../../state/actions/actions';
+import { openSides } from '../../state/dialogs';
+import { sourceIds } from '../../state/run/nodes';
+import { healRefusal } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
+import { usePartitionTool } from './partition-tool';
+import styles from './quiet-buttons.module.css';
+
+/** The actions for the whole system. */
+export function QuietButtons() {
+  const { armed, pictures } = usePartitionTool();
+  const first = useLab((state) => sourceIds(state)[0]);
+  const refusal = useLab(healRefusal);
+  const heal = healEverything();
+  return (
+    <div className={styles.buttons} role="group" aria-label="The whole system">
+      {first !== undefined && (
+        <Button look="ghost" title="Key: S" onClick={trafficActions(first)[0]?.run}>
+          <TrendingUp size={16} aria-hidden="true" /> Spike ×10
+        </Button>
+      )}
+      <Button
+        look="ghost"
+        className={armed ? styles.chosen : undefined}
+        aria-pressed={armed}
+        title={pictures > 0 ? 'Draw a line between two sides' : 'Choose two sides'}
+        onClick={() => {
+          if (pictures > 0 || armed) usePartitionTool.setState({ armed: !armed });
+          else openSides();
+        }}
+      >
+        <Scissors size={16} aria-hidden="true" /> Partition
+      </Button>
+      <Button
+        look="ghost"
+        className={refusal === null ? styles.live : undefined}
+        refusal={refusal}
+        title="Key: H"
+        onClick={heal.run}
+      >
+        <HeartPulse size={16} aria-hidden="true" /> {heal.title}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,97 @@
+/** The data of the canvas layer: the tracks of all links, in the order of the frame. */
+import type { Opened } from '../../../protocol/messages';
+import type { Picture } from '../layout/types';
+import { trackOf, type Box, type Curve, type Track } from './geometry';
+
+/** A drawn link with both of its directions. */
+export interface Cable {
+  /** The ids of the nodes at its ends. */
+  a: string;
+  b: string;
+  /** Curves that follow one another from `a` to `b`. */
+  curves: readonly Curve[];
+  /** Indices of the ways there and back; −1 when there is none. */
+  there: number;
+  back: number;
+  /** Both of its ends have many links. */
+  isInMesh?: boolean;
+}
+
+export type Bundle = readonly [Cable, ...Cable[]];
+
+export interface Scene {
+  cables: Cable[];
+  /** Cables that are drawn as one line, because they lead to members of one group. */
+  bundles: Bundle[];
+  /** The places where cards lie over the canvas. */
+  covered?: readonly Box[];
+  /** The links of opened cards. Pieces stand beside them, so their dots are small. */
+  labelled?: ReadonlySet<number>;
+  /** The track of the messages of each link, by index, starting at the sender. */
+  tracks: (Track | null)[];
+}
+
+/** Messages of the two ways keep so far from the middle of the cable. */
+export const LANE = 4;
+/** A link is part of a mesh when one of its ends has this many links, and the other has more. */
+const MESH_LINKS = 3;
+
+/**
+ * The scene of a topology.
+ * @param ways the curves of each link from its sender on; null for one that is not drawn
+ * @param groups the group of each node whose links end at its group
+ */
+export function makeScene(
+  links: Opened['links'],
+  ways: Picture['ways'],
+  groups: ReadonlyMap<string, string> = new Map(),
+): Scene {
+  const cables = new Map<string, Cable>();
+  const tracks = links.map(({ from, to }, index) => {
+    const curves = ways[index];
+    if (!curves || curves.length === 0) return null;
+    const known = cables.get(`${to} ${from}`);
+    if (known) known.back = index;
+    else cables.set(`${from} ${to}`, { a: from, b: to, curves, there: index, back: -1 });
+    return trackOf(curves, LANE);
+  });
+  const all = [...cables.values()];
+  const endsOf = ({ a, b }: Cable): string[] => [a, b].map((id) => groups.get(id) ?? id);
+  const byEnds = new Map<string, Bundle>();
+  for (const cable of all) {
+    const key = endsOf(cable).sort().join(' ');
+    const known = byEnds.get(key);
+    byEnds.set(key, known ? [...known, cable] : [cable]);
+  }
+  const bundles = [...byEnds.values()];
+  const ends = bundles.flatMap(([cable]) => endsOf(cable));
+  for (const [cable] of bundles) {
+    const counts = endsOf(cable).map((end) => ends.filter((other) => other === end).length);
+    if (Math.min(...counts) >= MESH_LINKS && Math.max(...counts) > MESH_LINKS) cable.isInMesh = true;
+  }
+  return { cables: all, bundles, tracks };
+}
+
+/** The scene of a placed picture. */
+export function sceneOf(links: Opened['links'], { ways, cards, frames, lines, isSparse }: Picture): Scene {
+  const grids = frames.filter(({ shape }) => shape !== 'ring');
+  const covered = [...cards, ...grids.map((frame) => ({ ...frame, id: frame.group }))];
+  const groups = covered.flatMap(({ id, nodes }) => nodes.map((node) => [node, id] as const));
+  const opened = cards.filter(({ level }) => level === 'opened').map(({ id }) => id);
+  const labelled = links.flatMap(({ from, to }, i) =>
+    opened.includes(from) || opened.includes(to) ? [i] : [],
+  );
+  const scene = { ...makeScene(links, ways, new Map(groups)), covered, labelled: new Set(labelled) };
+  if (!isSparse) return scene;
+  const cables = scene.cables.filter(({ a, b }) =>
+    lines.some(({ ends }) => ends.includes(a) && ends.includes(b)),
+  );
+  return { ...scene, cables, bundles: cables.map((cable) => [cable]) };
+}
+
+/** The curve on which the marks of a link stand: the middle one. */
+export function middleOf({ curves }: Cable): Curve {
+  const [first] = curves;
+  if (!first) throw new Error('A cable has at least one curve.');
+  return curves[curves.length >> 1] ?? first;
+}

@@ -1,0 +1,30 @@
+/** The visible topology, for export as a picture. */
+import type { Pen } from '../../../ui/pen';
+import type { Picture } from '../layout/types';
+import type { Box } from './geometry';
+import type { Palette } from '../../../ui/colours';
+import type { Scene } from './scene';
+
+/** The boxes of the cards, the colours, and the functions that draw the rest of the topology. */
+export interface ShownTopology {
+  readonly boxes: ReadonlyMap<string, Box>;
+  readonly placed: { picture: Picture; scene: Scene } | null;
+  readonly palette: Palette;
+  cardElements: () => Iterable<Element>;
+  drawInto: (pen: Pen) => void;
+}
+
+let shown: ShownTopology | null = null;
+
+/** The visible topology; null when the topology is not shown. */
+export function shownTopology(): ShownTopology | null {
+  return shown;
+}
+
+export function showTopology(topology: ShownTopology): void {
+  shown = topology;
+}
+
+export function hideTopology(topology: ShownTopology): void {
+  if (shown === topology) shown = null;
+}

@@ -1,0 +1,19 @@
+import { useLab } from '../../state/run/store';
+import styles from './canvas.module.css';
+
+const DETAIL_WORDS = {
+  bundle: 'Messages are drawn in bundles.',
+  flow: 'Too fast for single messages: the links show their flow.',
+} as const;
+
+/** Says how messages are drawn, when it is not one by one. */
+export function Upcoming() {
+  const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
+  return (
+    detail !== 'single' && (
+      <p className={styles.upcoming}>
+        <span>{DETAIL_WORDS[detail]}</span>
+      </p>
+    )
+  );
+}

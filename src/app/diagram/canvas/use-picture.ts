@@ -1,0 +1,95 @@
+/** The picture of the system for the room that the canvas has, with what the user has moved. */
+import { useCallback, useMemo, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Size } from '../../../ui/use-size';
+import { orderOfDrop } from '../layout/drop';
+import { foldedIn, pictureNodes, placeWished, type Wish } from '../layout/first';
+import type { Picture, Room } from '../layout/types';
+import { useLab, type Selection } from '../../state/run/store';
+import { WIDE } from '../../state/sheet';
+import type { Box, Point } from './geometry';
+import { storedPlaces, storePlaces } from './layout';
+import { useAbsent } from './side';
+
+/** In narrower rooms lanes are rows, as on a phone. */
+const NARROW = 560;
+const NARROW_HEIGHT = 320;
+/** Kept free between the cards and what covers the corner. */
+const CLEAR = 14;
+const NOTHING: Picture = {
+  cards: [],
+  frames: [],
+  lines: [],
+  ways: [],
+  width: 0,
+  height: 0,
+  pans: false,
+};
+
+function roomFor(size: Size, corner: Size | null, lane?: readonly string[]): Room {
+  if (lane && size.width < NARROW)
+    return matchMedia(WIDE).matches ? { ...size, isPhone: false, lane } : { ...roomFor(size, corner), lane };
+  // A narrow canvas is as high as its picture, so its own height must not decide about that.
+  if (size.width < NARROW) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
+  if (!corner) return { ...size, isPhone: false };
+  return { ...size, isPhone: false, corner: { width: corner.width + CLEAR, height: corner.height + CLEAR } };
+}
+
+function selectedNodes(selection: Selection | null): string[] {
+  if (selection?.kind === 'node') return [selection.id];
+  return selection?.kind === 'link' ? [selection.from, selection.to] : [];
+}
+
+/**
+ * @param corner what the picture leaves free at its lower left
+ */
+export function usePicture(
+  labId: string,
+  size: Size | null,
+  corner: Size | null,
+  { cards, opening, opened: openedCards }: Pick<Wish, 'cards' | 'opening' | 'opened'>,
+) {
+  const lab = useLab((state) => state.lab);
+  const opened = useLab((state) => state.opened);
+  const absent = useAbsent();
+  const [places, setPlaces] = useState({ labId: '', places: storedPlaces('') });
+  const [dragged, setDragged] = useState<({ id: string } & Point) | null>(null);
+  if (places.labId !== labId) setPlaces({ labId, places: storedPlaces(labId) });
+  const nodes = useMemo(() => {
+    const wish = { cards, opening, opened: openedCards, absent: absent.split(' '), moved: places.places };
+    return pictureNodes(lab, opened?.nodes ?? [], wish);
+  }, [lab, opened, absent, places, cards, opening, openedCards]);
+  const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
+  // The groups of the selected node or link are open.
+  const open = useLab(
+    useShallow(({ selection }) => {
+      const ids = selectedNodes(selection);
+      return foldedIn(lab, opening).filter((one) =>
+        nodes.some(({ id, group }) => group === one && ids.includes(id)),
+      );
+    }),
+  );
+  const picture = useMemo(
+    () =>
+      opened && size && size.width > 0
+        ? placeWished(lab, nodes, opened.links, roomFor(size, corner, lane), opening, open)
+        : NOTHING,
+    [lab, nodes, opened, size, corner, lane, opening, open],
+  );
+  /** A card goes where its new neighbours say: the picture is made anew, and the order is kept. */
+  const drop = useCallback(
+    (id: string, point: Point) => {
+      setDragged(null);
+      const order = orderOfDrop(id, point, picture.cards, nodes);
+      storePlaces(labId, { [id]: order });
+      setPlaces(({ places: known }) => ({ labId, places: { ...known, [id]: order } }));
+    },
+    [labId, nodes, picture],
+  );
+  return { picture, dragged, drag: setDragged, drop };
+}
+
+/** The card of each node that is drawn. Members of a folded team share one. */
+export function boxesOf({ cards }: Picture): Map<string, Box> {
+  return new Map(cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
+}

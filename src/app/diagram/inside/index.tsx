@@ -1,0 +1,109 @@
+import { ViewportPortal } from '@xyflow/react';
+import { memo, type MouseEvent } from 'react';
+import type { Glyph, InsidesAsk, ShownInsides } from '../../../protocol/messages';
+import { classes } from '../../../ui/classes';
+import { GlyphMark } from '../../../ui/glyph';
+import { cardFace } from '../canvas/group-face';
+import type { Scene } from '../canvas/scene';
+import type { Size } from '../../../ui/use-size';
+import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
+import { drawWires } from '../instruments/wires';
+import { useLab } from '../../state/run/store';
+import { replayRequest } from '../../state/why/ask-why';
+import { useWhy } from '../../state/why/store';
+import { Drawing } from './drawing';
+import { useFeed, useInsides } from './feed';
+import styles from './inside.module.css';
+
+export interface OpenedCardProps extends Size {
+  id: string;
+  /** The nodes that the card stands for. */
+  members: readonly string[];
+  glyph: Glyph;
+  fault: string;
+  /** It changes with the condition of the node. */
+  condition: string;
+}
+
+const NOTHING: ShownInsides = { nowUs: 0, cards: {}, wires: [] };
+
+/** A click on the row of a request asks *Why?* about it, and does not select the card. */
+function askAboutRow(event: MouseEvent): void {
+  const request = (event.target as Element).closest('[data-request]')?.getAttribute('data-request');
+  if (!request || !useWhy.getState().canReplay) return;
+  event.stopPropagation();
+  void replayRequest(Number(request));
+}
+
+/** What is in an opened card. It is drawn when the insides change, and not with every reading of the face. */
+export const CardInside = memo(function CardInside({ id, members, glyph, ...card }: OpenedCardProps) {
+  const insides = useInsides((state) => state.insides) ?? NOTHING;
+  const face = cardFace(
+    id,
+    members.flatMap((one) => useLab.getState().faces[one] ?? []),
+  );
+  if (!face) return null;
+  const ask = { ...card, face, insides };
+  const phone = drawPhone(ask);
+  return (
+    <>
+      {!phone && (
+        <span className={styles.glyph} style={{ top: headY(card) }}>
+          <GlyphMark glyph={glyph} size={17} />
+        </span>
+      )}
+      <svg
+        className={styles.drawing}
+        width={card.width}
+        height={card.height}
+        aria-hidden="true"
+        data-inside={id}
+        onClick={askAboutRow}
+        data-phone={phone ? '' : undefined}
+      >
+        <Drawing marks={phone ?? drawInside(ask)} />
+      </svg>
+      {insides === NOTHING && <p className={styles.loading}>Loading…</p>}
+      <div className="visually-hidden">
+        {sayInside(ask).map(([sentence, ...entries], i) => (
+          <div key={i}>
+            <p>{sentence}</p>
+            {entries.length > 0 && (
+              <ul>
+                {entries.map((entry, k) => (
+                  <li key={k}>{entry}</li>
+                ))}
+              </ul>
+            )}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+});
+
+export interface WiresProps {
+  cards: InsidesAsk['cards'];
+  scene: Scene;
+  room: Size;
+}
+
+/** Asks for the insides of the opened cards, and draws what goes over their wires. */
+export function Wires({ cards, scene, room }: WiresProps) {
+  useFeed(cards);
+  const wires = useInsides(({ insides }) => insides?.wires);
+  const links = useLab(({ opened }) => opened?.links);
+  // In a fast run the links tell their rates in this place.
+  const isFlow = useLab(({ detail }) => detail === 'flow');
+  const hasLetter = useLab(({ step }) => Boolean(step?.next?.letter));
+  if (!wires || !links || isFlow) return null;
+  // The next letter lies on the wires too, and needs their room.
+  const shown = wires.filter(({ isOnIt }) => !(isOnIt && hasLetter));
+  return (
+    <ViewportPortal>
+      <svg className={classes(styles.drawing, styles.wires)} width={1} height={1} aria-hidden="true">
+        <Drawing marks={drawWires(shown, links, scene, room)} />
+      </svg>
+    </ViewportPortal>
+  );
+}

@@ -1,0 +1,205 @@
+/** Attempts by their parts: a few requests that all begin at the left, so that the part that decides is the longest bar. */
+import type { Size } from '../../../../ui/use-size';
+import { formatNumber, formatSpan } from '../../../../ui/format';
+import type { Named } from '../drawers';
+import { box, group, line, text, type Ink, type Mark, type Type } from '../marks';
+import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
+import { broken, fitted, paragraph, saidMarks, saidWords, widthOf } from '../type';
+
+export type Parts = Extract<Named<'attempts'>, { form: 'parts' }>;
+type Row = Parts['rows'][number];
+type Lane = Row['lanes'][number];
+
+const LANE = { least: 13, good: 18, most: 52 };
+/** The words above the lanes of a row, and the room below them. */
+const HEADING = 24;
+const GAP = 12;
+const MOST_ROWS = 3;
+const NAME: Type = { isBold: true, align: 'end' };
+const BOLD = { size: 15, isBold: true } as const;
+
+interface Scale {
+  xOf: (us: number) => number;
+  left: number;
+  width: number;
+  lane: number;
+  nowUs: number;
+}
+
+/** The room of a proxy beside the name of a lane. A place below `from` has none. */
+const VIA = { width: 84, from: 400 };
+
+function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): Ink {
+  if (isLate === true || end === 'error' || end === 'timeout' || end === 'refused') return 'bad';
+  if (number > 1) return 'warn';
+  return end === 'cancelled' ? 'link' : 'acc';
+}
+
+/** How a request has ended, and why. */
+function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): string[] {
+  const tookUs = Math.round(((untilUs ?? 0) - fromUs) / 1000) * 1000;
+  const end = hasFailed
+    ? 'failed'
+    : untilUs === undefined
+      ? 'still waits'
+      : `answered${isTimed ? ` in ${formatSpan(tookUs)}` : ''}`;
+  const short = hasFailed || untilUs === undefined ? end : 'answered';
+  return [
+    ...notes.flatMap((note) => [`Request ${end}: ${note}`, `Request ${short}: ${note}`]),
+    ...notes,
+    `Request ${end}`,
+    end,
+  ];
+}
+
+function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale, y: number): Mark[] {
+  const high = lane - Math.max(3, lane / 5);
+  let free = 0;
+  return one.bars.flatMap((bar, i, { length }) => {
+    // Short bars move to the right, so that each can be counted.
+    const x = Math.min(width - 4, Math.max(free, xOf(bar.fromUs - row.fromUs)));
+    const to = Math.max(x + 3, xOf((bar.untilUs ?? row.untilUs ?? nowUs) - row.fromUs) - 1.5);
+    free = to + 2;
+    const [ink, isWasted] = [inkOf(bar, one), bar.try > 1 && bar.end === 'cancelled'];
+    const words = high >= 13 && bar.says !== undefined ? [bar.says] : [];
+    const type = {
+      ink: isWasted ? ink : ink === 'link' ? 'ink' : 'on-acc',
+      isBold: true,
+      align: 'middle',
+    } as const;
+    const within = fitted(words, { x: (x + to) / 2, y }, to - x - 3, type);
+    const [before, behind] = [
+      fitted(words, { x: x - 6, y }, i === 0 ? x - left - 6 : 0, { ...BOLD, ink, align: 'end' }),
+      fitted(words, { x: to + 6, y }, i === length - 1 ? width - to - (one.said ? 86 : 6) : 0, {
+        ...BOLD,
+        ink,
+      }),
+    ];
+    const beside = length > 2 || high < 15 ? [] : behind.length > 0 ? behind : before;
+    return [
+      box(
+        { x, y: y - high / 2, width: to - x, height: high },
+        4,
+        isWasted ? { stroke: ink, dash: [4, 3] } : { fill: ink },
+      ),
+      ...(within.length > 0 ? within : beside),
+    ];
+  });
+}
+
+function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
+  const { left, width, lane } = scale;
+  const size = lane >= 24 ? 15 : lane >= 15 ? 13 : 12;
+  const via = width >= VIA.from ? one.via : undefined;
+  const end = left - 8 - (via === undefined ? 0 : VIA.width);
+  const [ink, high] = [one.bars.length > 1 ? ('warn' as const) : ('ink' as const), Math.min(26, lane - 1)];
+  const place = { x: end + 7, y: y - high / 2, width: VIA.width - 14, height: high };
+  return [
+    ...fitted([one.name], { x: end, y }, end, { ...NAME, size, ink: one.isLate ? 'bad' : 'ink2' }),
+    ...(via === undefined
+      ? []
+      : [
+          line(
+            [
+              [end + 2, y],
+              [left - 2, y],
+            ],
+            { stroke: 'ink3' },
+          ),
+          box(place, 7, { fill: 'panel', stroke: ink, thick: 2 }),
+          ...fitted([via], { x: place.x + place.width / 2, y }, place.width - 4, {
+            ink,
+            isBold: true,
+            align: 'middle',
+          }),
+        ]),
+    ...barsMarks(one, row, scale, y),
+    ...(one.said && lane >= 16 ? saidMarks(one.said, { x: width, y }, lane >= 24 ? 20 : 15, 'end') : []),
+  ];
+}
+
+function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
+  const bottom = HEADING + row.lanes.length * scale.lane;
+  const x = scale.xOf(limitUs ?? 0);
+  const limit = line(
+    [
+      [x, HEADING - 2],
+      [x, bottom + 2],
+    ],
+    { stroke: 'ink2', dash: [4, 4] },
+  );
+  const width = scale.xOf((row.untilUs ?? scale.nowUs) - row.fromUs) - scale.left;
+  const waited = box({ x: scale.left, y: HEADING, width, height: bottom - HEADING }, 4, { fill: 'hover' });
+  const stress = row.hasFailed ? 'hurts' : 'calm';
+  return [
+    ...noteMarks({ words: headingOf(row, limitUs !== undefined), stress }, { x: 0, y: 10 }, scale.width),
+    ...(limitUs === undefined ? [] : [waited, limit]),
+    ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING + (i + 0.5) * scale.lane)),
+  ];
+}
+
+function missingMarks(words: string, { width, height }: Size): Mark[] {
+  const type = { size: 17, isBold: true, ink: 'bad', align: 'middle' } as const;
+  const y = height / 2 - 10 * (broken(words, width - 32, type).length - 1);
+  return [
+    box({ x: 1, y: 1, width: width - 2, height: height - 2 }, 12, { stroke: 'bad', thick: 2, dash: [6, 6] }),
+    ...paragraph(words, { x: width / 2, y }, width - 32, Math.floor(height / 21), type),
+  ];
+}
+
+/** The words below the rows: at the time at which the user gives up, or else at the end of the scale. */
+function axisMarks({ limitUs, spanUs, rows }: Parts, { xOf, left }: Scale, y: number): Mark[] {
+  if (rows[0]?.lanes[0]?.via) return [text('time →', { x: left, y })];
+  const span = formatSpan(limitUs ?? spanUs);
+  const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
+  const x = xOf(limitUs ?? spanUs);
+  return [text('0', { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
+}
+
+export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
+  const { rows, spanUs, defence, missing } = data;
+  const { width, height } = size;
+  if (missing !== undefined) return missingMarks(missing, size);
+  const top = defence && height >= 170 ? DEFENCE_HEIGHT : 0;
+  const bottom = height - (height >= 130 ? 16 : 0);
+  const laneOf = (some: readonly Row[]): number =>
+    (bottom - top - some.length * (HEADING + GAP) + GAP / 2) /
+    some.reduce((sum, row) => sum + row.lanes.length, 0);
+  let shown = rows.slice(-MOST_ROWS);
+  while (shown.length > 1 && laneOf(shown) < LANE.good) shown = shown.slice(1);
+  const lane = Math.max(LANE.least, Math.min(LANE.most, laneOf(shown)));
+  const most = Math.floor((bottom - top - HEADING - 2) / lane + 0.01);
+  const lanes = shown.flatMap((row) => row.lanes);
+  const proxies = width >= VIA.from && lanes.some(({ via }) => via) ? VIA.width : 0;
+  const left = Math.min(
+    width / 2,
+    Math.max(16, ...lanes.map(({ name }) => widthOf(name, BOLD))) + 10 + proxies,
+  );
+  const right = width - (lanes.some(({ said }) => said) ? 76 : 3);
+  const xOf = (us: number): number => left + (right - left) * Math.max(0, Math.min(1, us / spanUs));
+  const scale = { xOf, left, width, lane, nowUs };
+  const spare = Math.max(0, ((laneOf(shown) - lane) * lanes.length) / shown.length);
+  let y = top + spare / 2;
+  const drawn = (most > 0 ? shown : []).map((row) => {
+    const marks = rowMarks({ ...row, lanes: row.lanes.slice(0, most) }, data, scale);
+    const placed = { ...group(row.request, { x: 0, y }, marks), request: row.request };
+    y += HEADING + GAP + row.lanes.length * lane + spare;
+    return placed;
+  });
+  return [
+    ...(defence && top > 0 ? defenceMarks(defence, width) : []),
+    ...(bottom < height && drawn.length > 0 ? axisMarks(data, scale, height - 7) : []),
+    ...drawn,
+  ];
+}
+
+export function sayParts({ rows, missing, defence }: Parts): string[] {
+  return [
+    missing ??
+      `A sample of the last requests, with their parts${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
+    ...rows.map((row) => {
+      const counts = row.lanes.flatMap(({ name, said }) => (said ? `${saidWords(said)} to ${name}` : []));
+      return `${[headingOf(row)[0], ...counts].join('; ')} (number ${formatNumber(row.request)}).`;
+    }),
+  ];
+}

@@ -1,0 +1,73 @@
+/** Attempts as shares: what comes in at the left is split into a stream to each callee. */
+import type { Size } from '../../../../ui/use-size';
+import { formatPercent } from '../../../../ui/format';
+import type { Named } from '../drawers';
+import { around, box, group, line, text, type Ink, type Leg, type Mark } from '../marks';
+import { noteMarks } from '../note';
+import { STRESS, widthOf } from '../type';
+
+export type Shares = Extract<Named<'attempts'>, { form: 'shares' }>;
+type Row = Shares['rows'][number];
+
+const LABEL = { size: 15, isBold: true, align: 'middle' } as const;
+/** The head and the edges of a card. Cards in the next column stand evenly beside all of it. */
+const CARD = { above: 42, below: 12 };
+const LEAST = 24;
+
+const labelOf = ({ name, share }: Row): string =>
+  share === null ? name : `${name}: ${formatPercent(share)}`;
+
+function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): [stream: Mark, rest: Mark] {
+  const { share, dots, note } = row;
+  const isHarm = note?.stress === 'hurts';
+  const ink: Ink = isHarm ? 'bad' : share === null ? 'ink3' : 'acc';
+  const thick = share === null ? 2 : 3 + Math.min(0.45, share) * Math.min(60, pitch * 0.8);
+  const [bend, wide] = [
+    Math.min(76, width / 4),
+    widthOf(labelOf({ ...row, share: share && 0.88 }), LABEL) + 22,
+  ];
+  const end = width - wide;
+  const inlet = Math.max(height / 3, (height - CARD.above + CARD.below) / 2);
+  const legs: Leg[] = [
+    [4, inlet],
+    [bend * 0.6, inlet, bend * 0.3, y, bend, y],
+    [end + 4, y],
+  ];
+  const stream =
+    share === null
+      ? line(legs, { stroke: 'link', dash: [3, 6] })
+      : line(legs, { stroke: isHarm ? 'bad2' : 'acc2', thick });
+  const places = dots.flatMap((far) => [bend + (end - bend - 6) * far, y]);
+  const [middle, high] = [{ x: width - wide / 2 - 1, y }, Math.min(28, pitch - 2)];
+  const noteY = y + Math.max(thick, high) / 2 + 13;
+  return [
+    stream,
+    group(row.name, { x: 0, y: 0 }, [
+      { is: 'dots', places, radius: 3.5, fill: ink },
+      box(around(middle, wide, high), 8, { fill: 'panel', stroke: ink, thick: 2 }),
+      text(labelOf(row), middle, { ...LABEL, ink: isHarm ? STRESS.hurts : share === null ? 'ink2' : 'ink' }),
+      ...(pitch >= 58 && noteY + 8 <= height
+        ? noteMarks(note, { x: width, y: noteY }, width - bend + 8, 1, { align: 'end' })
+        : []),
+    ]),
+  ];
+}
+
+export function drawShares({ rows }: Shares, size: Size): Mark[] {
+  const { height } = size;
+  const shown = rows.slice(0, Math.max(1, Math.floor(height / LEAST)));
+  const even = (height + CARD.above + CARD.below) / shown.length;
+  const first = Math.max(height >= 200 ? 24 : 13, even / 2 - CARD.above);
+  const last = Math.min(height - (height >= 200 ? 42 : 13), first + (shown.length - 1) * even);
+  const pitch = shown.length > 1 ? (last - first) / (shown.length - 1) : height;
+  const drawn = shown.map((row, i) => rowMarks(row, size, first + i * pitch, pitch));
+  return [...drawn.map(([stream]) => stream), ...drawn.map(([, rest]) => rest)];
+}
+
+export function sayShares({ rows }: Shares): string[] {
+  const used = rows.filter(({ share }) => share !== null).length;
+  return [
+    `${used} of ${rows.length} in use, with these shares of the requests.`,
+    ...rows.map((row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`),
+  ];
+}

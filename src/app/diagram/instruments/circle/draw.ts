@@ -1,0 +1,132 @@
+/** Circle: members as discs, arrows between them, and a few lines that say what the colours mean. */
+import type { Box, Point } from '../../canvas/geometry';
+import type { Size } from '../../../../ui/use-size';
+import type { Drawer, Named } from '../drawers';
+import { disc, line, ORIGIN, outline, text, type Ink, type Mark, type Paint, type Type } from '../marks';
+import { fitted, paragraph, widthOf } from '../type';
+
+type Circle = Named<'circle'>;
+type Tone = Circle['members'][number]['tone'];
+
+const INKS: Readonly<Record<Tone, Ink>> = {
+  calm: 'acc',
+  good: 'ok',
+  warns: 'warn',
+  hurts: 'bad',
+  fault: 'you',
+};
+const LARGEST = 21;
+/** The circle is up to so many times as wide as high. */
+const STRETCH = 1.8;
+
+/** @param pull the point towards which it bends */
+function arrow(from: Point, to: Point, pull: Point, tone: Tone, clear = 0): Mark[] {
+  const towards = ({ x, y }: Point, by: number, turn = 0): [number, number] => {
+    const heading = Math.atan2(pull.y - y, pull.x - x) + turn;
+    return [x + by * Math.cos(heading), y + by * Math.sin(heading)];
+  };
+  const [x, y] = towards(to, clear);
+  const paint: Paint = { stroke: INKS[tone], thick: 2, ...(tone === 'fault' && { dash: [6, 5], thick: 3 }) };
+  return [
+    line([towards(from, clear), [pull.x, pull.y, pull.x, pull.y, ...towards(to, clear + 8)]], paint),
+    outline([towards({ x, y }, 12, -0.4), [x, y], towards({ x, y }, 12, 0.4)], { fill: INKS[tone] }),
+  ];
+}
+
+/** Places at equal distances on an ellipse that fills a box, and that distance. */
+function placesIn({ x, y, width, height }: Box, count: number): [Point[], number] {
+  const steps = Array.from({ length: 1441 }, (_, i): Point => ({
+    x: x + (width / 2) * (1 + Math.sin((i * Math.PI) / 720)),
+    y: y + (height / 2) * (1 - Math.cos((i * Math.PI) / 720)),
+  }));
+  let length = 0;
+  const lengths = steps.map((one, i) => {
+    const before = steps[i - 1] ?? one;
+    return (length += Math.hypot(one.x - before.x, one.y - before.y));
+  });
+  const placeOf = (i: number): Point =>
+    steps[lengths.findIndex((one) => one >= (i * length) / count)] ?? ORIGIN;
+  return [Array.from({ length: count }, (_, i) => placeOf(i)), length / Math.max(1, count)];
+}
+
+function circleMarks({ members, arrows }: Circle, { width, height }: Size): Mark[] {
+  const edge = Math.min(LARGEST + 5, 8 + height / 16);
+  const inner = { x: edge, y: edge, width: width - 2 * edge, height: height - 2 * edge };
+  const [places, apart] = placesIn(inner, members.length);
+  const radius = Math.max(2, Math.min(edge - 5, apart / 2 - 3));
+  const size = radius > 18 ? 14 : 12;
+  const placeOf = (id: string): Point | undefined => places[members.findIndex(({ name }) => name === id)];
+  return [
+    ...arrows.flatMap(({ from, to, tone }) => {
+      const [a, b] = [placeOf(from), placeOf(to)];
+      if (!a || !b) return [];
+      const pull = { x: (a.x + b.x + width / 2) / 3, y: (a.y + b.y + height / 2) / 3 };
+      return arrow(a, b, pull, tone, radius + 2);
+    }),
+    ...members.flatMap(({ name, tone, isSubject, isDown }, i) => {
+      const [at, isPlain] = [places[i] ?? ORIGIN, tone === 'calm' && !isSubject];
+      const type: Type = {
+        size,
+        ink: isPlain || isDown ? 'ink' : 'on-acc',
+        isBold: true,
+        align: 'middle',
+      };
+      return [
+        ...(isSubject && !isDown ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })] : []),
+        disc(
+          at,
+          radius,
+          isPlain
+            ? { fill: 'acc2', stroke: 'acc' }
+            : isDown
+              ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
+              : { fill: INKS[tone] },
+        ),
+        ...fitted([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, type),
+      ];
+    }),
+  ];
+}
+
+function linesMarks(lines: Circle['lines'], { x, width, height }: Box): Mark[] {
+  const isLarge = width >= 300 && height >= 260;
+  const [size, large, gap] = isLarge ? [20, 38, 22] : width >= 200 ? [15, 22, 10] : [13, 17, 6];
+  let y = isLarge ? 40 : 10;
+  return lines.flatMap(({ count, isArrow, says, tone }, i) => {
+    const ink = INKS[tone];
+    const number: Type = { size: large, ink, isBold: true };
+    const left = x + (count !== undefined ? widthOf(String(count), number) + 8 : isArrow ? 2 * size + 8 : 0);
+    const type: Type = {
+      size: i === 0 && isLarge ? 28 : size,
+      ink: isArrow ? 'ink2' : ink,
+      isBold: !isArrow,
+    };
+    const words = paragraph(says, { x: left, y }, x + width - left, 3, type);
+    const [top, bottom] = [y, y + words.length * ((type.size ?? size) + 3)];
+    if (words.length === 0 || bottom - size / 2 > height) return [];
+    y = bottom + gap + (count === undefined ? 0 : 4);
+    return [
+      ...(count === undefined ? [] : [text(String(count), { x, y: top }, number)]),
+      ...(isArrow ? arrow({ x, y: top }, { x: left - 8, y: top }, { x: x + 8, y: top }, tone) : []),
+      ...words,
+    ];
+  });
+}
+
+function draw(data: Circle, { width, height }: Size): Mark[] {
+  const wide = Math.min(STRETCH * height, 0.58 * width);
+  const x = wide + Math.min(48, width / 30);
+  return [
+    ...circleMarks(data, { width: wide, height }),
+    ...linesMarks(data.lines, { x, y: 0, width: width - x, height }),
+  ];
+}
+
+export const drawer: Drawer<Circle> = {
+  wants: () => ({ least: 300, grows: 3 }),
+  draw,
+  say: ({ members, lines }) => [
+    `A circle of ${members.length} members.`,
+    ...lines.map(({ count, says }) => `${count ?? ''} ${says}`.trim()),
+  ],
+};

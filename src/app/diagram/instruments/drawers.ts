@@ -1,0 +1,53 @@
+/** The code that draws each instrument, found by its folder and loaded when a card first shows it. */
+import type { Instrument, ShownInsides } from '../../../protocol/messages';
+import type { Size } from '../../../ui/use-size';
+import type { Mark } from './marks';
+
+/** Where and when an instrument is drawn. Its marks begin at 0, 0. */
+export interface Place<I extends Instrument> extends Size {
+  nowUs: number;
+  /** The instruments of this kind in all opened cards, itself included, for columns and scales that they share. */
+  alike: readonly I[];
+}
+
+export interface Drawer<I extends Instrument> {
+  /** The least width at which it says something, and its share of the width that is left; with 0 it never grows. */
+  wants: (data: I, height: number) => { least: number; grows: number };
+  /** In a small place it shows fewer things, and never smaller words. */
+  draw: (data: I, place: Place<I>) => Mark[];
+  /** For screen readers: a sentence, and then the entries of a list. */
+  say: (data: I, nowUs: number) => readonly string[];
+  /** Where it lines up with those of other cards: the side of the head in a wide card of any height. */
+  headSide?: (data: I) => 'left' | 'top' | undefined;
+  /** Draws the whole of an upright card in which it is alone, as a phone. @param name of the node */
+  asPhone?: (data: I, size: Size, name: string) => Mark[];
+}
+
+/** The data of the instrument with this name. */
+export type Named<N extends Instrument['is']> = Extract<Instrument, { is: N }>;
+
+const found = import.meta.glob<Drawer<Instrument>>('./*/draw.ts', { import: 'drawer' });
+const loaded = new Map<string, Drawer<Instrument>>();
+
+/** Undefined until it has been loaded. */
+export function drawerOf({ is }: Instrument): Drawer<Instrument> | undefined {
+  return loaded.get(is);
+}
+
+export function instrumentsOf(insides?: ShownInsides): Instrument[] {
+  return Object.values(insides?.cards ?? {}).flatMap((inside) => inside?.instruments ?? []);
+}
+
+export function hasDrawers(insides: ShownInsides): boolean {
+  return instrumentsOf(insides).every(({ is }) => loaded.has(is));
+}
+
+/** @param insides `all` for a talk, which may open any card without a network */
+export function loadDrawers(insides?: ShownInsides | 'all'): Promise<unknown[]> {
+  const wanted = insides === 'all' ? null : new Set<string>(instrumentsOf(insides).map(({ is }) => is));
+  const loads = Object.entries(found).flatMap(([path, load]) => {
+    const name = path.split('/')[1] ?? '';
+    return (wanted?.has(name) ?? true) ? load().then((drawer) => loaded.set(name, drawer)) : [];
+  });
+  return Promise.all(loads);
+}

@@ -1,0 +1,203 @@
+/** Lease: bars over time. What is left of a lease is bright, and a belief that outlasts the truth is vermillion. */
+import { formatSince } from '../../../../ui/format';
+import type { Drawer, Named, Place } from '../drawers';
+import { around, box, group, line, text, type Ink, type Mark, type Type } from '../marks';
+import { fitted, widthOf } from '../type';
+
+type Lease = Named<'lease'>;
+type Span = Lease['spans'][number];
+
+/** The window, and the part of it that is over, in lengths of a lease. */
+const WINDOW = { all: 2.5, past: 1.5, beforeCase: 1.1, afterCase: 0.4 };
+const NOTE = 24;
+/** The room for the names of holders. */
+const NAMES = 34;
+const TOKEN: Type = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
+const ON_BRIGHT: Type = { size: 15, ink: 'on-acc', isBold: true };
+const NOTES = { fault: 'you', harm: 'bad', news: 'ink' } as const;
+
+interface Scale {
+  xOf: (us: number) => number;
+  nowUs: number;
+  lastsUs: number;
+  y: number;
+  height: number;
+}
+
+const upright = (x: number, top: number, bottom: number, stroke: Ink, dash?: [number, number]): Mark =>
+  line(
+    [
+      [x, top],
+      [x, bottom],
+    ],
+    { stroke, thick: 2, ...(dash && { dash }) },
+  );
+
+const rowsOf = (lease: Lease): Lease[] => [lease, ...(lease.others ?? [])];
+
+function sharing(lease: Lease, alike: readonly Lease[]): Lease[] {
+  return lease.group === undefined
+    ? [lease]
+    : alike.filter((one) => one.group === lease.group).flatMap(rowsOf);
+}
+
+/** The window slides with the present, but it waits at the first case that its group follows. */
+function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
+  const all = sharing(lease, alike);
+  const lastsUs = Math.max(lease.lastsUs, ...all.map((one) => one.lastsUs));
+  const cases = all
+    .flatMap(({ followed }) => followed ?? [])
+    .sort((a, b) => a.atUs - b.atUs || b.untilUs - a.untilUs);
+  const [first] = cases;
+  // Several cases in a row make it longer.
+  const lengthUs =
+    WINDOW.all * lastsUs + Math.min(2 * lastsUs, (cases.at(-1)?.atUs ?? 0) - (first?.atUs ?? 0));
+  const caseUs = first
+    ? Math.max(
+        first.atUs - WINDOW.beforeCase * lastsUs,
+        first.untilUs + WINDOW.afterCase * lastsUs - lengthUs,
+      )
+    : Infinity;
+  return { fromUs: Math.min(nowUs - WINDOW.past * lastsUs, caseUs), lengthUs, lastsUs, caseUs: first?.atUs };
+}
+
+/** The token, the words and the end on the part of a bar that is over. */
+function pastWords({ token, says, end }: Span, from: number, to: number, middle: number): Mark[] {
+  const marks: Mark[] = [];
+  let [left, right] = [from + 6, to - 6];
+  const wide = Math.max(22, widthOf(String(token), TOKEN) + 6);
+  if (token !== undefined && wide + 4 <= to - from) {
+    const at = { x: from + Math.min(5, (to - from - wide) / 2) + wide / 2, y: middle };
+    marks.push(box(around(at, wide, 22), 11, { fill: 'ground' }), text(String(token), at, TOKEN));
+    left = at.x + wide / 2 + 5;
+  }
+  const type: Type = { size: 15, ink: 'ink', isBold: true };
+  const ending = fitted([end ?? ''], { x: right, y: middle }, right - left, {
+    ...type,
+    ink: 'warn',
+    align: 'end',
+  });
+  if (end && ending.length > 0) right -= widthOf(end, type) + 10;
+  return [...marks, ...ending, ...fitted(says, { x: left, y: middle }, right - left, type)];
+}
+
+function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[] {
+  const { fromUs, untilUs, stale, ahead = [] } = span;
+  const [from, until, middle] = [xOf(fromUs), xOf(untilUs), y + height / 2];
+  const now = Math.min(until, xOf(nowUs));
+  const over = stale ? xOf(stale.fromUs) : now;
+  const bar = (left: number, right: number, fill: Ink): Mark[] =>
+    right - left < 2 ? [] : [box({ x: left, y, width: right - left - 1, height }, 5, { fill })];
+  const bright = (left: number, fill: Ink, words: readonly string[]): Mark[] => [
+    ...bar(left, until, fill),
+    ...fitted(words, { x: left + 7, y: middle }, until - left - 12, ON_BRIGHT),
+  ];
+  const past = [
+    ...bar(from, over, untilUs > nowUs && !stale ? 'acc2' : 'line2'),
+    ...pastWords(span, from, over, middle),
+  ];
+  if (stale) return [...past, ...bright(over, 'bad', stale.says)];
+  return [...past, ...bright(now, untilUs - nowUs < lastsUs / 5 ? 'warn' : 'acc', ahead)];
+}
+
+/** A bracket below the bars, with its words in it, or else beside it. */
+function noteMarks(note: NonNullable<Lease['note']>, { xOf, y, height }: Scale, room: number): Mark[] {
+  const [from, until, top, ink] = [xOf(note.fromUs), xOf(note.untilUs), y + height + 4, NOTES[note.is]];
+  if (until <= 0) return [];
+  const type: Type = { size: 15, ink, isBold: true };
+  const words = note.says.find((one) => widthOf(one, type) <= room - 6);
+  if (!words) return [];
+  const x = Math.min(from + 6, room - widthOf(words, type));
+  const bracket = line(
+    [
+      [from, top + 6],
+      [from, top],
+      [until, top],
+      [until, top + (until > x + widthOf(words, type) ? 6 : 0)],
+    ],
+    { stroke: ink, thick: 2 },
+  );
+  return [bracket, text(words, { x, y: top + 13 }, type)];
+}
+
+function drawRow(lease: Lease, place: Place<Lease>): Mark[] {
+  const { width, nowUs } = place;
+  const { fromUs, lengthUs, lastsUs, caseUs } = windowOf(lease, place);
+  const xOf = (us: number): number => Math.max(0, Math.min(width, ((us - fromUs) / lengthUs) * width));
+  const hasNotes = place.height >= 26 + NOTE;
+  const height = Math.min(36, place.height - (hasNotes ? NOTE + 1 : 0));
+  const y = Math.max(0, (place.height - height - (hasNotes ? NOTE : 0)) / 2);
+  const scale = { xOf, nowUs, lastsUs, y, height };
+  const [now, isNowIn, middle] = [xOf(nowUs), nowUs <= fromUs + lengthUs, y + height / 2];
+  const note =
+    lease.note && hasNotes
+      ? noteMarks(lease.note, scale, lease.side === 'truth' ? now - (isNowIn ? 24 : 80) : width)
+      : [];
+  const marks: Mark[] = [
+    ...fitted([lease.name ?? ''], { x: -NAMES, y: middle }, NAMES - 2, {
+      size: 17,
+      ink: 'ink',
+      isBold: true,
+    }),
+    box({ x: 0, y, width, height }, 5, { fill: 'line', tint: 0.35 }),
+    ...(caseUs !== undefined && xOf(caseUs) > 0 ? [upright(xOf(caseUs), 0, y + height, 'bad', [3, 4])] : []),
+    ...lease.spans.flatMap((span) => spanMarks(span, scale)),
+    ...note,
+  ];
+  if (!isNowIn) {
+    const at = { x: width, y: y + height + 12 };
+    const isTold = lease.side === 'truth' && hasNotes && nowUs - fromUs - lengthUs > lastsUs / 2;
+    return isTold
+      ? [...marks, text(`${formatSince(nowUs - fromUs - lengthUs)} ago`, at, { ink: 'ink', align: 'end' })]
+      : marks;
+  }
+  const isIdle = lease.spans.every(({ untilUs }) => untilUs <= nowUs);
+  if (isIdle && lease.idle)
+    marks.push(...fitted([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 }));
+  const isStale =
+    lease.side === 'belief' && lease.spans.some(({ stale, untilUs }) => stale && untilUs > nowUs);
+  if (!isStale) marks.push(upright(now, 0, y + height + 2, 'ink'));
+  if (lease.side === 'truth' && hasNotes)
+    marks.push(text('now', { x: Math.min(now, width - 15), y: y + height + 16 }, { ...TOKEN, size: 13 }));
+  return marks;
+}
+
+function draw(lease: Lease, place: Place<Lease>): Mark[] {
+  const x = sharing(lease, place.alike).some(({ name }) => name) ? NAMES : 0;
+  const rows = rowsOf(lease).slice(0, Math.max(1, Math.floor(place.height / 24)));
+  const pitch = place.height / rows.length;
+  const size = { width: place.width - x, height: pitch - (rows.length > 1 ? 3 : 0) };
+  return rows.map((row, i) => group(i, { x, y: i * pitch }, drawRow(row, { ...place, ...size })));
+}
+
+/** A screen reader gets so many of the newest spans. */
+const SAID_SPANS = 4;
+
+function sayRow({ name = 'it', side, spans, idle, note }: Lease, nowUs: number): string[] {
+  const joined = (words: readonly (string | undefined)[]): string => words.filter(Boolean).join(', ');
+  const isIdle = spans.every(({ untilUs }) => untilUs <= nowUs);
+  return [
+    joined([
+      side === 'truth' ? 'What was granted' : `What ${name} believes`,
+      isIdle ? idle : '',
+      note?.says[0],
+    ]),
+    ...spans
+      .slice(-SAID_SPANS)
+      .map(({ token, says, ahead, end, stale, untilUs }) =>
+        joined([
+          token === undefined ? '' : `token ${token}`,
+          says[0],
+          untilUs > nowUs ? ahead?.[0] : `${end ?? 'ended'} ${formatSince(nowUs - untilUs)} ago`,
+          stale && 'believed after its end',
+        ]),
+      ),
+  ];
+}
+
+export const drawer: Drawer<Lease> = {
+  wants: () => ({ least: 240, grows: 3 }),
+  draw,
+  say: (lease, nowUs) => rowsOf(lease).flatMap((row) => sayRow(row, nowUs)),
+  headSide: ({ group }) => (group === undefined ? undefined : 'left'),
+};

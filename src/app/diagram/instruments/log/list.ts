@@ -1,0 +1,136 @@
+/** A log as a list, from old to new. What is followed stays in sight, and the rest is folded. */
+import type { Box } from '../../canvas/geometry';
+import type { Size } from '../../../../ui/use-size';
+import { disc, group, text, type Mark, type Type } from '../marks';
+import { broken, fitted, paragraph, saidMarks, saidWidth, widthOf } from '../type';
+import { cellOf, offPlace, RING, type Entry, type List } from './cell';
+
+const GAP = 7;
+const FOLD = 17;
+const NAME = 22;
+const SAID = 34;
+const OFF = 54;
+/** A lower place has lower rows. */
+const HIGH = 300;
+/** The rows of a list of few entries grow up to this height, which has larger words. */
+const LARGE = 62;
+
+function entryMarks(entry: Entry, width: number, height: number): Mark[] {
+  const { marks, ink } = cellOf(entry, { x: 0, y: 0, width, height });
+  const [y, wordings] = [height / 2, (entry.text ?? String(entry.at)).split('|')];
+  const type: Type = {
+    size: height >= LARGE && width >= 160 ? 22 : width < 230 ? 14 : 16,
+    ink,
+    isBold: true,
+  };
+  const endType: Type = { ...type, size: width < 230 ? 13 : 15, align: 'end' };
+  let [left, right] = [10, width - 10];
+  if (entry.token !== undefined) {
+    const [token, at] = [String(entry.token), { x: 19, y }];
+    marks.push(disc(at, Math.min(13, y - 1), { fill: 'ground' }));
+    marks.push(...fitted([token], at, 26, { size: 12, ink: 'ink', isBold: true, align: 'middle' }));
+    left = 38;
+  }
+  const least = Math.min(...wordings.map((one) => widthOf(one, type)));
+  if (entry.end && left + least + 6 + widthOf(entry.end, endType) <= right) {
+    marks.push(text(entry.end, { x: right, y }, endType));
+    right -= widthOf(entry.end, endType) + 6;
+  }
+  if (entry.small && left + least + 8 + widthOf(entry.small) <= right) {
+    marks.push(text(entry.small, { x: left, y }, { ink }));
+    left += widthOf(entry.small) + 8;
+  }
+  return [...marks, ...fitted(wordings, { x: left, y }, right - left, type)];
+}
+
+/** The entries that fit with the folds between them: those that are followed, the chosen end, and their neighbours. */
+function chosen({ entries, shows, most = Infinity }: List, room: number, pitch: number): Entry[] {
+  const fromEnd = shows === 'oldest' ? entries : entries.toReversed();
+  const followed = fromEnd.filter(({ isFollowed }) => isFollowed);
+  const distance = ({ at }: Entry): number => Math.min(...followed.map((one) => Math.abs(one.at - at)));
+  const near = followed.length > 0 ? fromEnd.toSorted((a, b) => distance(a) - distance(b)) : fromEnd;
+  let shown: Entry[] = [];
+  for (const entry of new Set([...followed, ...fromEnd.slice(0, 1), ...near.slice(0, room / pitch + 2)])) {
+    const more = [...shown, entry].sort((a, b) => a.at - b.at);
+    const folds = more.filter((one, i) => one.at - (more[i - 1]?.at ?? Infinity) > 1).length;
+    if (more.length <= most && more.length * pitch + folds * FOLD - GAP <= room) shown = more;
+  }
+  return shown;
+}
+
+function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number): Mark[] {
+  if (list.entries.length === 0 && list.empty && height >= 16)
+    return fitted([list.empty], { x: x + width / 2, y: top + Math.min(row, height) / 2 }, width, {
+      align: 'middle',
+    });
+  let y = top;
+  return chosen(list, height, row + GAP).flatMap((entry, i, shown) => {
+    const left = entry.at - (shown[i - 1]?.at ?? Infinity) - 1;
+    const fold = { x: x + width / 2, y: y + FOLD / 2 - GAP / 2 };
+    const marks = left > 0 ? [text(`${left} more`, fold, { size: 12, align: 'middle' })] : [];
+    const at = { x, y: y + (left > 0 ? FOLD : 0) };
+    y = at.y + row + GAP;
+    return [...marks, group(entry.at, at, entryMarks(entry, width, row))];
+  });
+}
+
+/** Words in the middle of a box, in as many lines as it has room for. */
+function centred(wordings: readonly string[], { x, y, width, height }: Box, type: Type): Mark[] {
+  const pitch = (type.size ?? 13) + 3;
+  for (const words of wordings) {
+    const at = {
+      x: x + width / 2,
+      y: y + (height - (broken(words, width - 12, type).length - 1) * pitch) / 2,
+    };
+    const lines = paragraph(words, at, width - 12, height / pitch, { ...type, align: 'middle' });
+    if (lines.length > 0) return lines;
+  }
+  return [];
+}
+
+function stepMarks({ text: words, state }: NonNullable<List['above']>, place: Box): Mark[] {
+  const { marks, ink } = cellOf({ state }, place);
+  return [...marks, ...centred(words.split('|'), place, { size: 15, ink, isBold: true })];
+}
+
+function offMarks({ name, says }: NonNullable<List['off']>, place: Box): Mark[] {
+  const middle = place.y + place.height / 2;
+  const hasSays = says !== undefined && place.height >= OFF - GAP;
+  const first = hasSays ? { ...place, y: middle - 19, height: 20 } : place;
+  return [
+    offPlace(place),
+    ...centred([name], first, { size: 15, ink: 'you', isBold: true }),
+    ...(hasSays ? centred([says], { ...place, y: middle + 2, height: 18 }, {}) : []),
+  ];
+}
+
+export function drawList(list: List, size: Size): Mark[] {
+  const [row, step] = size.height < HIGH ? [28, 40] : [38, 46];
+  const free = { x: RING, y: RING, width: size.width - 2 * RING, height: size.height - 2 * RING };
+  /** Takes room at an end, unless less than two rows would be left. */
+  const take = (height: number, end: 'top' | 'bottom', rows = 2): Box | null => {
+    if (free.height - height < rows * (row + GAP) - GAP) return null;
+    const y = end === 'top' ? free.y : free.y + free.height - height + GAP;
+    free.height -= height;
+    if (end === 'top') free.y += height;
+    return { ...free, y, height: height - GAP };
+  };
+  const marks: Mark[] = [];
+  const said = list.said && saidWidth(list.said, 24) <= free.width && take(SAID, 'bottom');
+  if (list.said && said) marks.push(...saidMarks(list.said, { x: RING, y: said.y + 14 }, 24));
+  const below = list.below && take(step + GAP, 'bottom', 1);
+  if (list.below && below) marks.push(...stepMarks(list.below, below));
+  const above = list.above && take(step + GAP, 'top');
+  if (list.above && above) marks.push(...stepMarks(list.above, above));
+  if (list.off && list.entries.length === 0 && !list.empty) return [...marks, ...offMarks(list.off, free)];
+  const off = list.off && take(OFF + GAP, 'bottom');
+  if (list.off && off) marks.push(...offMarks(list.off, off));
+  const name = list.name && take(NAME + GAP / 2, 'top');
+  if (list.name && name)
+    marks.push(...fitted([list.name], { x: RING, y: name.y + 10 }, free.width, { size: 15, ink: 'ink' }));
+  const grown = list.most ? (free.height + GAP - (list.most > 2 ? FOLD : 0)) / list.most - GAP : 0;
+  return [
+    ...marks,
+    ...entriesMarks(list, free, Math.max(row, Math.min(list.most === 2 ? LARGE : 50, grown))),
+  ];
+}

@@ -1,0 +1,213 @@
+/** Logs as rows. Those of one group have the same columns, so what one has and another lacks stands above each other. */
+import type { Said } from '../../../../protocol/messages';
+import { formatNumber } from '../../../../ui/format';
+import type { Place, Named } from '../drawers';
+import { group, line, text, type Ink, type Leg, type Mark, type Type } from '../marks';
+import { cross } from '../signs';
+import { fitted, paragraph, STRESS, widthOf } from '../type';
+import { cellOf, offPlace, RING, type Entry, type Rows } from './cell';
+import { columnsFor, isFold, MOST_COLUMNS, type Column } from './columns';
+
+type Row = Rows['rows'][number];
+
+interface Grid {
+  columns: readonly Column[];
+  left: number;
+  /** The width that the columns have together, and that of a cell. */
+  width: number;
+  cell: number;
+  /** The width of the first cell. */
+  first: number;
+  size: number;
+}
+
+const GAP = 7;
+const NOTE = 26;
+const HEIGHT = { least: 24, most: 44 };
+const SAID = 72;
+const NAME: Type = { size: 14, ink: 'ink', isBold: true };
+/** A narrower place has smaller cells. */
+const WIDE = 440;
+const FEW = 6;
+const TICKS = { every: 4, margin: 8 };
+
+const wordsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
+
+/** The logs of the group, itself included. */
+function matesOf(log: Rows, { alike }: Place<Named<'log'>>): readonly Rows[] {
+  const isMate = (one: Named<'log'>): one is Rows => one.form === 'row' && one.group === log.group;
+  return log.group === undefined ? [log] : alike.filter(isMate);
+}
+
+/** The columns of the positions from 1 on. Where they are few, they stay with what is kept and leave the end out. */
+function columnsOf(end: number, keep: readonly number[], count: number): Column[] {
+  const [first] = keep;
+  if (first !== undefined && count < FEW && end - first >= count - 1) {
+    const from = Math.max(1, first - Math.floor((count - 1) / 2));
+    return Array.from({ length: count }, (_, i) => ({ from: from + i, to: from + i }));
+  }
+  // The numbers tell that a log begins earlier, so a fold at its start gives its room to an entry.
+  const within = (room: number): Column[] =>
+    columnsFor({ last: end, end, keep }, room).filter((one, i) => i > 0 || !isFold(one));
+  const roomy = within(count + 1);
+  return roomy.length <= count ? roomy : within(count);
+}
+
+function gridOf(logs: readonly Rows[], width: number): Grid {
+  const rows = logs.flatMap((one) => one.rows);
+  const entries = rows.flatMap((row) => row.entries);
+  const named = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
+  const left = RING + 1 + named;
+  const room = width - left - RING - (rows.some(({ said }) => said) ? SAID : 0);
+  const most = Math.min(...logs.map((one) => one.most ?? MOST_COLUMNS));
+  const size = width < Math.min(WIDE, 180 * most) ? 13 : 16;
+  const widest = Math.max(
+    0,
+    ...entries.map((one) => widthOf(wordsOf(one).at(-1) ?? '', { size, isBold: true })),
+  );
+  const least = Math.max(width < WIDE ? 34 : 50, widest + 8);
+  const count = Math.max(1, Math.min(most, Math.floor((room + GAP) / (least + GAP))));
+  const wide = width < WIDE ? 1 : Math.max(...logs.map(({ firstWide }) => firstWide ?? 1));
+  const pitch = (room + GAP) / (count + wide - 1);
+  const grid = { left, width: room, cell: pitch - GAP, first: wide * pitch - GAP, size };
+  if (entries.length === 0) return { ...grid, columns: [] };
+  const positions = entries.map(({ at }) => at);
+  const before = Math.min(...positions) - 1;
+  const last = Math.min(Math.max(...positions), ...logs.map(({ until }) => until ?? Infinity)) - before;
+  const followed = entries.flatMap(({ at, isFollowed }) => (isFollowed ? [at] : []));
+  const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - before);
+  const columns = columnsOf(last, keep, count);
+  return { ...grid, columns: columns.map(({ from, to }) => ({ from: from + before, to: to + before })) };
+}
+
+/** The left edge of a column, and the grid with the width of its cell. */
+function columnAt(grid: Grid, i: number): Grid & { x: number } {
+  const { left, first, cell } = grid;
+  return i === 0 ? { ...grid, x: left, cell: first } : { ...grid, x: left + first + i * (cell + GAP) - cell };
+}
+
+/** Ticks on both sides of the words in a cell. */
+function tickMarks(width: number, height: number, free: number, stroke: Ink): Mark[] {
+  const count = Math.max(0, Math.floor((width - free - 2 * TICKS.margin) / 2 / TICKS.every));
+  const places = Array.from({ length: count }, (_, i) => TICKS.margin + i * TICKS.every);
+  return [...places, ...places.map((x) => width - x)].map((x) =>
+    line(
+      [
+        [x, 8],
+        [x, height - 8],
+      ],
+      { stroke, thick: 1 },
+    ),
+  );
+}
+
+function entryMarks(entry: Entry, { cell, size }: Grid, height: number): Mark[] {
+  const { marks, ink } = cellOf(entry, { x: 0, y: 0, width: cell, height });
+  const middle = { x: cell / 2, y: height / 2 };
+  if (entry.state === 'gap' && entry.text === undefined) return [...marks, ...cross(middle)];
+  const type = { size, ink, isBold: entry.state !== 'due', align: 'middle' } as const;
+  const ticks = entry.isMany ? tickMarks(cell, height, widthOf(wordsOf(entry)[0] ?? '', type) + 12, ink) : [];
+  return [...marks, ...ticks, ...fitted(wordsOf(entry), middle, cell - 4, type)];
+}
+
+/** A fold counts the entries that this row has in it, and has their look when all are alike. */
+function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, height: number): Mark[] {
+  const folded = entries.filter(({ at }) => at >= from && at <= to);
+  const state = folded[0]?.state;
+  if (!state) return [];
+  const isAlike = state !== 'settled' && folded.every((one) => one.state === state);
+  const body = isAlike ? cellOf({ state }, { x: 0, y: 0, width: cell, height }) : null;
+  const type = { size: 12, ink: body?.ink ?? 'ink2', align: 'middle' } as const;
+  const [x, y, count] = [cell / 2, height / 2, folded.length];
+  const words =
+    height >= 28
+      ? [text(String(count), { x, y: y - 6 }, { ...type, isBold: true }), text('more', { x, y: y + 6 }, type)]
+      : [text('…', { x, y }, type)];
+  return [...(body?.marks ?? []), ...words];
+}
+
+function noteMarks({ note }: Row, grid: Grid, y: number, room: number): Mark[] {
+  const places = grid.columns.flatMap(({ from, to }, i) =>
+    note && to >= note.from && from <= note.to ? i : [],
+  );
+  if (!note || places.length === 0) return [];
+  const last = columnAt(grid, Math.max(...places));
+  const [left, right] = [columnAt(grid, Math.min(...places)).x, last.x + last.cell];
+  const ink = note.stress && note.stress !== 'calm' ? STRESS[note.stress] : 'acc';
+  const type = { size: room < WIDE ? 13 : 15, ink, isBold: true, align: 'middle' } as const;
+  const words = note.words.find((one) => widthOf(one, type) <= room) ?? '';
+  const half = widthOf(words, type) / 2;
+  const x = Math.max(half, Math.min(room - half, (left + right) / 2));
+  const bracket: Leg[] = [
+    [left, y + 6],
+    [left, y + 9],
+    [right, y + 9],
+    [right, y + 6],
+  ];
+  return [line(bracket, { stroke: ink }), text(words, { x, y: y + 19 }, type)];
+}
+
+function saidAtRight({ value, says, stress = 'calm' }: Said, x: number, y: number, room: number): Mark[] {
+  const [number, ink] = [formatNumber(value), STRESS[stress]];
+  const small = {
+    ink: stress === 'calm' ? 'ink2' : ink,
+    align: 'middle',
+    isBold: stress !== 'calm',
+  } as const;
+  if (number === '') {
+    const lines = paragraph(says, { x, y }, SAID - 4, room >= 30 ? 2 : 1, small);
+    return lines.map((one) => ({ ...one, y: one.y - 8 * (lines.length - 1) }));
+  }
+  const big = { size: room >= 42 ? 26 : 15, ink, isBold: true, align: 'middle' } as const;
+  if (room < 28) return fitted([`${number} ${says}`, number], { x, y }, SAID - 2, small);
+  return [
+    ...fitted([number], { x, y: y - 7 }, SAID - 4, big),
+    ...fitted([says], { x, y: y + big.size / 2 }, SAID - 2, small),
+  ];
+}
+
+function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
+  const y = height / 2;
+  const name = row.name ? [text(row.name, { x: 0, y }, NAME)] : [];
+  if (row.off) {
+    const type = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
+    const words = fitted(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, type);
+    return [...name, offPlace({ x: grid.left, y: 0, width: grid.width, height }), ...words];
+  }
+  if (row.empty && row.entries.length === 0) {
+    const { marks, ink } = cellOf({ state: 'due' }, { x: grid.left, y: 0, width: grid.width, height });
+    const type = { size: 15, ink, align: 'middle' } as const;
+    return [
+      ...name,
+      ...marks,
+      ...fitted(row.empty.split('|'), { x: grid.left + grid.width / 2, y }, grid.width, type),
+    ];
+  }
+  const cells = grid.columns.flatMap((column, i) => {
+    const own = columnAt(grid, i);
+    const at = { x: own.x, y: 0 };
+    if (isFold(column)) return group(`fold ${i}`, at, foldMarks(row, column, own, height));
+    const entry = row.entries.find((one) => one.at === column.from);
+    return entry ? group(entry.at, at, entryMarks(entry, own, height)) : [];
+  });
+  return [...name, ...cells, ...(row.said ? saidAtRight(row.said, width - SAID / 2 + 2, y, height) : [])];
+}
+
+export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
+  const logs = matesOf(log, place);
+  const grid = gridOf(logs, place.width);
+  const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));
+  const pitch = place.height / rows.length;
+  // The room of a note is always kept, so that nothing moves when one comes.
+  const note = pitch - RING - NOTE >= HEIGHT.least ? NOTE : RING;
+  const air = rows.length > 1 && pitch - RING - note >= HEIGHT.least + 10 ? 5 : 0;
+  const height = Math.min(HEIGHT.most, pitch - RING - note - air);
+  if (height < 14) return [];
+  const top = Math.max(RING, Math.min((pitch - height) / 2, pitch - height - note - air));
+  return rows.map((row, i) =>
+    group(i, { x: 0, y: i * pitch + top }, [
+      ...rowMarks(row, grid, height, place.width),
+      ...(note === NOTE ? noteMarks(row, grid, height, place.width) : []),
+    ]),
+  );
+}

@@ -1,0 +1,143 @@
+/** Seats: the workers at the right, each with the request that it has, and their queue at the left. */
+import { formatNumber, formatSince } from '../../../../ui/format';
+import type { Drawer, Named, Place } from '../drawers';
+import type { Mark } from '../marks';
+import { noteMarks } from '../note';
+import { fitted, NO_BREAK, paragraph, saidMarks, saidWidth } from '../type';
+import { gridOf, NEARLY } from './grid';
+import { heapMarks, queueMarks, queueWords } from './queue';
+
+type Seats = Named<'seats'>;
+
+/** In a lower place the queue is one row. */
+const LOW = 100;
+/** The room of a note below the seats. */
+const NOTE = 28;
+const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
+
+function titlesOf({ word, count, taken, seats, note }: Seats): string[] {
+  if (count === 1) return [`1 ${word}`];
+  const busy = `${formatNumber(taken)} of ${formatNumber(count)}`;
+  const usual = [`${busy} ${word}s busy`, `${busy} busy`, busy];
+  const callees = seats.flatMap((seat) => seat?.waitsFor ?? []);
+  const waiting = (id: string): number => callees.filter((one) => one === id).length;
+  const most = callees.find((id) => waiting(id) > Math.max(taken / 2, Math.min(4, count / 8)));
+  if (most === undefined || taken > seats.length || (note && waiting(most) < taken)) return usual;
+  const some = `${formatNumber(waiting(most))} of ${formatNumber(count)}`;
+  const does = waiting(most) === 1 ? 'waits' : 'wait';
+  return [`${some} ${word}s ${does} for ${most}`, `${some} ${does} for ${most}`, ...usual];
+}
+
+const hasQueue = ({ queue, note }: Seats): boolean => queue.limit !== 0 || (queue.length > 0 && !note);
+
+function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
+  const { queue } = data;
+  const top = height >= 54 ? 22 : 0;
+  const grid = gridOf(
+    data,
+    {
+      width: hasQueue(data)
+        ? Math.max(width * 0.3, Math.min(width * (data.note ? 0.3 : 0.62), width - 120))
+        : width,
+      height: Math.min(50, height - top),
+    },
+    nowUs,
+  );
+  const [x, y] = [hasQueue(data) ? width - grid.width : 0, top + (height - top - grid.height) / 2];
+  const isLong =
+    queue.length > data.count && queue.oldest.some(({ look }) => look === 'wrong' || look === 'gone');
+  const isFull = queue.length > 0 && queue.length === queue.limit;
+  const stress = isLong ? 'hurts' : isFull ? 'warns' : 'calm';
+  const said = {
+    value: queue.length,
+    says: top > 0 ? `${queue.says ?? 'in the queue'}${isFull ? ': full' : ''}` : 'queued',
+    stress,
+  } as const;
+  const words = hasQueue(data) ? saidWidth({ ...said, value: '000' }, 17) : 0;
+  const title =
+    top > 0
+      ? fitted(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - words - 8, {
+          align: hasQueue(data) ? 'end' : 'start',
+        })
+      : [];
+  const left = top > 0 ? 0 : words;
+  if (!hasQueue(data) || x < words) return [...title, ...grid.at(x, y)];
+  const room = { x: left + 4, y, width: x - left - 14, height: grid.height };
+  const heap = { x: left, y: top, width: x - left - 6, height: height - top };
+  const middle = { x: left + heap.width / 2, y: top + heap.height / 2 };
+  const waiting = data.note
+    ? [
+        ...heapMarks(queue, heap, isLong),
+        ...(queue.length === 0 ? noteMarks(data.note, middle, heap.width - 8, 1, { align: 'middle' }) : []),
+      ]
+    : queueMarks(queue, room, x - 20);
+  return [
+    ...saidMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
+    ...(x - left < 44 ? [] : waiting),
+    ...title,
+    ...grid.at(x, y),
+  ];
+}
+
+function drawAll(data: Seats, place: Place<Seats>): Mark[] {
+  const { width, height, nowUs } = place;
+  if (height < LOW) return drawRow(data, place);
+  const { seats, queue } = data;
+  const lines = height >= 200 && !data.note ? 2 : 1;
+  const top = lines * 24 + 6;
+  const share = !hasQueue(data) ? 1 : seats.length > 8 ? 0.56 : 0.3;
+  const grid = gridOf(data, { width: width * share - 2, height: height - top }, nowUs);
+  const block = hasQueue(data)
+    ? Math.max(grid.width + 2, seats.length > 8 ? width * share : Math.min(width * 0.3, 96))
+    : width;
+  const middleX = width - block / 2;
+  const y = top + (height - top - grid.height) / (seats.length === 1 && lines > 1 ? 1.25 : 2);
+  const drawn = grid.at(middleX - grid.width / 2, y);
+  const goneAtUs = seats.length === 1 && lines > 1 ? seats[0]?.goneAtUs : undefined;
+  const left = `its caller left ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)} ago`;
+  const note =
+    goneAtUs === undefined
+      ? []
+      : paragraph(left, { x: middleX, y: y - 26 }, block, 2, { ink: 'bad', align: 'middle' });
+  const titleAt = { x: middleX, y: y - 14 - (note.length > 0 ? 32 : 0) };
+  const isOut = data.count > 1 && data.taken >= NEARLY * data.count && seats.some((seat) => seat?.waitsFor);
+  const title = fitted(titlesOf(data), titleAt, block, { ...TITLE, ink: isOut ? 'bad' : 'ink' });
+  if (!hasQueue(data)) return [...title, ...note, ...drawn];
+  const room = { x: 0, y: top, width: width - block - 8, height: height - top };
+  const isWalled = data.wall !== undefined;
+  return [
+    ...queueMarks(queue, room, middleX - grid.width / 2 - (isWalled ? 24 : 14)),
+    ...queueWords(queue, { ...room, y: 0 }, lines),
+    ...title,
+    ...note,
+    ...drawn,
+  ];
+}
+
+function draw(data: Seats, place: Place<Seats>): Mark[] {
+  const { width, height } = place;
+  if (!data.note || height < (hasQueue(data) ? LOW : 54) + NOTE) return drawAll(data, place);
+  return [
+    ...drawAll(data, { ...place, height: height - NOTE }),
+    ...noteMarks(data.note, { x: width / 2, y: height - 10 }, width, 1, {
+      align: 'middle',
+      size: width >= 400 ? 17 : 15,
+    }),
+  ];
+}
+
+export const drawer: Drawer<Seats> = {
+  wants: (data) => ({ least: hasQueue(data) ? 190 : 140, grows: 1 }),
+  draw,
+  say: (data, nowUs) => [
+    `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. ` +
+      `In the queue: ${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have no caller any more.`,
+    ...(data.note?.words.slice(0, 1) ?? []),
+    ...data.seats.flatMap((seat, i) => {
+      if (!seat) return [];
+      const does = seat.waitsFor === undefined ? 'has worked' : `has waited for ${seat.waitsFor}`;
+      const whom = seat.look === 'gone' ? ', for a caller who has given up' : '';
+      return `The ${data.word} ${i + 1} ${does} for ${formatSince(nowUs - seat.sinceUs)}${whom}.`;
+    }),
+  ],
+};

@@ -1,0 +1,91 @@
+/** Envelopes in a row. Above them stands who reads their outsides, and below them a rule. */
+import type { Size } from '../../../../ui/use-size';
+import type { Named } from '../drawers';
+import { around, box, group, line, ORIGIN, type Mark } from '../marks';
+import { fitted } from '../type';
+import { slotMarks, type Slot } from './slot';
+
+type Envelope = NonNullable<Named<'slots'>['envelopes']>[number];
+
+const LEAST_WIDTH = 150;
+const NOTE = 24;
+
+/** Around the origin. The flap points at the slip. */
+function envelopeMarks({ outside, inside }: Envelope, { width, height }: Size): Mark[] {
+  const [left, top, part] = [-width / 2, -height / 2, height * 0.3];
+  const flap = line(
+    [
+      [left, top + part + 10],
+      [0, height * 0.07],
+      [-left, top + part + 10],
+    ],
+    { stroke: 'ink3' },
+  );
+  return [
+    box(around(ORIGIN, width, height), 8, { fill: 'raised', stroke: 'ink3', thick: 2 }),
+    flap,
+    group(
+      'outside',
+      { x: 0, y: top + 6 + part / 2 },
+      slotMarks(outside, { width: width - 12, height: part }),
+    ),
+    group(
+      'inside',
+      { x: 0, y: -top - 6 - height * 0.17 },
+      slotMarks(inside, { width: width - 12, height: height * 0.34 }),
+    ),
+  ];
+}
+
+export function envelopesMarks(
+  slots: readonly Slot[],
+  all: readonly Envelope[],
+  { width, height }: Size,
+): Mark[] {
+  const [reader, rule] = slots;
+  const isHigh = height >= 260;
+  const [bar, gap, foot] = isHigh ? [58, 30, 58 + NOTE] : [height >= 130 ? 40 : 0, 10, 0];
+  const size = { width: 0, height: Math.min(200, height - bar - gap - foot) };
+  const shown = all.slice(-Math.max(1, Math.floor(width / LEAST_WIDTH)));
+  size.width = Math.min(240, width / Math.max(1, shown.length) - 12);
+  const y = bar + gap + size.height / 2 - 2;
+  const barOf = (slot: Slot | undefined, middle: number, high: number): Mark[] =>
+    slot
+      ? [group(`slot ${slot.id}`, { x: width / 2, y: middle }, slotMarks(slot, { width, height: high }))]
+      : [];
+  const marks = shown.flatMap((envelope, i) => {
+    const [x, paint] = [((i + 0.5) * width) / shown.length, { stroke: 'ink2', thick: 2 } as const];
+    const arrow = [
+      line(
+        [
+          [x, bar + gap - 3],
+          [x, bar + 3],
+        ],
+        paint,
+      ),
+      line(
+        [
+          [x - 6, bar + 10],
+          [x, bar + 3],
+          [x + 6, bar + 10],
+        ],
+        paint,
+      ),
+    ];
+    const note = fitted([envelope.note ?? ''], { x, y: y + size.height / 2 + 15 }, size.width, {
+      size: 15,
+      ink: 'bad',
+      isBold: true,
+      align: 'middle',
+    });
+    return [
+      group(`envelope ${i}`, { x, y }, envelopeMarks(envelope, size)),
+      ...(isHigh ? [...arrow, ...note] : []),
+    ];
+  });
+  return [
+    ...(bar > 0 ? barOf(reader, bar / 2, bar) : []),
+    ...marks,
+    ...(isHigh ? barOf(rule, height - 26, 52) : []),
+  ];
+}

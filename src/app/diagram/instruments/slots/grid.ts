@@ -1,0 +1,75 @@
+/** Slots in fixed places: in a row, or in several where the place is high. */
+import type { Box } from '../../canvas/geometry';
+import type { Size } from '../../../../ui/use-size';
+import { formatNumber } from '../../../../ui/format';
+import { around, box, group, type Mark } from '../marks';
+import { fitted } from '../type';
+import { leastWidth, slotMarks, type Slot } from './slot';
+
+const GAP = 6;
+const CELL = { width: 260, height: 150, lowest: 64 };
+/** The room for the number of further keys. */
+const MORE = 48;
+const LEAST_COLUMN = 64;
+
+const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
+
+/** The rows at which the slots are largest; null when not all of them fit. */
+function rowsOf(slots: readonly Slot[], { width, height }: Box): Slot[][] | null {
+  const least = Math.max(...slots.map((slot) => leastWidth(slot, height) / spanOf(slot))) + GAP;
+  let best: { rows: Slot[][]; size: number } | null = null;
+  for (let across = slots.length; across >= 1; across--) {
+    const count = Math.ceil(slots.length / across);
+    const rows = Array.from({ length: count }, (_, i) => slots.slice(i * across, (i + 1) * across));
+    const [wide, high] = [(width + GAP) / spansOf(rows), (height + GAP) / count];
+    const size = Math.min(wide / 1.2, high);
+    if (wide >= least && (count === 1 || high >= CELL.lowest + GAP) && size > (best?.size ?? 0))
+      best = { rows, size };
+  }
+  return best?.rows ?? null;
+}
+
+function spansOf(rows: readonly Slot[][]): number {
+  return Math.max(...rows.map((row) => row.reduce((sum, slot) => sum + spanOf(slot), 0)));
+}
+
+/** @param more the keys that are held and have no slot @param widest of a slot */
+export function gridMarks(slots: readonly Slot[], more: number, room: Box, widest = CELL.width): Mark[] {
+  for (let count = slots.length; count > 0; count--) {
+    const hidden =
+      more +
+      slots.slice(count).filter(({ state }) => !['absent', 'missed', 'off', 'loading'].includes(state))
+        .length;
+    const width = room.width - (hidden > 0 ? MORE : 0);
+    const rows = rowsOf(slots.slice(0, count), { ...room, width });
+    if (!rows) continue;
+    const wide = Math.min(widest, (width + GAP) / spansOf(rows));
+    const high = Math.min(CELL.height, (room.height + GAP) / rows.length);
+    const top = room.y + (room.height + GAP - high * rows.length) / 2;
+    const marks = rows.flatMap((row, i) => {
+      let { x } = room;
+      return row.map((slot) => {
+        const size = { width: wide * spanOf(slot) - GAP, height: high - GAP };
+        x += size.width + GAP;
+        const at = { x: x - GAP - size.width / 2, y: top + i * high + size.height / 2 };
+        return group(`slot ${slot.id}`, at, slotMarks(slot, size));
+      });
+    });
+    const at = { x: room.x + wide * spansOf(rows) + 2, y: room.y + room.height / 2 };
+    return hidden > 0 ? [...marks, ...fitted([`+ ${formatNumber(hidden)}`], at, MORE - 8)] : marks;
+  }
+  return [];
+}
+
+/** The last columns that fit. One without a slot has a short stroke. */
+export function columnMarks(slots: readonly Slot[], columns: number, { width, height }: Size): Mark[] {
+  const count = Math.min(columns, Math.floor(width / LEAST_COLUMN));
+  const size = { width: width / count - GAP / 2, height: Math.min(height, 96) };
+  return Array.from({ length: count }, (_, i) => {
+    const slot = slots.find(({ column }) => column === columns - count + i);
+    const at = { x: ((i + 0.5) * width) / count, y: height / 2 };
+    return slot
+      ? group(`slot ${slot.id}`, at, slotMarks(slot, size))
+      : box(around(at, 12, 2), 1, { fill: 'line2' });
+  });
+}

@@ -1,0 +1,159 @@
+/** One slot. The lower it is, the fewer lines it has. */
+import type { Point } from '../../canvas/geometry';
+import type { Size } from '../../../../ui/use-size';
+import type { Named } from '../drawers';
+import { around, box, disc, group, line, ORIGIN, text } from '../marks';
+import type { Ink, Leg, Mark, Paint, Type } from '../marks';
+import { inkOf } from '../signs';
+import { broken, widthOf } from '../type';
+
+export type Slot = Named<'slots'>['slots'][number];
+
+const DASH = [4, 4] as const;
+const LOOKS: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink }>> = {
+  held: { paint: { fill: 'acc2' }, ink: 'ink' },
+  hit: { paint: { fill: 'acc' }, ink: 'on-acc' },
+  dim: { paint: { fill: 'hover' }, ink: 'ink2' },
+  warns: { paint: { fill: 'warn2', stroke: 'warn', thick: 2 }, ink: 'warn' },
+  stale: { paint: { fill: 'bad2', stroke: 'bad', thick: 2 }, ink: 'bad', note: 'ink' },
+  missed: { paint: { stroke: 'bad', thick: 2, dash: DASH }, ink: 'bad' },
+  loading: { paint: { stroke: 'acc', thick: 2 }, ink: 'acc', note: 'ink' },
+  absent: { paint: { stroke: 'link', thick: 1, dash: DASH }, ink: 'ink2' },
+  off: { paint: { fill: 'youbg', stroke: 'you', dash: DASH }, ink: 'you' },
+};
+const SIZES = [24, 20, 17, 15, 14, 13, 12];
+const LEAD = 4;
+const PADLOCK = 52;
+/** From this height on, a long name is broken into lines. */
+const TWO_LINES = 46;
+const DOT = { most: 16, least: 5 };
+/** The last part of a life is amber. */
+const NEARLY_OVER = 0.2;
+
+type Line = Type & { words: string; size: number };
+
+/** The first wording that fits, as large as it can be. */
+function lineOf(wordings: readonly string[], room: number, most: number, type: Type): Line[] {
+  for (const words of wordings) {
+    const size = SIZES.find((one) => one <= most && widthOf(words, { ...type, size: one }) <= room);
+    if (size) return [{ ...type, words, size }];
+  }
+  return [];
+}
+
+const heightOf = (lines: readonly Line[]): number =>
+  lines.reduce((sum, { size }) => sum + size + LEAD, -LEAD);
+
+/** The fullest words that fit. */
+function linesOf(slot: Slot, room: number, height: number): Line[] {
+  const { title, short = title, state, value, note = [], isWide } = slot;
+  const { ink, note: noteInk = ink } = LOOKS[state];
+  const bold: Type = { ink, isBold: true };
+  const remark = lineOf(note, room, state === 'held' && room < 160 ? 13 : 15, { ink: noteInk });
+  const small = lineOf(note, room, 13, { ink: noteInk });
+  const name = (most: number): Line[] => lineOf([title, short], room, most, bold);
+  const wrapped = broken(title, room, { ...bold, size: 15 }).flatMap((part) =>
+    lineOf([part], room, 15, bold),
+  );
+  const whole = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
+  const first =
+    wrapped.length > 1 || (state === 'off' && room < 160)
+      ? whole
+      : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
+  const told = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
+  const both = lineOf(
+    [...told, ...(slot.column === undefined ? [title, short] : [value ?? title])],
+    room,
+    15,
+    bold,
+  );
+  const choices =
+    value === undefined
+      ? [[...first, ...remark], [...whole, ...small], [...both, ...small], both]
+      : [
+          [...name(15), ...lineOf([value], room, /\d$/.test(value) ? 24 : 17, bold), ...remark],
+          [...name(13), ...lineOf([value], room, 17, bold), ...small],
+          small.length > 0 ? [...both, ...small] : [...name(13), ...lineOf([value], room, 15, bold)],
+          both,
+        ];
+  return choices.find((lines) => lines.length > 0 && heightOf(lines) <= height) ?? [];
+}
+
+/** The dots in rows from `top` down, as large as they fit. Where they do not, there are none. */
+function dotMarks({ dots = [], dotRoom = 0 }: Slot, { width, height }: Size, top: number): Mark[] {
+  const all = dots.reduce((sum, { count }) => sum + count, 0);
+  let pitch = DOT.most;
+  while (
+    pitch >= DOT.least &&
+    Math.floor(width / pitch) * Math.floor(height / pitch) < Math.max(all, dotRoom)
+  )
+    pitch--;
+  if (pitch < DOT.least) return [];
+  const across = Math.min(all, Math.floor(width / pitch));
+  let next = 0;
+  return dots.map(({ look, count }) => {
+    const places = Array.from({ length: count }, () => next++).flatMap((i) => [
+      ((i % across) + 0.5 - across / 2) * pitch,
+      top + (Math.floor(i / across) + 0.5) * pitch,
+    ]);
+    return { is: 'dots', places, radius: pitch * 0.38, fill: inkOf({ look }) };
+  });
+}
+
+function padlock({ x, y }: Point, ink: Ink): Mark[] {
+  const shackle: Leg[] = [
+    [x - 9, y - 4],
+    [x - 9, y - 25, x + 9, y - 25, x + 9, y - 4],
+  ];
+  return [
+    line(shackle, { stroke: ink, thick: 4 }),
+    box(around({ x, y: y + 8 }, 32, 26), 5, { fill: ink }),
+    disc({ x, y: y + 8 }, 3.5, { fill: 'ground' }),
+  ];
+}
+
+/** A slot around the origin. */
+export function slotMarks(slot: Slot, size: Size): Mark[] {
+  const { width, height } = size;
+  const { paint, ink } = LOOKS[slot.state];
+  const body = box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), paint);
+  if (!slot.hasLock || width < 260 || height < 56) return [body, ...contentOf(slot, size)];
+  const content = group(
+    'content',
+    { x: PADLOCK / 2, y: 0 },
+    contentOf(slot, { width: width - PADLOCK, height }),
+  );
+  return [body, ...padlock({ x: 32 - width / 2, y: 0 }, ink), content];
+}
+
+function contentOf(slot: Slot, { width, height }: Size): Mark[] {
+  const { life, dots } = slot;
+  const hasBar = life !== undefined && height >= 72;
+  const words = (room: number): Line[] => linesOf(slot, width - (width > 100 ? 16 : 8), room);
+  const free = height - 6 - (hasBar ? 12 : 0);
+  const lines = words(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
+  const under = dots && height >= 64 ? Math.min(64, free - heightOf(lines) - 10) : 0;
+  let y = -(heightOf(lines) + under + (hasBar ? 10 : 0)) / 2;
+  const marks: Mark[] = [];
+  for (const { words: one, ...type } of lines) {
+    marks.push(text(one, { x: 0, y: y + type.size / 2 }, { ...type, align: 'middle' }));
+    y += type.size + LEAD;
+  }
+  if (under > 0) marks.push(...dotMarks(slot, { width: width - 16, height: under }, y));
+  if (!hasBar) return marks;
+  const bar = { x: 10 - width / 2, y: height / 2 - 12, width: width - 20, height: 4 };
+  const fill = slot.state === 'stale' ? 'bad' : life < NEARLY_OVER ? 'warn' : 'acc';
+  return [...marks, box(bar, 2, { fill: 'ground' }), box({ ...bar, width: bar.width * life }, 2, { fill })];
+}
+
+/** The width below which a slot would lose its name. */
+export function leastWidth({ title, short, value = '' }: Slot, height: number): number {
+  const parts = height < TWO_LINES || value !== '' ? [title] : title.split(' ');
+  const lines = short === undefined ? [...parts, value] : [`${short}: ${value}`];
+  const longest = Math.max(...lines.map((one) => widthOf(one, { size: short ? 12 : 13, isBold: true })));
+  return Math.max(value === '' ? 54 : 62, longest + 10);
+}
+
+export function slotWords({ title, state, value, note = [] }: Slot): string {
+  return `${[title, value, state === 'stale' ? 'wrong' : '', note[0]].filter(Boolean).join(', ')}.`;
+}

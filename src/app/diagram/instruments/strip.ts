@@ -1,0 +1,26 @@
+/** The strip at the lower edge of an opened card: a defence, its empty place, or its cost. Pure. */
+import type { Inside } from '../../../protocol/messages';
+import type { Box } from '../canvas/geometry';
+import { box, type Ink, type Mark, type Paint } from './marks';
+import { fitted } from './type';
+
+type Strip = NonNullable<Inside['strip']>;
+
+const LOOKS: Readonly<Record<Strip['is'], readonly [Paint, Ink]>> = {
+  off: [{ stroke: 'you', thick: 2, dash: [6, 6] }, 'you'],
+  on: [{ stroke: 'acc', fill: 'acc2' }, 'ink'],
+  costs: [{ stroke: 'warn', fill: 'warn2' }, 'warn'],
+};
+/** A lower room has no strip. */
+const LEAST_ROOM = 104;
+
+/** @returns its marks, and the room that is left above it */
+export function withStrip(strip: Strip | undefined, room: Box): [Mark[], Box] {
+  if (!strip || room.height < LEAST_ROOM) return [[], room];
+  const [height, size] = room.height > 200 && room.width > 400 ? [38, 17] : [30, 15];
+  const [[paint, ink], y] = [LOOKS[strip.is], room.y + room.height - height];
+  const middle = { x: room.x + room.width / 2, y: y + height / 2 };
+  const words = fitted(strip.says, middle, room.width - 16, { size, ink, isBold: true, align: 'middle' });
+  if (words.length === 0) return [[], room];
+  return [[box({ ...room, y, height }, 9, paint), ...words], { ...room, height: room.height - height - 8 }];
+}

@@ -1,0 +1,95 @@
+/** The room that words take, without a browser. Words that do not fit are left out whole, and never cut. */
+import type { Said, Stress } from '../../../protocol/messages';
+import type { Box, Point } from '../canvas/geometry';
+import { afterNumber, formatNumber } from '../../../ui/format';
+import { text, type Ink, type Text, type Type } from './marks';
+
+/** A space at which no line breaks. */
+export const NO_BREAK = '\u00a0';
+
+/** Letters of Inter at weight 650 with tabular figures, by their width in hundredths of the size, rounded up. */
+const LETTERS: readonly (readonly [number, string])[] = [
+  [27, `${NO_BREAK} ,.:;ijl`],
+  [36, "I!·’'`t"],
+  [42, '/\\|()[]fr{}'],
+  [57, '_^–"“”?Lsz'],
+  [60, 'FJacekvxy'],
+  [63, 'Ebdghnopqu'],
+  [66, '#$*+-0123456789<=>PRSZ~×−'],
+  [78, '&BT€KACDGHUVXYNOQ'],
+  [93, 'wMm'],
+];
+const WIDTHS = new Map(
+  LETTERS.flatMap(([width, letters]) => letters.split('').map((one) => [one, width] as const)),
+);
+const WIDEST = 105;
+const NOT_BOLD = 0.97;
+export const USUAL_SIZE = 13;
+
+export function widthOf(words: string, { size = USUAL_SIZE, isBold = false }: Type = {}): number {
+  let width = 0;
+  for (const letter of words) width += WIDTHS.get(letter) ?? WIDEST;
+  return (width * size * (isBold ? 1 : NOT_BOLD)) / 100;
+}
+
+export function boxOf(mark: Text): Box {
+  const [width, height] = [widthOf(mark.text, mark), mark.size ?? USUAL_SIZE];
+  const left = { start: 0, middle: width / 2, end: width }[mark.align ?? 'start'];
+  return { x: mark.x - left, y: mark.y - height / 2, width, height };
+}
+
+/** The first of some wordings that fits; none when none does. */
+export function fitted(wordings: readonly string[], at: Point, room: number, type: Type = {}): Text[] {
+  const words = wordings.find((one) => widthOf(one, type) <= room);
+  return words ? [text(words, at, type)] : [];
+}
+
+/** The lines into which words break. */
+export function broken(words: string, room: number, type: Type = {}): string[] {
+  const lines: string[] = [];
+  for (const word of words.split(' ')) {
+    const longer = `${lines.at(-1) ?? ''} ${word}`;
+    if (lines.length > 0 && widthOf(longer, type) <= room) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** Words in lines from `at` downwards; none when they need more lines, or a word is too long. */
+export function paragraph(words: string, at: Point, room: number, most: number, type: Type = {}): Text[] {
+  const [lines, pitch] = [broken(words, room, type), (type.size ?? USUAL_SIZE) + 3];
+  if (lines.length > most || lines.some((one) => widthOf(one, type) > room)) return [];
+  return lines.map((one, i) => text(one, { x: at.x, y: at.y + i * pitch }, type));
+}
+
+export const STRESS: Readonly<Record<Stress, Ink>> = { calm: 'ink', warns: 'warn', hurts: 'bad' };
+
+function partsOf({ value, says, stress = 'calm' }: Said, size: number) {
+  const number = formatNumber(value);
+  const big: Type = { size, isBold: true, ink: STRESS[stress] };
+  const small: Type =
+    stress === 'calm' ? {} : { ink: STRESS[stress], isBold: number === '', size: number === '' ? 15 : 13 };
+  const first = number === '' ? 0 : widthOf(number, big) + 5;
+  const words = afterNumber(number, says);
+  return { number, words, big, small, first, width: first + widthOf(words, small) };
+}
+
+export function saidWidth(said: Said, size: number): number {
+  return partsOf(said, size).width;
+}
+
+/** A large number with its words, on one baseline. @param size of the number */
+export function saidMarks(said: Said, at: Point, size: number, align: Type['align'] = 'start'): Text[] {
+  const { number, words, big, small, first, width } = partsOf(said, size);
+  const x = at.x - { start: 0, middle: width / 2, end: width }[align];
+  const y = at.y + (number === '' ? 0 : (size - USUAL_SIZE) * 0.35);
+  return [text(number, { x, y: at.y }, big), text(words, { x: x + first, y }, small)].filter(
+    (mark) => mark.text !== '',
+  );
+}
+
+/** The same in a sentence. */
+export function saidWords({ value, says }: Said): string {
+  const number = formatNumber(value);
+  return `${number} ${afterNumber(number, says)}`.trim();
+}

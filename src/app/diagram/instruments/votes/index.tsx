@@ -1,0 +1,40 @@
+import { Fragment, type CSSProperties } from 'react';
+import type { VoteSeats } from '../../../../nodes/serving/shown';
+import styles from './votes.module.css';
+
+interface VoteRowProps extends VoteSeats {
+  /** A CSS colour. */
+  colour: string;
+  /** The diameter of a circle, in pixels. */
+  size: number;
+}
+
+/** A circle for each voter, filled from the left, and a line behind the one that makes the majority. */
+export function VoteRow({ seats, voters, needs, colour, size }: VoteRowProps) {
+  const style: CSSProperties & Record<'--term' | '--size', string> = {
+    '--term': colour,
+    '--size': `${size}px`,
+  };
+  const counted = seats.filter(({ state }) => state === 'counted').map(({ id }) => id);
+  return (
+    <div
+      className={styles.row}
+      style={style}
+      role="img"
+      aria-label={`Votes: ${counted.join(', ') || 'none'}`}
+    >
+      {Array.from({ length: voters }, (_, i) => {
+        const seat = seats.at(i);
+        return (
+          <Fragment key={i}>
+            <span data-seat={seat?.state ?? 'free'}>
+              {seat?.id}
+              {seat?.state === 'awaited' && '?'}
+            </span>
+            {i + 1 === needs && <i />}
+          </Fragment>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,91 @@
+/** The picture of a run, as its lab and the user want it. The page, a film and the tests all ask here. */
+import type { Opened } from '../../../protocol/messages';
+import type { Lab, OpenedCard, Opening } from '../../../scenario/types';
+import { alsoForPrograms } from '../../state/programs/load';
+import { placePicture } from './place';
+import type { Picture, PictureNode, Room } from './types';
+
+const forPrograms = alsoForPrograms(() => import('./for-programs'));
+
+export interface Wish {
+  /** Ids of the nodes and groups that the picture is limited to; null for all. */
+  cards: readonly string[] | null;
+  /** The first picture of the lab, where this is it. */
+  opening: Opening | null;
+  opened: readonly OpenedCard[];
+  absent: readonly string[];
+  /** The places that the user has given to cards. */
+  moved?: Readonly<Partial<Record<string, { x: number; y: number }>>>;
+}
+
+/** The nodes whose cards are opened, each with its entry. */
+export function openedNodes(nodes: Readonly<Opened['nodes']>, opened: readonly OpenedCard[]): OpenedCard[] {
+  return opened.flatMap((card) =>
+    nodes
+      .filter(({ id, group, hasInside }) => hasInside && (id === card.id || group === card.id))
+      .map(({ id }) => ({ ...card, id }))
+      .concat(card.asOne ? [card] : []),
+  );
+}
+
+export function pictureNodes(lab: Lab | null, nodes: Opened['nodes'], wish: Wish): PictureNode[] {
+  const { cards, absent, moved = {} } = wish;
+  const opened = openedNodes(nodes, wish.opened);
+  return nodes.map(({ id, group, isSource }) => {
+    const [own, card] = [moved[id], opened.find((one) => one.id === id)];
+    const at = own
+      ? ([own.x, own.y] as const)
+      : (lab?.scenario.nodes.find((one) => one.id === id)?.at ?? ([0, 0] as const));
+    const present = (!cards || cards.includes(id) || cards.includes(group)) && !absent.includes(id);
+    return {
+      id,
+      group,
+      isSource,
+      at,
+      present,
+      ...(card && { opened: { wide: card.wide ?? 1, high: card.high ?? 1, isSpare: card.isSpare } }),
+    };
+  });
+}
+
+/** The groups that are one card until the user selects a member. */
+export function foldedIn(lab: Lab | null, opening: Opening | null): string[] {
+  return [...(lab?.folded ?? []), ...(opening?.folded ?? []), ...openedAsOne(opening)];
+}
+
+function openedAsOne(opening: Opening | null): string[] {
+  return (opening?.opened ?? []).flatMap(({ id, asOne }) => (asOne ? [id] : []));
+}
+
+/** A larger group that unfolds has closed cards. */
+const MOST_OPENED = 6;
+
+/** @param open those of the folded groups that show their members */
+export function placeWished(
+  lab: Lab | null,
+  nodes: readonly PictureNode[],
+  links: Opened['links'],
+  room: Room,
+  opening: Opening | null,
+  open: readonly string[] = [],
+): Picture {
+  const facing = opening?.rows && forPrograms.placeFacing?.(opening.rows, nodes, links, room);
+  const given = facing ?? (opening?.crowd && forPrograms.placeCrowd?.(opening.crowd, nodes, links, room));
+  if (given) return given;
+  const { cards = [], columns: counts } = opening ?? {};
+  const rest = [...cards];
+  const columns = counts?.map((count) => rest.splice(0, count));
+  const folded = foldedIn(lab, opening).filter(
+    (group) =>
+      openedAsOne(opening).includes(group) || !nodes.some((one) => one.group === group && one.opened),
+  );
+  const isUnused = (from: string, to: string): boolean =>
+    opening?.unused?.some((ends) => ends.includes(from) && ends.includes(to)) ?? false;
+  // A link keeps its index, and has no way when its ends are not in the picture.
+  const drawn = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
+  const isCrowd = (group = ''): boolean =>
+    open.includes(group) && nodes.filter((one) => one.group === group && one.present).length > MOST_OPENED;
+  const shown = nodes.map((one) => (one.opened && isCrowd(one.group) ? { ...one, opened: undefined } : one));
+  const lanes = shown.some((one, i) => one !== nodes[i]) ? undefined : columns;
+  return placePicture(shown, drawn, { ...room, columns: lanes }, { stacks: lab?.stacks, folded }, open);
+}

@@ -1,0 +1,89 @@
+/** Systems side by side, each a column under its title, so that one level cut parts them all in the same way. */
+import type { Stack } from '../../../scenario/types';
+import type { Box, Curve } from '../canvas/geometry';
+import { barFor } from './bars';
+import { straight, turned, turnedBox } from './curves';
+import type { Part } from './things';
+import type { Picture, PictureLink, PictureNode, Room } from './types';
+
+const WIDE = { heading: 34, source: 54, node: 44, between: 24, beside: 14 };
+/** In narrow columns headings and the numbers of clients take a line more. */
+const NARROW = { heading: 44, source: 62, node: 38, between: 10, beside: 8 };
+const WIDE_FROM = 200;
+const INSET = 8;
+/** Between rows. The gap in the middle, where the cut runs, is twice as high. */
+const GAPS = { least: 16, most: 52, phone: 18 };
+
+/** A straight line between the sides of two cards that face each other. */
+function join(a: Box, b: Box): Curve {
+  if (a.y === b.y) return turned(join(turnedBox(a), turnedBox(b)));
+  const x = (Math.max(a.x, b.x) + Math.min(a.x + a.width, b.x + b.width)) / 2;
+  const isDown = a.y < b.y;
+  return straight({ x, y: isDown ? a.y + a.height : a.y }, { x, y: isDown ? b.y : b.y + b.height });
+}
+
+/** @returns null unless the stacks hold exactly the nodes that are present */
+export function placeStacks(
+  stacks: readonly Stack[],
+  present: readonly PictureNode[],
+  links: readonly PictureLink[],
+  room: Room,
+): Picture | null {
+  const ids = stacks.flatMap(({ rows }) => rows.flat());
+  if (!stacks[0] || ids.length !== present.length || !present.every(({ id }) => ids.includes(id)))
+    return null;
+  const isSource = (id: string): boolean => present.some((node) => node.id === id && node.isSource);
+  const size = room.width / stacks.length >= WIDE_FROM ? WIDE : NARROW;
+  const pitch = (room.width + size.between) / stacks.length;
+  const width = pitch - size.between;
+  const heights = stacks[0].rows.map((row) => (row.some(isSource) ? size.source : size.node));
+  const above = (row: number): number =>
+    heights.slice(0, row).reduce((sum, one) => sum + one, INSET + size.heading);
+  const taken = above(heights.length) + (room.corner?.height ?? INSET);
+  const spare = (room.height - taken) / heights.length;
+  const gap = room.isPhone ? GAPS.phone : Math.max(GAPS.least, Math.min(GAPS.most, spare));
+  const parts = stacks.flatMap(({ rows }, column) =>
+    rows.flatMap((members, row) => {
+      const step = (width + size.beside) / members.length;
+      return members.map((id, i): Part => ({
+        id,
+        level: isSource(id) ? 'tile' : 'name',
+        nodes: [id],
+        x: column * pitch + i * step,
+        y: above(row) + gap * (row < heights.length / 2 ? row : row + 1),
+        width: step - size.beside,
+        height: heights[row] ?? size.node,
+      }));
+    }),
+  );
+  const ways = links.map(({ from, to }) => {
+    const [a, b] = [from, to].map((end) => parts.find(({ id }) => id === end));
+    return a && b && a !== b ? [join(a, b)] : null;
+  });
+  return {
+    cards: parts.map((part) => ({
+      ...part,
+      bar: barFor(
+        part,
+        parts.filter((other) => other !== part),
+        room,
+      ),
+    })),
+    frames: [],
+    headings: stacks.map(({ title, says }, i) => ({
+      title,
+      says,
+      x: i * pitch,
+      y: INSET,
+      width,
+      height: size.heading,
+    })),
+    lines: links.flatMap(({ from, to }, i) =>
+      ways[i] && from < to ? [{ ends: [from, to] as const, curves: ways[i] }] : [],
+    ),
+    ways,
+    width: room.width,
+    height: taken + gap * heights.length,
+    pans: !room.isPhone && spare < GAPS.least,
+  };
+}

@@ -1,0 +1,13 @@
+/** The captions of a replay on the picture. Their code is loaded with the first replay. */
+import type { LetterProps } from '../canvas/letter/props';
+import { part } from '../../state/loading/part';
+import { useWhy } from '../../state/why/store';
+
+const Overlay = part('The captions', async () => (await import('./overlay')).Overlay, {
+  waiting: null,
+});
+
+export function ReplayOnPicture(props: LetterProps) {
+  const replay = useWhy((state) => state.replay);
+  return replay && <Overlay replay={replay} {...props} />;
+}

@@ -1,0 +1,49 @@
+/** Places the captions of a replay on the picture. Pure. */
+import type { Caption } from '../../../protocol/messages';
+import { touch, type Box, type Point } from '../canvas/geometry';
+import { centreOf, placeCard } from '../canvas/place-card';
+import type { Size } from '../../../ui/use-size';
+
+export const CAPTION_PX = 264;
+
+/** The nodes that a caption names, and the one beside which it stands. */
+export function namedBy({ says, node }: Caption): string[] {
+  return [node, ...says.split(/[{}]/).filter((_, i) => i % 2 === 1)];
+}
+
+interface Picture {
+  room: Size;
+  boxes: ReadonlyMap<string, Box>;
+  /** What must stay free besides the named cards, and what is better left free. */
+  kept: readonly Box[];
+  trail: readonly Point[];
+}
+
+/** @returns null when a caption would cover a named card or another caption */
+export function placeCaptions(
+  captions: readonly Caption[],
+  heights: readonly number[],
+  { room, boxes, kept, trail }: Picture,
+): Box[] | null {
+  const lit = [...new Set(captions.flatMap(namedBy).flatMap((id) => boxes.get(id) ?? []))];
+  // The label of the request stands on the upper edge of a card.
+  const ends = [...lit.map((box) => ({ ...box, y: box.y - 14, height: box.height + 14 })), ...kept];
+  const dots = trail.map(({ x, y }) => ({ x: x - 24, y: y - 24, width: 48, height: 48 }));
+  const placed: Box[] = [];
+  for (const [i, { node }] of captions.entries()) {
+    const anchor = boxes.get(node) ?? (node === '' ? { x: 0, y: 0, ...room } : undefined);
+    if (!anchor) return null;
+    const around = {
+      room,
+      wire: [centreOf(anchor)],
+      ends: [...ends, ...placed],
+      others: dots,
+      keepsTips: false,
+    };
+    const box = placeCard({ width: CAPTION_PX, height: heights[i] ?? 0 }, around);
+    if (room.width < CAPTION_PX || [...lit, ...kept, ...placed].some((other) => touch(box, other)))
+      return null;
+    placed.push({ x: box.x, y: box.y, width: box.width, height: box.height });
+  }
+  return placed;
+}

@@ -1,0 +1,146 @@
+import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Leg, Replay } from '../../../protocol/messages';
+import { classes } from '../../../ui/classes';
+import { placeOnTrack, type Box, type Point } from '../canvas/geometry';
+import type { LetterProps } from '../canvas/letter/props';
+import { centreOf, nearestIn } from '../canvas/place-card';
+import { useSize } from '../../../ui/use-size';
+import { WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import { CAPTION_PX, namedBy, placeCaptions } from './layout';
+import { usePlayer } from '../../state/why/player';
+import styles from './replay.module.css';
+import { Says } from './says';
+
+const PIECES = 40;
+const UNMOVED = [0, 0, 1] as const;
+
+interface Way extends Leg {
+  points: Point[];
+}
+
+/** Dims the picture, lights what the captions name, and shows the request with its trail. */
+export function Overlay({
+  replay,
+  scene,
+  boxes: own,
+  avoid,
+  transform = UNMOVED,
+}: LetterProps & { replay: Replay }) {
+  const { captions, legs } = replay;
+  const layer = useRef<HTMLDivElement>(null);
+  const room = useSize(layer);
+  const isWide = useMedia(WIDE);
+  const index = usePlayer((state) => state.index);
+  const mask = useId();
+  const { boxes, kept, ways } = useMemo(() => {
+    const [dx, dy, zoom] = transform;
+    const point = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
+    const box = (one: Box): Box => ({ ...point(one), width: one.width * zoom, height: one.height * zoom });
+    const wayOf = (leg: Leg): Way => {
+      const track = scene.tracks[leg.link];
+      const length = track ? (leg.isLost ? PIECES / 2 : PIECES) + 1 : 0;
+      const points = Array.from({ length }, (_, i) =>
+        track ? point(placeOnTrack(track, i / PIECES, { x: 0, y: 0 })) : [],
+      );
+      return { ...leg, points: points.flat() };
+    };
+    return {
+      boxes: new Map([...own].map(([id, one]) => [id, box(one)])),
+      kept: (avoid ?? []).map(box),
+      ways: legs.map(wayOf),
+    };
+  }, [own, avoid, scene, legs, transform]);
+  const [heights, setHeights] = useState<number[]>([]);
+  useLayoutEffect(() => {
+    setHeights([...(layer.current?.querySelectorAll('p') ?? [])].map(({ offsetHeight }) => offsetHeight));
+  }, [captions]);
+  const places = useMemo(() => {
+    if (!room || !isWide) return null;
+    const wires = new Map(ways.map(({ link, points }) => [link, points.filter((_, i) => i % 5 === 0)]));
+    return placeCaptions(captions, heights, { room, boxes, kept, trail: [...wires.values()].flat() });
+  }, [captions, heights, room, isWide, boxes, kept, ways]);
+  const isOnPicture = places !== null;
+  useEffect(() => {
+    usePlayer.setState({ isOnPicture });
+    return () => {
+      usePlayer.setState({ isOnPicture: false });
+    };
+  }, [isOnPicture]);
+  const told = captions.slice(0, index + 1);
+  const lit = [...new Set(told.flatMap(namedBy))].flatMap((id) => boxes.get(id) ?? []);
+  return (
+    <div ref={layer} className={styles.layer} aria-hidden="true" data-replay>
+      <svg>
+        <mask id={mask}>
+          <rect width="100%" height="100%" fill="white" />
+          {lit.map(({ x, y, width, height }, i) => (
+            <rect key={i} x={x - 2} y={y - 2} width={width + 4} height={height + 4} rx={12} fill="black" />
+          ))}
+        </mask>
+        <rect className={styles.veil} width="100%" height="100%" mask={`url(#${mask})`} />
+        {told.map(({ node }, i) => {
+          const [place, anchor] = [places?.[i], boxes.get(node)];
+          const from = place && anchor && nearestIn(anchor, centreOf(place));
+          return from && <path key={i} className={styles.tie} d={pathOf([from, nearestIn(place, from)])} />;
+        })}
+      </svg>
+      {replay.request && <Request replay={replay} ways={ways} boxes={boxes} />}
+      {captions.map(({ says }, i) => (
+        <p
+          key={i}
+          className={classes(styles.caption, styles.placed)}
+          aria-current={i === index ? 'step' : undefined}
+          style={{
+            width: CAPTION_PX,
+            left: places?.[i]?.x,
+            top: places?.[i]?.y,
+            visibility: places && i <= index ? undefined : 'hidden',
+          }}
+        >
+          <Says says={says} index={i} />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** The request at the time of the replay: on a wire, or on the upper edge of the card that has it. */
+function Request({ replay, ways, boxes }: { replay: Replay; ways: Way[]; boxes: ReadonlyMap<string, Box> }) {
+  const { atUs, index } = usePlayer();
+  const { captions, request } = replay;
+  const begun = ways.filter(({ fromUs, toUs }) => fromUs < atUs || (toUs <= atUs && index > 0));
+  const travelled = ({ points, fromUs, toUs }: Way): Point[] =>
+    atUs >= toUs ? points : points.slice(0, Math.ceil((points.length * (atUs - fromUs)) / (toUs - fromUs)));
+  const way = begun.at(-1);
+  const isOver = index === captions.length - 1 && request?.fate !== 'open';
+  const isOnWire = way !== undefined && !isOver && (atUs < way.toUs || way.isLost);
+  const card = boxes.get((isOver ? captions[index]?.node : way?.to) ?? captions[0]?.node ?? '');
+  const at = isOnWire ? travelled(way).at(-1) : card && { x: card.x + card.width / 2, y: card.y - 3 };
+  const lost = begun.flatMap(({ isLost, toUs, points }) => (isLost && toUs <= atUs ? points.slice(-1) : []));
+  // A wire that is travelled again keeps its dots.
+  const trail = new Map(begun.toReversed().map((one) => [one.link, travelled(one)]));
+  return (
+    <>
+      <svg>
+        <path className={styles.trail} d={[...trail.values()].map(pathOf).join('')} />
+        <path
+          className={styles.lost}
+          d={lost.map((point) => `${pathOf([point])}m-7,-7l14,14m0,-14l-14,14`).join('')}
+        />
+      </svg>
+      {at && (
+        <span
+          className={classes(styles.request, isOnWire && styles.onWire)}
+          style={{ left: at.x, top: at.y }}
+        >
+          request #{request?.number}
+        </span>
+      )}
+    </>
+  );
+}
+
+function pathOf(points: readonly Point[]): string {
+  return points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(1)},${y.toFixed(1)}`).join('');
+}

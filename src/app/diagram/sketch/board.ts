@@ -1,0 +1,162 @@
+/** Finds room for ways and words: around the cards, and so that each label lies on its own way only. Pure. */
+import { curvePoint, touch, type Box, type Curve, type Point } from '../canvas/geometry';
+import type { Size } from '../../../ui/use-size';
+import { around } from '../instruments/marks';
+import { bent, middleOf, straight } from '../layout/curves';
+import { cheapest, contains, grown, holds } from './boxes';
+
+/** Points a few pixels apart. */
+export type Way = readonly Point[];
+
+const STEP = 4;
+const BENDS = [0, 50, -50, 100, -100, 150, -150, 210, -210, 280, -280, 360, -360];
+/** From the middle of a way to its ends. */
+const SHARES = Array.from({ length: 17 }, (_, i) => 0.5 + 0.04 * Math.ceil(i / 2) * (i % 2 === 0 ? 1 : -1));
+/** Two ways that are nearer look like one. */
+const NEAR = 14;
+/** So many points of a way should be seen beside its label. */
+const SEEN = 30;
+export const PILL = 24;
+
+function along(curve: Curve, a: Box, b: Box): Way {
+  const { from, controlA, to } = curve;
+  const reach = Math.max(
+    Math.hypot(to.x - from.x, to.y - from.y),
+    3 * Math.hypot(controlA.x - from.x, controlA.y - from.y),
+  );
+  const count = Math.ceil(reach / STEP);
+  const [start, end] = [grown(a, 1), grown(b, 2)];
+  return Array.from({ length: count }, (_, i) => curvePoint(curve, i / count)).filter(
+    (point) => !holds(start, point) && !holds(end, point),
+  );
+}
+
+function bowed(a: Box, b: Box, bend: number): Curve {
+  const [p, q] = [middleOf(a), middleOf(b)];
+  const share = bend / Math.hypot(q.x - p.x, q.y - p.y);
+  return bent(p, q, { x: (p.x + q.x) / 2 - (q.y - p.y) * share, y: (p.y + q.y) / 2 + (q.x - p.x) * share });
+}
+
+/** A way that looks for no room. Those of the two directions lie side by side. */
+export const directWay = (a: Box, b: Box): Way => along(bowed(a, b, 9), a, b);
+
+export class Board {
+  private readonly labels: Box[] = [];
+  private readonly points: Point[] = [];
+  private readonly room: Box;
+  private readonly cards: readonly Box[];
+  private readonly walls: readonly Box[];
+
+  constructor({ width, height }: Size, cards: readonly Box[], walls: readonly Box[]) {
+    this.room = { x: 0, y: 0, width, height };
+    this.cards = cards;
+    this.walls = walls;
+  }
+
+  take(box: Box | undefined, way: Way = []): void {
+    if (box) this.labels.push(grown(box, 3));
+    this.points.push(...way.filter((_, i) => i % 2 === 0));
+  }
+
+  /** The best way between two cards, with the place of its label. `endOf` tells where a way is broken off. */
+  route(a: Box, b: Box, label: Size | null, endOf: (way: Way) => Point | undefined) {
+    const others = this.cards.filter((card) => card !== a && card !== b).map((card) => grown(card, 5));
+    const foreign = this.walls.filter((wall) => !touch(wall, a) && !touch(wall, b));
+    const costAt = (point: Point): number =>
+      (!holds(this.room, point) || others.some((card) => holds(card, point)) ? 300 : 0) +
+      (this.labels.some((one) => holds(one, point)) ? 40 : 0) +
+      (foreign.some((one) => holds(one, point)) ? 6 : 0) +
+      (this.points.some(({ x, y }) => Math.abs(x - point.x) + Math.abs(y - point.y) < NEAR) ? 5 : 0);
+    return cheapest(
+      this.waysBetween(a, b).map((way, i) => {
+        const place = label && this.onWay(way, label, endOf(way));
+        const cost = way.reduce(
+          (sum, point) => sum + costAt(point),
+          2 * i + (label ? (place?.cost ?? 600) : 0),
+        );
+        return { way, box: place?.box, cost: way.length < 3 ? Infinity : cost };
+      }),
+    );
+  }
+
+  /** Arcs; ways between the halves of the cards; and for a narrow picture one through its aisle. */
+  private waysBetween(a: Box, b: Box): Way[] {
+    const [p, q] = [middleOf(a), middleOf(b)];
+    const shifted = [-0.4, 0.4].flatMap((by) => {
+      const [from, to] = [
+        { ...a, x: a.x + by * a.width },
+        { ...b, x: b.x + by * b.width },
+      ];
+      return [bowed(from, to, 0), bowed(from, b, 120), bowed(from, b, -120)];
+    });
+    const [x, turn] = [this.room.width / 2, Math.sign(q.y - p.y) * 50];
+    const [enters, leaves] = [
+      { x, y: p.y + turn },
+      { x, y: q.y - turn },
+    ];
+    const aisle = [bent(p, enters, { x, y: p.y }), straight(enters, leaves), bent(leaves, q, { x, y: q.y })];
+    return [
+      ...[...BENDS.map((bend) => bowed(a, b, bend)), ...shifted].map((curve) => along(curve, a, b)),
+      ...(Math.abs(q.y - p.y) > 100 ? [aisle.flatMap((curve) => along(curve, a, b))] : []),
+    ];
+  }
+
+  /** A label leaves the ends of its way free, and stands before a break if it can. */
+  onWay(way: Way, { width, height }: Size, end?: Point) {
+    const reach = end ? way.indexOf(end) : way.length;
+    // On a short, level way the label would leave nothing of its arrow.
+    const shortOf = (box: Box): number =>
+      4 * Math.max(0, SEEN - way.filter((point) => !holds(box, point)).length);
+    const tips = [end, way.at(-1)].flatMap((point) => (point ? around(point, 22) : []));
+    const places = SHARES.flatMap((share, i) => {
+      const at = Math.floor(share * way.length);
+      const { x, y } = way[at] ?? { x: NaN, y: NaN };
+      return [0, -0.3, 0.3].flatMap((aside) =>
+        [PILL / 2, height / 2].map((above, k) => {
+          const box = { x: x + (aside - 0.5) * width, y: y - above, width, height };
+          const hides = tips.some((tip) => touch(tip, box)) ? 150 : 0;
+          return {
+            box,
+            cost:
+              this.costOf(box) +
+              shortOf(box) +
+              hides +
+              i +
+              20 * k +
+              60 * Math.abs(aside) +
+              (at > reach ? 30 : 0),
+          };
+        }),
+      );
+    });
+    return cheapest(places);
+  }
+
+  /** Takes a place at the edge of one of these boxes, or else on it. */
+  beside(boxes: readonly Box[], { width, height }: Size): Box | undefined {
+    const places = boxes.flatMap((box) => {
+      const [right, bottom, middle] = [box.x + box.width, box.y + box.height, middleOf(box)];
+      const ends = [Math.max(0, box.x), Math.min(this.room.width, right) - width];
+      const outward = middle.x < this.room.width / 2 ? ends : ends.toReversed();
+      const xs = width > box.width ? [middle.x - width / 2, ...outward] : [...outward, middle.x - width / 2];
+      return [
+        ...[bottom + 5, box.y - height - 5, middle.y - height / 2].flatMap((y) => xs.map((x) => ({ x, y }))),
+        ...[right + 5, box.x - width - 5].map((x) => ({ x, y: middle.y - height / 2 })),
+        ...[bottom + height + 10, box.y - 2 * height - 10].flatMap((y) => xs.map((x) => ({ x, y }))),
+      ];
+    });
+    const best = cheapest(
+      places.map((at, i) => ({ ...at, width, height, cost: i + this.costOf({ ...at, width, height }) })),
+    );
+    this.take(best);
+    return best;
+  }
+
+  private costOf(box: Box): number {
+    const wide = grown(box, 3);
+    if (!contains(this.room, box) || this.cards.some((card) => touch(wide, card))) return Infinity;
+    if (this.labels.some((one) => touch(box, one))) return Infinity;
+    const isOnWall = this.walls.some((wall) => touch(wide, wall) && !contains(wall, wide));
+    return (this.points.some((point) => holds(wide, point)) ? 200 : 0) + (isOnWall ? 60 : 0);
+  }
+}

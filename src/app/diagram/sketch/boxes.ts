@@ -1,0 +1,32 @@
+import type { Box, Point } from '../canvas/geometry';
+
+export const grown = ({ x, y, width, height }: Box, by: number): Box => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+});
+
+export const holds = (box: Box, { x, y }: Point): boolean =>
+  x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+
+export const contains = (outer: Box, inner: Box): boolean =>
+  holds(outer, inner) && holds(outer, { x: inner.x + inner.width, y: inner.y + inner.height });
+
+export function joined(a: Box, b: Box): Box {
+  const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)];
+  return {
+    x,
+    y,
+    width: Math.max(a.x + a.width, b.x + b.width) - x,
+    height: Math.max(a.y + a.height, b.y + b.height) - y,
+  };
+}
+
+/** The cheapest of some things, and of equal ones the first. */
+export function cheapest<T extends { cost: number }>(all: readonly T[]): T | undefined {
+  return all.reduce<T | undefined>(
+    (best, one) => (one.cost < (best?.cost ?? Infinity) ? one : best),
+    undefined,
+  );
+}

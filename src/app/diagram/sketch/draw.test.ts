@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import type { Sketch } from '../../../nodes/own-code/shown';
+import { touch } from '../canvas/geometry';
+import { boxOf } from '../instruments/type';
+import { placeCrowd } from '../layout/crowd';
+import { placeFacing } from '../layout/facing';
+import type { PictureNode } from '../layout/types';
+import { contains, holds } from './boxes';
+import { drawSketch } from './draw';
+import { quieted } from './quiet';
+import { againstWhom } from './walls';
+
+const nodesOf = (ids: readonly string[], areOpened: boolean): PictureNode[] =>
+  ids.map((id) => ({
+    id,
+    at: [0, 0],
+    isSource: id === 'clients',
+    present: true,
+    ...(areOpened && id !== 'clients' && { opened: { wide: 1, high: 1 } }),
+  }));
+const EMPTY: Sketch = { events: [], hub: 'n1', arrows: [], tags: [], faults: [] };
+
+describe.each([
+  { width: 710, height: 377, isPhone: false },
+  { width: 343, height: 320, isPhone: true },
+])('in a room of $width px', (room) => {
+  it.each(['n1 clients n2/n3', 'n1 n2 n3/n4 clients n5'])(
+    'every split of %s has its wall, and nothing lies on a card',
+    (plan) => {
+      const rows = plan.split('/').map((row) => row.split(' '));
+      const ids = rows.flat().filter((id) => id !== 'clients');
+      const placed = placeFacing(rows, nodesOf(rows.flat(), true), [], room);
+      if (!placed) throw new Error('The rows were not placed.');
+      for (let bits = 1; bits < 2 ** ids.length - 1; bits++) {
+        const [a = [], b = []] = [1, 0].map((bit) => ids.filter((_, i) => ((bits >> i) & 1) === bit));
+        const target = `${a.join()} | ${b.join()}`;
+        const input = {
+          id: 'f',
+          action: 'partition',
+          target,
+          atUs: 3e6,
+          untilUs: null,
+          args: [],
+          muted: false,
+        };
+        const sketch: Sketch = {
+          ...EMPTY,
+          arrows: [{ from: a[0] ?? '', to: b[0] ?? '', label: 'gossip 7', since: 0, fate: 'lost' }],
+        };
+        const picture = quieted(placed, sketch, [], placed.height);
+        const { walls, marks } = drawSketch(picture, sketch, [{ input, endsAtUs: 3.4e6 }]);
+        const words = marks.filter((mark) => mark.is === 'text');
+        const points = marks.flatMap((mark) =>
+          mark.is === 'shape' && !mark.isClosed && mark.legs.length > 2 ? mark.legs : [],
+        );
+        expect(
+          words.map(({ text }) => text),
+          target,
+        ).toEqual(['partition, 3.00 to 3.40 s', 'gossip 7']);
+        for (const card of picture.cards) {
+          const met = walls.flatMap(({ boxes }) => boxes).filter((wall) => touch(wall, card));
+          expect(
+            met.map((wall) => contains(wall, card)),
+            target,
+          ).toEqual((a.length < b.length ? a : b).includes(card.id) ? [true] : []);
+          expect(
+            words.some((one) => touch(boxOf(one), card)) || points.some(([x, y]) => holds(card, { x, y })),
+            target,
+          ).toBe(false);
+        }
+      }
+    },
+  );
+
+  it('a wall says for whom it holds, when a node reaches both sides', () => {
+    const ids = ['n1', 'n2', 'n3', 'n4'];
+    const placed = placeCrowd(ids, nodesOf(['clients', ...ids], false), [], room);
+    const input = { id: 'f', action: 'partition', atUs: 0, untilUs: null, args: [], muted: false };
+    expect(againstWhom({ ...input, target: 'n1 | n4,n2' }, placed)).toBe(' from n2 and n4');
+    expect(againstWhom({ ...input, target: 'n1 | n4,n2,n3' }, placed)).toBe('');
+  });
+
+  it('the cards of a crowd stand apart in their ring', () => {
+    const ids = Array.from({ length: 25 }, (_, i) => `n${i + 1}`);
+    const placed = placeCrowd(ids, nodesOf(['clients', ...ids], false), [], room);
+    const { cards } = quieted(placed, EMPTY, [], placed.height);
+    expect(cards.filter((a) => cards.some((b) => a !== b && touch(a, b)))).toEqual([]);
+  });
+});

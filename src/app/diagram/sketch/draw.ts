@@ -1,0 +1,193 @@
+/** Draws the sketch of a failure, and the walls of partitions. Pure. */
+import type { Arrow, Sketch } from '../../../nodes/own-code/shown';
+import type { Box, Point } from '../canvas/geometry';
+import {
+  around,
+  box,
+  disc,
+  line,
+  outline,
+  text,
+  type Ink,
+  type Leg,
+  type Mark,
+  type Type,
+} from '../instruments/marks';
+import { cross } from '../instruments/signs';
+import { widthOf } from '../instruments/type';
+import { middleOf } from '../layout/curves';
+import type { Picture } from '../layout/types';
+import { Board, directWay, PILL, type Way } from './board';
+import { cheapest, holds } from './boxes';
+import { againstWhom, cutOffBy, faultWords, wallsAround, type Fault } from './walls';
+
+const WORDS: Type = { isBold: true, align: 'middle' };
+/** A narrower picture has no room for the messages that went well. */
+const NARROW = 500;
+const NOTE = 18;
+/** Among more arrows only the first has its label, and none looks for room. */
+const FEW = 12;
+
+/** What has happened up to an event. */
+export function upTo(sketch: Sketch, event: number): Sketch {
+  const isPast = ({ since }: { since: number }): boolean => since <= event;
+  return { ...sketch, arrows: sketch.arrows.filter(isPast), tags: sketch.tags.filter(isPast) };
+}
+
+const inkOf = ({ isWrong }: { isWrong?: boolean }): Ink => (isWrong ? 'bad' : 'acc');
+const legsOf = (way: Way): Leg[] => way.map(({ x, y }) => [x, y]);
+
+/** A lost message gets as far as the wall. */
+function endOf({ fate }: Arrow, way: Way, walls: readonly Box[]): Point | undefined {
+  const last = way.at(-1);
+  if (!fate || !last) return undefined;
+  const atWall = way.findLast((point) => walls.some((wall) => holds(wall, point) !== holds(wall, last)));
+  return (fate === 'lost' ? atWall : undefined) ?? way[Math.floor(0.75 * way.length)];
+}
+
+function arrowhead(way: Way, fill: Ink, size: number): Mark[] {
+  const [tip, before] = [way.at(-1), way.at(-3) ?? way[0]];
+  if (!tip || !before) return [];
+  const heading = Math.atan2(tip.y - before.y, tip.x - before.x);
+  const wing = (turn: number): Leg => [
+    tip.x - size * Math.cos(heading + turn),
+    tip.y - size * Math.sin(heading + turn),
+  ];
+  return [outline([wing(-0.42), [tip.x, tip.y], wing(0.42)], { fill })];
+}
+
+function wayMarks(arrow: Arrow, way: Way, end: Point | undefined, thick: number): Mark[] {
+  const gone = end ? way.slice(0, way.indexOf(end) + 1) : way;
+  const [stroke, size, rest] = [inkOf(arrow), 5 + 2.5 * thick, way.slice(gone.length - 1)];
+  return [
+    ...(end ? [line(legsOf(rest), { stroke: 'ink3', dash: [3, 5] })] : []),
+    line(legsOf(gone.slice(arrow.isMutual ? 1 : 0, Math.max(1, gone.length - 1))), { stroke, thick }),
+    ...(arrow.isMutual ? arrowhead(gone.toReversed(), stroke, size) : []),
+    ...(end && arrow.fate === 'lost'
+      ? [...arrowhead(rest, 'ink3', 8), disc(end, 11, { fill: 'ground' }), ...cross(end, 8, stroke)]
+      : arrowhead(gone, stroke, size)),
+  ];
+}
+
+function pill(words: string, at: Point, fill: Ink, size = 13): Mark[] {
+  const type: Type = { ...WORDS, size, ink: 'on-acc' };
+  return [box(around(at, widthOf(words, type) + 18, size + 11), PILL, { fill }), text(words, at, type)];
+}
+
+/** Words that no line strikes through. */
+function plain(words: string, at: Point, ink: Ink): Mark[] {
+  return [
+    box(around(at, widthOf(words, WORDS) + 4, NOTE), 4, { fill: 'ground' }),
+    text(words, at, { ...WORDS, ink }),
+  ];
+}
+
+const sizeOf = ({ label, note = '' }: Arrow) => ({
+  width: Math.max(widthOf(label, WORDS) + 18, widthOf(note, WORDS) + 4),
+  height: PILL + (note ? NOTE : 0),
+});
+
+function labelMarks(arrow: Arrow, at: Box): Mark[] {
+  const { x } = middleOf(at);
+  return [
+    ...pill(arrow.label, { x, y: at.y + PILL / 2 }, inkOf(arrow)),
+    ...(arrow.note && at.height > PILL
+      ? plain(arrow.note, { x, y: at.y + PILL + NOTE / 2 }, inkOf(arrow))
+      : []),
+  ];
+}
+
+function drawArrows(
+  arrows: readonly Arrow[],
+  { cards, isSparse }: Picture,
+  board: Board,
+  walls: readonly Box[],
+) {
+  const drawn = { lines: [] as Mark[], words: [] as Mark[], cost: 0 };
+  for (const [i, arrow] of arrows.entries()) {
+    const [a, b] = [arrow.from, arrow.to].map((id) => cards.find(({ nodes }) => nodes.includes(id)));
+    if (!a || !b || a === b) continue;
+    const isOfMany = arrows.length > FEW && i > 0;
+    const route = (one: Arrow) =>
+      board.route(a, b, one.label && !isOfMany ? sizeOf(one) : null, (way) => endOf(arrow, way, walls));
+    const whole = isSparse && arrows.length > FEW ? undefined : route(arrow);
+    const found = whole && !whole.box && arrow.note ? route({ ...arrow, note: '' }) : whole;
+    const way = found?.way ?? directWay(a, b);
+    const end = endOf(arrow, way, walls);
+    const label = found?.box ?? (found || isOfMany ? undefined : board.onWay(way, sizeOf(arrow), end)?.box);
+    if (found) board.take(label, way);
+    if (end) board.take(around(end, 20));
+    drawn.cost += (whole?.cost ?? 0) * (arrow.isWrong ? 2 : 1);
+    drawn.lines.push(
+      ...wayMarks(arrow, way, end, (arrow.isWrong ? 3 : 2) / (isOfMany || !arrow.label ? 2 : 1)),
+    );
+    if (label) drawn.words.push(...labelMarks(arrow, label));
+  }
+  return drawn;
+}
+
+export function drawSketch(picture: Picture, sketch: Sketch | null, faults: readonly Fault[]) {
+  const { cards } = picture;
+  const { arrows: given = [], tags = [] } = sketch ?? {};
+  const isNarrow = picture.width < NARROW;
+  const isCramped = isNarrow && !picture.isSparse && given.length > 3;
+  const arrows = given.filter(({ isWrong, note }) => !isCramped || isWrong === true || note);
+  const cardsOf = (id: string) => cards.filter(({ nodes }) => nodes.includes(id));
+  const walls = faults
+    .filter(
+      ({ input }, i) =>
+        i ===
+        faults.findLastIndex((one) => one.input.target === input.target && one.input.action === input.action),
+    )
+    .map((fault) => ({ fault, boxes: wallsAround(cutOffBy(fault.input), picture) }));
+  const all = walls.flatMap(({ boxes }) => boxes);
+  const attempt = (order: readonly Arrow[], areFirst = false) => {
+    const board = new Board(picture, cards, all);
+    const early = areFirst ? drawArrows(order, picture, board, all) : null;
+    const names = walls.map(({ fault, boxes }) => {
+      const words = faultWords(fault, againstWhom(fault.input, picture));
+      const at = board.beside(boxes.length > 0 ? boxes : cardsOf(fault.input.target), {
+        width: widthOf(words, WORDS) + 4,
+        height: NOTE,
+      });
+      return at ? plain(words, middleOf(at), 'you') : [];
+    });
+    const tagged = tags.map((tag) => {
+      const size = isNarrow ? 13 : 16;
+      const at = board.beside(cardsOf(tag.node), {
+        width: widthOf(tag.says, { ...WORDS, size }) + 18,
+        height: size + 11,
+      });
+      return at ? pill(tag.says, middleOf(at), inkOf(tag), size) : [];
+    });
+    const { lines, words, cost } = early ?? drawArrows(order, picture, board, all);
+    return {
+      marks: [...lines, ...names.flat(), ...tagged.flat(), ...words],
+      cost: cost + (early ? 50 : 0) + 5_000 * [...names, ...tagged].filter((one) => one.length === 0).length,
+    };
+  };
+  // The arrow that comes first gets the best room, so each of a few has its turn.
+  const turns =
+    arrows.length > FEW / 3 ? [] : arrows.map((_, i) => [...arrows.slice(i), ...arrows.slice(0, i)]);
+  const best = cheapest([
+    ...[arrows, ...turns.slice(1)].map((order) => attempt(order)),
+    ...turns.map((order) => attempt(order, true)),
+  ]);
+  const lines = all.map((wall) => box(wall, 22, { stroke: 'you', thick: 2.5, dash: [9, 7] }));
+  return { walls, marks: [...lines, ...(best?.marks ?? [])] };
+}
+
+/** The same for screen readers. */
+export function saySketch({ arrows, tags }: Sketch, faults: readonly Fault[]): string {
+  return [
+    'What led to the failure',
+    ...faults.map((fault) => `${fault.input.target}: ${faultWords(fault)}`),
+    ...tags.map(({ node, says }) => `${node}: ${says}`),
+    ...arrows
+      .filter(({ label }) => label)
+      .slice(0, FEW)
+      .map(({ from, to, label, note, fate }) =>
+        [`${from} to ${to}: ${label}`, note ?? fate ?? []].flat().join(', '),
+      ),
+  ].join('. ');
+}

@@ -1,0 +1,92 @@
+import { useStore } from '@xyflow/react';
+import { useLayoutEffect, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Sketch, Verdict } from '../../../nodes/own-code/shown';
+import styles from '../canvas/canvas.module.css';
+import type { Box } from '../canvas/geometry';
+import { useOverlay } from '../canvas/overlay';
+import { Drawing } from '../inside/drawing';
+import type { Picture } from '../layout/types';
+import { controller } from '../../state/run/controller';
+import { useHistory } from '../../state/run/history';
+import { openClips } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
+import { useCode } from '../../state/exercise';
+import { drawSketch, saySketch, upTo } from './draw';
+import { quieted } from './quiet';
+import { cutOffBy } from './walls';
+
+/** The sketch of the failure, while the run stands at one of its moments. */
+function useSketch(): Sketch | null {
+  const hasActed = useHistory(({ past }) => past.length > 0);
+  const checked = useCode(({ watched }) => (hasActed ? null : watched?.failure?.sketch));
+  const found = useLab(
+    ({ invariants }) => invariants.find(({ shows }) => shows?.name === 'own-verdict')?.shows,
+  );
+  const sketch = checked ?? (found?.picture as Verdict['picture'] | undefined)?.sketch;
+  const event = useLab(({ life, position: { events }, step }) => {
+    // The letter of the next step needs its link.
+    const hasLetter = step?.size === 'protocol' && step.next?.letter && events !== sketch?.events[0];
+    return life !== 'running' && !hasLetter && sketch?.events.includes(events) ? events : null;
+  });
+  return useMemo(() => (sketch && event !== null ? upTo(sketch, event) : null), [sketch, event]);
+}
+
+/** Draws partitions as walls. At a failure the links give way to the few messages that explain it. */
+export function SketchLayer({ placed, corner }: { placed: Picture; corner: Box | null }) {
+  const [x, y, zoom] = useStore(({ transform }) => transform);
+  const sketch = useSketch();
+  const open = useLab(
+    useShallow((state) => openClips(state).filter(({ input }) => cutOffBy(input).length > 0)),
+  );
+  const blamed = useLab(
+    useShallow(({ clips, position }) =>
+      clips.filter(({ input }) => sketch?.faults.includes(input.id) && input.atUs <= position.us),
+    ),
+  );
+  const height = Math.min(placed.height, corner && !placed.pans ? corner.y : Infinity);
+  const { picture, marks, walls } = useMemo(() => {
+    const faults = [...new Set([...blamed, ...open])];
+    const shown = sketch ? quieted(placed, sketch, faults, height) : placed;
+    return { picture: shown, ...drawSketch({ ...shown, height }, sketch, faults) };
+  }, [placed, sketch, blamed, open, height]);
+  useLayoutEffect(() => {
+    useOverlay.setState({ instead: { of: placed, picture }, marks });
+    return () => {
+      useOverlay.setState({ instead: null, marks: [] });
+    };
+  }, [placed, picture, marks]);
+  return (
+    <svg className={styles.layer} style={{ zIndex: useLab(({ selection }) => (selection ? 0 : 2)) }}>
+      <g transform={`translate(${x} ${y}) scale(${zoom})`} strokeLinecap="round" strokeLinejoin="round">
+        <g {...(sketch ? { role: 'img', 'aria-label': saySketch(sketch, blamed) } : { 'aria-hidden': true })}>
+          <Drawing marks={marks} />
+        </g>
+        {walls
+          .filter(({ fault }) => open.some(({ input }) => input === fault.input))
+          .map(({ fault, boxes }) => (
+            <Healer key={fault.input.id} target={fault.input.target} boxes={boxes} />
+          ))}
+      </g>
+    </svg>
+  );
+}
+
+function Healer({ target, boxes }: { target: string; boxes: readonly Box[] }) {
+  const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
+  return (
+    <path
+      className={styles.partitionHit}
+      style={{ strokeWidth: 12 }}
+      d={boxes.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}h${-width}z`).join('')}
+      fill="none"
+      role="button"
+      tabIndex={0}
+      aria-label={`Heal the partition ${target}`}
+      onClick={heal}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter') heal();
+      }}
+    />
+  );
+}

@@ -1,0 +1,65 @@
+/** The picture below a sketch: no links, closed cards with only their name, and a crowd as a ring. Pure. */
+import type { Sketch } from '../../../nodes/own-code/shown';
+import type { Point } from '../canvas/geometry';
+import { around } from '../instruments/marks';
+import { middleOf } from '../layout/curves';
+import type { Card, Picture } from '../layout/types';
+import { cutOffBy, type Fault } from './walls';
+
+const SMALL = { width: 44, height: 26 };
+const NAMED = { width: 92, height: 44 };
+const INSET = 10;
+const STEPS = 720;
+
+const named = (card: Card, at: Point, { width, height }: typeof SMALL): Card => ({
+  ...card,
+  ...around(at, width, height),
+  level: 'name',
+  bar: null,
+});
+
+/** Places on an ellipse, from its left end on, with equal room for small cards. The first has three times as much. */
+function ring(count: number, middle: Point): Point[] {
+  const [across, down] = [middle.x - SMALL.width / 2, middle.y - SMALL.height / 2 - INSET];
+  let length = 0;
+  const points = Array.from({ length: STEPS }, (_, i) => {
+    const [cos, sin] = [Math.cos((2 * Math.PI * i) / STEPS), Math.sin((2 * Math.PI * i) / STEPS)];
+    length += Math.max(Math.abs(across * sin) / SMALL.width, Math.abs(down * cos) / SMALL.height);
+    return { x: middle.x - across * cos, y: middle.y - down * sin, length };
+  });
+  return Array.from({ length: count }, (_, i) =>
+    i === 0
+      ? { x: NAMED.width / 2, y: middle.y }
+      : (points.find((point) => point.length >= (length * (i + 1)) / (count + 2)) ?? middle),
+  );
+}
+
+/** @param height of the part of the picture that nothing covers */
+export function quieted(
+  picture: Picture,
+  { hub }: Sketch,
+  faults: readonly Fault[],
+  height: number,
+): Picture {
+  const quiet = { ...picture, ways: [], lines: [] };
+  const { cards, isSparse, width } = picture;
+  if (!isSparse)
+    return {
+      ...quiet,
+      cards: cards.map((card) =>
+        card.level === 'tile' ? { ...named(card, middleOf(card), NAMED), bar: card.bar } : card,
+      ),
+    };
+  if (cards.some(({ level }) => level === 'opened')) return quiet;
+  const cutOff = faults.flatMap(({ input }) => cutOffBy(input));
+  const rank = ({ id, level }: Card): number => (level === 'tile' ? 0 : cutOff.includes(id) ? 2 : 1);
+  const outer = cards.filter(({ id }) => id !== hub).sort((a, b) => rank(a) - rank(b));
+  const middle = { x: width / 2, y: Math.min(height, 1.22 * width) / 2 };
+  const places = ring(outer.length, middle);
+  return {
+    ...quiet,
+    cards: cards.map((card) =>
+      named(card, places[outer.indexOf(card)] ?? middle, outer.indexOf(card) > 0 ? SMALL : NAMED),
+    ),
+  };
+}

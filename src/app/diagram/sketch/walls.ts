@@ -1,0 +1,65 @@
+/** A partition as walls around the cards of its smaller side. Pure. */
+import { parseSides } from '../../../kernel/input';
+import { US_PER_S } from '../../../kernel/time';
+import type { Clip } from '../../../protocol/messages';
+import { touch, type Box } from '../canvas/geometry';
+import type { Picture } from '../layout/types';
+import { grown, joined } from './boxes';
+
+export type Fault = Pick<Clip, 'input' | 'endsAtUs'>;
+
+/** A wall keeps the first of these distances from its cards that leaves as much room to the others. */
+const DISTANCES = [14, 10, 6, 3];
+/** The stage ends just above the picture, and buttons stand just below it. */
+const EDGE = 2;
+
+/** None for a fault that is no partition. */
+export function cutOffBy({ action, target }: Fault['input']): string[] {
+  if (action === 'isolate') return [target];
+  const [a, b] = (action === 'partition' ? parseSides(target) : null) ?? [[], []];
+  return b.length < a.length ? b : a;
+}
+
+/** ` from n2 and n5`, where some node is on neither side: the wall does not hold for that one. */
+export function againstWhom(input: Fault['input'], { cards }: Picture): string {
+  const sided = input.action === 'partition' ? parseSides(input.target)?.flat() : undefined;
+  const own = cards.flatMap(({ nodes }) => nodes).filter((id) => /^n\d+$/.test(id));
+  if (!sided || own.every((id) => sided.includes(id))) return '';
+  const others = sided.filter((id) => !cutOffBy(input).includes(id)).sort();
+  return ` from ${others.length > 2 ? `${others.length} nodes` : others.join(' and ')}`;
+}
+
+/** Cards share a wall where it takes in no other card. */
+export function wallsAround(ids: readonly string[], { cards, height }: Picture): Box[] {
+  const others = cards.filter(({ nodes }) => !nodes.every((id) => ids.includes(id)));
+  let boxes: Box[] = cards.filter((card) => !others.includes(card));
+  const isFree = (box: Box, ...own: Box[]): boolean =>
+    [...others, ...boxes].every((one) => own.includes(one) || !touch(box, one));
+  for (const card of [...boxes]) {
+    const near =
+      boxes.includes(card) &&
+      boxes.find((one) => one !== card && isFree(grown(joined(one, card), 2), one, card));
+    if (near) boxes = [joined(near, card), ...boxes.filter((one) => one !== near && one !== card)];
+  }
+  return boxes.map((box) => {
+    const wall = grown(box, DISTANCES.find((by) => isFree(grown(box, 2 * by), box)) ?? 1.5);
+    const y = Math.max(wall.y, Math.min(EDGE, box.y - EDGE));
+    const bottom = Math.min(wall.y + wall.height, Math.max(height - 3 * EDGE, box.y + box.height + EDGE));
+    return { ...wall, y, height: bottom - y };
+  });
+}
+
+/** `partition, 3.00 to 3.40 s`, with as many digits as a short fault needs. */
+export function faultWords({ input: { action, atUs }, endsAtUs }: Fault, against = ''): string {
+  const name =
+    action === 'pause'
+      ? 'paused'
+      : action === 'crash' || action === 'kill'
+        ? 'crashed'
+        : `partition${against}`;
+  const lastsUs = (endsAtUs ?? Infinity) - atUs;
+  const time = (us: number): string => (us / US_PER_S).toFixed(lastsUs < 10_000 ? 3 : 2);
+  return endsAtUs === null
+    ? `${name}, since ${time(atUs)} s`
+    : `${name}, ${time(atUs)} to ${time(endsAtUs)} s`;
+}

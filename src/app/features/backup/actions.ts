@@ -1,0 +1,29 @@
+/** The ways to the code of backups, which is loaded on demand. */
+import type { MenuItem } from '../../../ui/menu';
+import { withCode } from '../../state/loading/on-demand';
+
+const WHAT = 'The code for backups';
+
+export function saveAllWork(): void {
+  void withCode(
+    WHAT,
+    () => import('./save'),
+    (code) => code.saveBackup(),
+    'Your work could not be saved.',
+  );
+}
+
+export function loadBackup(file: File): Promise<void> {
+  return withCode(
+    WHAT,
+    () => import('./restore'),
+    (code) => code.restoreBackup(file),
+    `${file.name} could not be opened.`,
+  );
+}
+
+/** @param isPromised the browser has promised to keep the data */
+export function saveItem(isPromised: boolean): MenuItem {
+  const note = isPromised ? undefined : 'This browser may delete your work.';
+  return { id: 'backup', title: 'Save all work', note, run: saveAllWork };
+}

@@ -1,0 +1,289 @@
+/** Saves and restores the work that the page's own functions have stored, with storage and database in memory. */
+import fc from 'fast-check';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { CHALLENGES } from '../../../challenges/list/index';
+import type { Guide } from '../../../scenario/guide';
+import { writeResult } from '../../../scenario/guide-result';
+import { checkMoment, writeMoment, type Moment } from '../../../scenario/moment';
+import { checkScenario } from '../../../scenario/schema';
+import type { Scenario } from '../../../scenario/types';
+import { Database, storageOf } from '../share/testing/database';
+import { sampleText } from '../share/testing/samples';
+
+function valueOf<T>(read: { ok: true; value: T } | { ok: false; problem: string }): T {
+  if (!read.ok) throw new Error(read.problem);
+  return read.value;
+}
+
+const scenario = valueOf(checkScenario(JSON.parse(sampleText('own.scenario.json'))));
+const moment = valueOf(
+  checkMoment({ ...(JSON.parse(sampleText('draft.json')) as { moment: object }).moment }),
+);
+const [challenge] = CHALLENGES as [(typeof CHALLENGES)[number]];
+const drawing = (seed: number): Scenario => ({ ...scenario, seed });
+const run = (seed: number): Moment => ({ ...moment, seed });
+
+const database = new Database();
+const kept = new Map<string, string>();
+let saved: Blob[];
+/** The number of writes until the storage is full, which refuses one write. */
+let room: number;
+
+beforeEach(() => {
+  wipe();
+  [saved, room, database.refusal] = [[], Infinity, null];
+  vi.resetModules();
+  vi.doMock('idb', () => database.idb);
+  const storage = storageOf(kept);
+  storage.setItem = (name, text) => {
+    if (room-- === 0) throw new DOMException('', 'QuotaExceededError');
+    kept.set(name, text);
+  };
+  vi.stubGlobal('localStorage', storage);
+  vi.stubGlobal('IDBKeyRange', { bound: (from: unknown, to: unknown) => [from, to] });
+  vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener: () => undefined }));
+  vi.stubGlobal('location', { hash: '#/' });
+  vi.stubGlobal('StorageEvent', function (type: string, fields: object) {
+    return Object.assign(new Event(type), fields);
+  });
+  vi.stubGlobal('history', { state: null, replaceState: () => undefined });
+  vi.stubGlobal('window', new EventTarget());
+  vi.stubGlobal('document', { createElement: () => ({ click: () => undefined }) });
+  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => String(saved.push(blob as Blob)));
+});
+
+afterEach(() => {
+  vi.doUnmock('idb');
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+  vi.resetModules();
+});
+
+function wipe(): void {
+  kept.clear();
+  database.drafts.clear();
+}
+
+const all = () => structuredClone({ kept, drafts: database.drafts });
+
+async function visit() {
+  const page = {
+    ...(await import('../../state/storage/systems')),
+    ...(await import('../../pages/challenges/kept')),
+    ...(await import('../../pages/exercise/drafts')),
+    ...(await import('../guide/draft')),
+    ...(await import('../progress/answers')),
+    ...(await import('../progress/store')),
+    ...(await import('../../diagram/canvas/layout')),
+    ...(await import('../share/shelf')),
+    ...(await import('../../state/storage/drafts')),
+    ...(await import('../share/left')),
+    ...(await import('../../state/storage/storage')),
+    ...(await import('../../state/run/store')),
+    ...(await import('./save')),
+    ...(await import('./restore')),
+  };
+  const said = (): string => page.useLab.getState().notices.at(-1)?.text ?? '';
+  /** Some work of each kind. All of it differs with the number. */
+  const work = async (n: number): Promise<void> => {
+    page.keepSystem({ id: 'shop', scenario: drawing(n) });
+    page.keepFor(challenge, { design: drawing(10 + n), hints: n, best: 100 * n });
+    page.keepCode('echo', { language: 'ts', source: `// draft ${n}` });
+    page.keepCode('echo', { language: 'js', source: `// replaced ${n}` }, 'replaced');
+    page.keepFailure('echo', { seed: n, inputs: [] });
+    page.keepDraft({ title: `Guide ${n}`, choices: { 5: { caption: 'Look' } } }, moment);
+    const result = writeResult({
+      mark: 'ab12',
+      name: '',
+      atSec: 0,
+      answers: n === 1 ? '1n2y0n' : '2n0n0n',
+      tries: {},
+    });
+    page.remember('faultline.guides', page.FORM, {
+      name: `Ada ${n}`,
+      walks: [{ mark: 'ab12', stop: n, result }],
+    });
+    page.storePlaces('raft', { n1: { x: n, y: 0 }, [`m${n}`]: { x: 0, y: 0 } });
+    page.tick([`lab${n}`]);
+    page.keepAnswers('raft', new Map([['Why?', `Answer ${n}`]]));
+    page.keepMarks('raft', new Map([['Why?', { is: 'knew', atMs: n }]]));
+    await page.shelve(page.keptOf(writeMoment(run(n)), { id: 'run', changed: true }, n, []), []);
+    page.leaveDraft(page.keptOf(writeMoment(run(10 + n)), { id: 'left', changed: true }, n, []));
+  };
+  const save = async (): Promise<string> => {
+    await page.saveBackup();
+    return (await saved.at(-1)?.text()) ?? '';
+  };
+  const restore = async (content: BlobPart): Promise<string> => {
+    await page.restoreBackup(new File([content], 'b.json'));
+    return said();
+  };
+  /** A backup from another browser. */
+  const fileOf = async (n: number): Promise<string> => {
+    await work(n);
+    const file = await save();
+    wipe();
+    return file;
+  };
+  return { ...page, said, work, save, restore, fileOf };
+}
+
+const THINGS = '1 system, 1 challenge, 1 exercise, 1 guide draft, 2 kept runs, 1 layout and your progress';
+const timeless = (file: string): object => ({ ...(JSON.parse(file) as object), savedAtMs: 0 });
+const entries = (): Map<string, unknown> =>
+  new Map(
+    [...kept]
+      .filter(([name]) => !name.startsWith('faultline.draft.'))
+      .map(([name, text]) => [name, JSON.parse(text)]),
+  );
+
+describe('a backup', () => {
+  it('brings all work into an empty browser, and a second time changes nothing', async () => {
+    const page = await visit();
+    await page.work(1);
+    const [before, file] = [entries(), await page.save()];
+    expect(page.said()).toMatch(
+      new RegExp(`^Saved ${THINGS} in faultline-[\\d-]{10}.backup.json. Drop that file`),
+    );
+    wipe();
+    expect(await page.restore(file)).toBe(`Brought back ${THINGS}.`);
+    expect(entries()).toEqual(before);
+    expect(timeless(await page.save())).toEqual(timeless(file));
+    const once = all();
+    expect(await page.restore(file)).toBe('This browser already has all that is in b.json.');
+    expect(all()).toEqual(once);
+  });
+
+  it.each([
+    [1, 2],
+    [2, 1],
+  ])('of work %i loses neither version in a browser with work %i', async (theirs, ours) => {
+    const page = await visit();
+    const file = await page.fileOf(theirs);
+    await page.work(ours);
+    expect(await page.restore(file)).toMatch(/your own version of \d items stays/);
+    expect(page.keptSystem('shop')?.scenario).toEqual(drawing(ours));
+    const copies = page.keptSystems().filter((one) => one.scenario.title.endsWith('(from a backup)'));
+    expect(new Set(copies.map((one) => one.scenario.seed))).toEqual(new Set([theirs, 10 + theirs]));
+    expect(page.keptFor(challenge)).toEqual({ design: drawing(10 + ours), hints: 2, best: 100 });
+    expect(page.keptCode('echo')?.source).toBe(`// draft ${ours}`);
+    expect(page.keptCode('echo', 'replaced')?.source).toBe(`// replaced ${ours}`);
+    expect(
+      page
+        .otherCode('echo')
+        .map(({ program }) => program.source)
+        .sort(),
+    ).toEqual([`// draft ${theirs}`, `// replaced ${theirs}`]);
+    expect(page.keptFailures('echo').map(({ seed }) => seed)).toEqual([ours, theirs]);
+    expect(page.storedPlaces('raft')).toMatchObject({ n1: { x: ours }, m1: {}, m2: {} });
+    expect(page.doneLabs()).toEqual([`lab${ours}`, `lab${theirs}`]);
+    expect(page.answersOf('raft').get('Why?')).toMatch(new RegExp(`^Answer ${ours}.*Answer ${theirs}$`, 's'));
+    expect(page.marksOf('raft').get('Why?')?.atMs).toBe(2);
+    expect(entries().get('faultline.guides')).toMatchObject({
+      name: `Ada ${ours}`,
+      walks: [{ stop: ours, result: { a: `${ours}n2y0n` } }],
+    });
+    expect(database.drafts.size).toBe(3);
+    const guides = () => [
+      page.keptDraft(moment.lab)?.title,
+      ...page.otherDrafts(moment.lab).map(({ draft }) => draft.title),
+    ];
+    expect(guides()).toEqual([`Guide ${ours}`, `Guide ${theirs}`]);
+    page.swapDraft(moment.lab, page.otherDrafts(moment.lab)[0]?.name ?? '');
+    expect(guides()).toEqual([`Guide ${theirs}`, `Guide ${ours}`]);
+
+    const once = all();
+    await page.restore(file);
+    await page.restore(await page.save());
+    expect(all()).toEqual(once);
+    const both = await page.save();
+    wipe();
+    await page.restore(both);
+    expect(timeless(await page.save())).toEqual(timeless(both));
+  });
+
+  it('reaches an open challenge and an open guide, so their next change does not write over it', async () => {
+    const page = await visit();
+    const file = await page.fileOf(1);
+    const [{ useGuide }, { keepWalk }] = [await import('../../state/guide'), await import('../guide/walks')];
+    const stop = { question: { answers: [{}, {}] }, task: {} };
+    const guide = { id: 'own', stops: [stop, stop, stop] } as unknown as Guide;
+    useGuide.setState({ guide });
+    keepWalk(guide, 'ab12');
+    const take = vi.fn();
+    page.followKept(challenge, 'design', take);
+    await page.restore(file);
+    expect(take).toHaveBeenCalledExactlyOnceWith({ design: drawing(11), hints: 1, best: 100 });
+    useGuide.setState({ index: 2 });
+    expect(entries().get('faultline.guides')).toMatchObject({
+      walks: [{ stop: 2, result: { a: '1n2y0n' } }],
+    });
+  });
+
+  it('changes nothing, at whichever write the storage is full', async () => {
+    const page = await visit();
+    const file = await page.fileOf(1);
+    await page.work(2);
+    const before = all();
+    let writes = 0;
+    for (room = 0; /has no room/.test(await page.restore(file)); room = ++writes)
+      expect(all()).toEqual(before);
+    expect(writes).toBeGreaterThan(8);
+    expect(page.said()).toMatch(/^Brought back/);
+  });
+
+  it('has the work that a full storage has refused, and names what it cannot read', async () => {
+    const page = await visit();
+    await page.save();
+    expect([saved, page.said()]).toEqual([[], 'This browser has no work to save yet.']);
+    room = 0;
+    page.keepCode('echo', { language: 'js', source: 'not stored' });
+    kept.set('faultline.system.bad', '{"scenario":5,"$version":1}');
+    const file = await page.save();
+    expect(file).toContain('not stored');
+    expect(page.said()).toMatch(/Left out .*: 1 item\.$/);
+    expect(await page.restore(file)).not.toMatch(/not opened/);
+  });
+
+  it('leaves the entries of a newer page as they are', async () => {
+    const page = await visit();
+    const file = await page.fileOf(1);
+    await page.work(2);
+    const newer = [...entries().keys()].map((name) => [name, '{"$version":2}'] as const);
+    for (const [name, text] of newer) kept.set(name, text);
+    await page.restore(file);
+    expect([...kept]).toEqual(expect.arrayContaining(newer));
+  });
+
+  it('brings the runs also into a browser without a database', async () => {
+    const file = await (await visit()).fileOf(1);
+    vi.resetModules();
+    database.refusal = new Error('blocked');
+    const page = await visit();
+    await page.restore(file);
+    await page.restore(file);
+    expect(page.leftDrafts(moment.lab)).toHaveLength(2);
+  });
+
+  it('that is bad gets one sentence and changes nothing', async () => {
+    const page = await visit();
+    const file = await page.fileOf(1);
+    await page.work(2);
+    const before = all();
+    const refuses = async (content: BlobPart, sentence: RegExp): Promise<void> => {
+      expect(await page.restore(content)).toMatch(sentence);
+      expect(page.said()).toMatch(/^b\.json was not opened: (?!.*\. )/);
+      expect(all()).toEqual(before);
+    };
+    await refuses(file.replace('"version": 1', '"version": 2, "more": 1'), /a newer version/);
+    await refuses(new Uint8Array(50_000_001), /larger than 50 MB/);
+    await refuses(file.replace('"source": "// draft 1"', '"source": 1'), /echo.draft” is damaged \(line \d+/);
+    await refuses(file.replace('faultline.guides', 'faultline.prefs'), /prefs” is unknown/);
+    await refuses(file.replace('"faultline.guides"', '"__proto__"'), /is unknown/);
+    await refuses(file.replace(/"seed": 11(?![^]*"seed": 11)/, '"seed": "x"'), /its run \d is damaged/);
+    await refuses(file.replace('"knew"', '"know"'), /progress\.marks/);
+    await fc.assert(
+      fc.asyncProperty(fc.nat(file.length - 3), (end) => refuses(file.slice(0, end), /not JSON/)),
+    );
+  });
+});

@@ -1,0 +1,116 @@
+/** Every name in `localStorage`, and what a backup does with it. A test fails for a name that is not here. */
+import * as v from 'valibot';
+import { between, outlawProblem } from '../../../scenario/checking';
+import { checkResult } from '../../../scenario/guide-result';
+import { checkScenario } from '../../../scenario/schema';
+import { draftIn } from '../guide/draft';
+import { scenarioIn } from '../../state/storage/systems';
+import { timeSchema } from '../progress/answers';
+import { fieldsOf, type Fields } from '../../state/storage/storage';
+import {
+  mergeChallenge,
+  mergeCode,
+  mergeFailures,
+  mergeGuideDraft,
+  mergeLayout,
+  mergeSystem,
+  mergeWalks,
+  type Merge,
+} from './merges';
+
+export type Thing = 'system' | 'challenge' | 'exercise' | 'guide draft' | 'kept run' | 'layout' | 'progress';
+
+interface Kind {
+  name: RegExp;
+  /** What a sentence counts it as. */
+  thing: Thing;
+  schema: v.GenericSchema;
+  merge: Merge;
+}
+
+const passing = (test: (value: unknown) => boolean) => v.pipe(v.unknown(), v.check(test));
+const amount = v.nullish(between(0, 1e15));
+const place = between(-1e15, 1e15);
+
+const KINDS: readonly Kind[] = [
+  {
+    name: /^faultline\.system\.[\w-]+$/,
+    thing: 'system',
+    schema: v.object({
+      scenario: passing((scenario) => scenarioIn(scenario) !== null),
+      stamp: v.string(),
+      savedAtMs: timeSchema,
+    }),
+    merge: mergeSystem,
+  },
+  {
+    name: /^faultline\.challenge\.[\w-]+$/,
+    thing: 'challenge',
+    schema: v.strictObject({
+      design: v.nullish(passing((design) => checkScenario(design).ok)),
+      hints: amount,
+      best: amount,
+    }),
+    merge: mergeChallenge,
+  },
+  {
+    name: /^faultline\.code\.[\w-]+\.(draft|replaced|draft\.other\.[\w-]+)$/,
+    thing: 'exercise',
+    schema: v.object({
+      language: v.picklist(['js', 'ts']),
+      source: v.string(),
+      savedAtMs: v.optional(timeSchema),
+    }),
+    merge: mergeCode,
+  },
+  {
+    name: /^faultline\.code\.[\w-]+\.failures$/,
+    thing: 'exercise',
+    schema: v.object({ runs: v.array(v.object({ seed: v.number(), faults: v.array(v.string()) })) }),
+    merge: mergeFailures,
+  },
+  {
+    name: /^faultline\.guide-draft\.[\w/-]+(\.other\.[\w-]+)?$/,
+    thing: 'guide draft',
+    schema: passing((fields) => draftIn(fields) !== null),
+    merge: mergeGuideDraft,
+  },
+  {
+    name: /^faultline\.guides$/,
+    thing: 'progress',
+    schema: v.object({
+      name: v.string(),
+      walks: v.array(
+        v.object({ mark: v.string(), stop: v.number(), result: passing((result) => checkResult(result).ok) }),
+      ),
+    }),
+    merge: mergeWalks,
+  },
+  {
+    name: /^faultline\.layout\.[\w/-]+$/,
+    thing: 'layout',
+    schema: v.record(v.string(), v.object({ x: place, y: place })),
+    merge: mergeLayout,
+  },
+];
+
+/** The names that are not in the field `stored` of a backup, and why. */
+const OTHERS: readonly [name: RegExp, why: string][] = [
+  [/^faultline\.(done$|place$|answers\.|marks\.|round\.)/, 'It is in the field `progress`.'],
+  [/^faultline\.draft\./, 'It is in the field `runs`, with the runs of the database.'],
+  [/^faultline\.prefs$/, 'Theme and open tools belong to a screen, and are no work.'],
+  [/^react-resizable-panels:/, 'Sizes of panels belong to a screen.'],
+  [/^faultline\.builder\.steps$/, 'The steps of undo lead to a drawing, which is saved itself.'],
+  [/^faultline\.hung\./, 'The watchdog stops such code again.'],
+];
+
+export const kindOf = (name: string): Kind | undefined => KINDS.find((kind) => kind.name.test(name));
+
+export const whyNotStored = (name: string): string | undefined => OTHERS.find(([one]) => one.test(name))?.[1];
+
+/** Saving and restoring both ask this, so a file that the page has saved is never refused. */
+export function isValid(name: string, fields: unknown): fields is Fields {
+  const kind = kindOf(name);
+  if (!kind || fields !== fieldsOf(fields)) return false;
+  return outlawProblem(fields, 'entry') === null && v.is(kind.schema, fields);
+}

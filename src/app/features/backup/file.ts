@@ -1,0 +1,55 @@
+/** The file of a backup. Reading checks all of it. */
+import * as v from 'valibot';
+import type { Checked } from '../../../patterns/reading/checked';
+import { describeIssue, outlawProblem, shorten, type Whereabouts } from '../../../scenario/checking';
+import { jsonOf } from '../../../scenario/file';
+import { checkMoment } from '../../../scenario/moment';
+import { timeSchema } from '../progress/answers';
+import { progressSchema } from '../progress/file';
+import { fieldsOf, type Fields } from '../../state/storage/storage';
+import { isValid, kindOf } from './entries';
+
+export const VERSION = 1;
+export const MOST_MB = 50;
+export const MOST_BYTES = MOST_MB * 1e6;
+
+const anObject = v.custom<Fields>((fields) => fields === fieldsOf(fields), 'must be an object');
+const runSchema = v.strictObject({ savedAtMs: timeSchema, changed: v.boolean(), moment: anObject });
+const fileSchema = v.strictObject({
+  faultline: v.literal('backup'),
+  version: v.literal(VERSION),
+  savedAtMs: timeSchema,
+  stored: anObject,
+  progress: progressSchema,
+  runs: v.array(runSchema, 'must be a list'),
+});
+
+export type Backup = v.InferOutput<typeof fileSchema>;
+export type Run = v.InferOutput<typeof runSchema>;
+
+/** The problem is the end of a sentence. */
+export function readBackup(bytes: Uint8Array): Checked<Backup> {
+  const refused = (problem: string): Checked<never> => ({ ok: false, problem });
+  const json = jsonOf(bytes);
+  if (!json.ok) return json;
+  const { content, whereabouts } = json.value;
+  const { version, progress } = fieldsOf(content);
+  if (typeof version === 'number' && version > VERSION)
+    return refused('a newer version of Faultline has saved it, so open it there.');
+  const parsed = v.safeParse(fileSchema, content, { abortEarly: true });
+  if (!parsed.success) return refused(describeIssue(parsed.issues[0], 'backup', whereabouts));
+  const problem = outlawProblem({ progress }, 'backup', whereabouts) ?? damageIn(parsed.output, whereabouts);
+  return problem === null ? { ok: true, value: parsed.output } : refused(problem);
+}
+
+function damageIn({ stored, runs }: Backup, whereabouts: Whereabouts): string | null {
+  for (const [name, fields] of Object.entries(stored)) {
+    if (isValid(name, fields)) continue;
+    const says = `its entry “${shorten(name)}” is ${kindOf(name) ? 'damaged' : 'unknown'}`;
+    return `${says}${whereabouts(['stored', name])}, so take another copy, or delete that entry.`;
+  }
+  const at = runs.findIndex(({ moment }) => !checkMoment(moment).ok);
+  return at < 0
+    ? null
+    : `its run ${at + 1} is damaged${whereabouts(['runs', at])}, so take another copy, or delete that run.`;
+}

@@ -1,0 +1,49 @@
+/** The storage as it will be after a backup is restored. Nothing is stored before the whole plan is made. */
+import { canonical } from '../../../challenges/fairness';
+import {
+  formText,
+  isNewer,
+  namesFrom,
+  readText,
+  recall,
+  type Fields,
+  type Form,
+} from '../../state/storage/storage';
+
+/** All entries of a backup are stored in this version. */
+export const FORM: Form = { subject: 'entry', version: 1, migrations: { 0: (old) => old } };
+
+export class Plan {
+  /** The time of the backup. */
+  readonly savedAtMs: number;
+  /** Counts the writes that change something. */
+  changes = 0;
+  private readonly planned = new Map<string, Fields>();
+
+  constructor(savedAtMs: number) {
+    this.savedAtMs = savedAtMs;
+  }
+
+  has(name: string): boolean {
+    return this.planned.has(name) || readText(name) !== null;
+  }
+
+  read(name: string): Fields {
+    return this.planned.get(name) ?? recall(name, FORM);
+  }
+
+  namesFrom(start: string): string[] {
+    return [...namesFrom(start), ...[...this.planned.keys()].filter((name) => name.startsWith(start))];
+  }
+
+  /** What a newer version of the page has written stays. */
+  write(name: string, fields: Fields): void {
+    if (isNewer(readText(name), FORM) || canonical(fields) === canonical(this.read(name))) return;
+    this.planned.set(name, fields);
+    this.changes++;
+  }
+
+  texts(): Map<string, string> {
+    return new Map([...this.planned].map(([name, fields]) => [name, formText(fields, FORM)]));
+  }
+}

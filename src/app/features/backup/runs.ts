@@ -1,0 +1,34 @@
+/** The kept runs in a backup. The browser has them in its database, and the latest ones also in `localStorage`. */
+import { checkMoment, writeMoment } from '../../../scenario/moment';
+import { freshId, keptFrom, keptOf, readDraft, workOf, type Kept } from '../../state/storage/drafts';
+import { allLeft } from '../share/left';
+import type { Run } from './file';
+
+/** The readable runs by lab and work, the newest first, and the number of the others. */
+export function storedRuns(shelved: readonly Kept[]): { runs: Map<string, Run>; unread: number } {
+  const left = allLeft().map(({ lab, text }) => keptFrom(text, lab, 0).kept);
+  const runs = new Map<string, Run>();
+  let unread = 0;
+  for (const kept of [...shelved, ...left].sort((a, b) => b.savedAtMs - a.savedAtMs)) {
+    const draft = readDraft(kept);
+    const key = draft.ok ? kept.lab + workOf(draft.value.moment) : '';
+    if (!draft.ok) unread++;
+    else if (!runs.has(key)) {
+      const moment = { ...writeMoment(draft.value.moment) };
+      runs.set(key, { savedAtMs: kept.savedAtMs, changed: kept.changed !== 0, moment });
+    }
+  }
+  return { runs, unread };
+}
+
+/** The runs of a backup that the browser lacks. Each gets a new id, so it replaces none. */
+export function newRuns(theirs: readonly Run[], shelved: readonly Kept[]): Kept[] {
+  const known = new Set(storedRuns(shelved).runs.keys());
+  return theirs.flatMap(({ moment, changed, savedAtMs }) => {
+    const read = checkMoment(moment);
+    const key = read.ok ? read.value.lab + workOf(read.value) : '';
+    if (!read.ok || known.has(key)) return [];
+    known.add(key);
+    return keptOf(writeMoment(read.value), { id: freshId(), changed }, savedAtMs, []);
+  });
+}

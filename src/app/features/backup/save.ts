@@ -1,0 +1,62 @@
+/** Saves all work as one file. */
+import { counted } from '../../../scenario/wording';
+import { saveBlob } from '../../../ui/save-file';
+import { currentProgress } from '../progress/file';
+import { notify } from '../../state/run/store';
+import { keepNow } from '../share/keep';
+import { allShelved } from '../share/shelf';
+import { useShare } from '../../state/share';
+import { namesFrom, readForm, readText, type Fields } from '../../state/storage/storage';
+import { isValid, kindOf, whyNotStored } from './entries';
+import { MOST_BYTES, VERSION, type Backup } from './file';
+import { FORM } from './plan';
+import { storedRuns } from './runs';
+import { ABOUT, listOfThings, type Item } from './words';
+
+const blobOf = (backup: Backup): Blob =>
+  new Blob([`${JSON.stringify(backup, null, 2)}\n`], { type: 'application/json' });
+
+/** It also has the changes that a full or blocked storage has refused. */
+async function currentBackup(): Promise<{ backup: Backup; leftOut: number }> {
+  if (useShare.getState().hasArrived) await keepNow();
+  const { runs, unread } = storedRuns(await allShelved().catch(() => []));
+  const names = namesFrom('faultline.').filter((name) => whyNotStored(name) === undefined);
+  const stored: Record<string, Fields> = {};
+  for (const name of names.sort()) {
+    const read = readForm(readText(name) ?? '', FORM);
+    if (read.ok && isValid(name, read.value)) stored[name] = read.value;
+  }
+  const head = { faultline: 'backup', version: VERSION, savedAtMs: Date.now() } as const;
+  const backup = { ...head, stored, progress: currentProgress(), runs: [...runs.values()] };
+  // A larger file could not be restored. Only the database holds so much.
+  while (backup.runs.length > 0 && blobOf(backup).size > MOST_BYTES)
+    backup.runs.length = Math.floor(backup.runs.length * 0.8);
+  return {
+    backup,
+    leftOut: unread + runs.size - backup.runs.length + names.length - Object.keys(stored).length,
+  };
+}
+
+function itemsOf({ stored, runs, progress: { done, answers, marks, rounds } }: Backup): Item[] {
+  const hasProgress = [done, answers, marks, rounds].some((part) => Object.keys(part).length > 0);
+  return [
+    ...Object.keys(stored).map((name): Item => [kindOf(name)?.thing ?? 'progress', name]),
+    ...runs.map((_, i): Item => ['kept run', String(i)]),
+    ...(hasProgress ? [['progress', ''] as const] : []),
+  ];
+}
+
+export async function saveBackup(): Promise<void> {
+  const { backup, leftOut } = await currentBackup();
+  const things = listOfThings(itemsOf(backup));
+  const day = new Date(backup.savedAtMs - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+  const name = `faultline-${day}.backup.json`;
+  // An empty file could take the place of the day's good one.
+  if (things !== '') saveBlob(blobOf(backup), name);
+  const says =
+    things === ''
+      ? 'This browser has no work to save yet.'
+      : `Saved ${things} in ${name}. Drop that file on the page to bring it back.`;
+  const more = leftOut > 0 ? ` Left out as unreadable or too large: ${counted(leftOut, 'item')}.` : '';
+  notify(says + more, leftOut > 0 ? 'warn' : 'calm', undefined, ABOUT);
+}

@@ -1,0 +1,28 @@
+/** Counts the things of a backup for a sentence. */
+import { counted } from '../../../scenario/wording';
+import type { Thing } from './entries';
+
+export const ABOUT = 'backup';
+
+const ORDER: readonly Thing[] = [
+  'system',
+  'challenge',
+  'exercise',
+  'guide draft',
+  'kept run',
+  'layout',
+  'progress',
+];
+
+/** A thing, and the name of its entry. Entries of one exercise count once. */
+export type Item = readonly [thing: Thing, name: string];
+
+/** `2 systems, 1 exercise and your progress`; empty when there are no items. */
+export function listOfThings(items: readonly Item[]): string {
+  const parts = ORDER.flatMap((thing) => {
+    const names = items.filter(([one]) => one === thing).map(([, name]) => name.split('.', 3).join());
+    if (names.length === 0) return [];
+    return thing === 'progress' ? 'your progress' : counted(new Set(names).size, thing);
+  });
+  return parts.join(', ').replace(/, (?=[^,]*$)/, ' and ');
+}

@@ -1,0 +1,126 @@
+/** Plays a beat: the worker makes it ready, the playhead runs back to the press, and the run goes on from there. */
+import type { StagedBeat } from '../../../protocol/messages';
+import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
+import { beatsOf } from '../../../scenario/beats';
+import type { Lab } from '../../../scenario/types';
+import { prefersStillness } from '../../diagram/canvas/stillness';
+import { controller } from '../../state/run/controller';
+import { remember } from '../../state/run/history';
+import { OPENS_AT_SEC, type RunStart } from '../../state/run/place';
+import { select, useLab, type RunPlace } from '../../state/run/store';
+import { beatOn, beatsFor, isCalm, noteBeat, useBeats } from '../../state/beats/store';
+
+const US_PER_S = 1_000_000;
+const RUNS_BACK_MS = 600;
+/** Each beat computes its runs from their start. After a later press that would take long, so the lab begins anew. */
+const LATEST_SEC = 120;
+
+export async function playBeat(index: number): Promise<void> {
+  const beats = beatsFor(useLab.getState());
+  if (!beats || useBeats.getState().isBusy) return;
+  controller.pause();
+  const place = controller.place();
+  if (!place) return;
+  useBeats.setState({ isBusy: true });
+  try {
+    const { opened, log } = useLab.getState();
+    const inputs = log && currentBranch(log).inputs;
+    // Meanwhile the visitor may have done something else.
+    const isWanted = (now = useLab.getState()): boolean =>
+      now.opened === opened && now.log !== null && currentBranch(now.log).inputs.length === inputs?.length;
+    const press = pressAt(place);
+    const staged = await controller.ask('beat', { beats, index, press });
+    if (!staged || !isWanted()) return;
+    select(null);
+    const words = `“${beatsOf(beats)[index]?.button ?? ''}”`;
+    const isHere = index === 0 && isCalm(useLab.getState()) && startOf(staged) === place.position.us;
+    if (isHere) await giveInputs(words, staged, place);
+    else {
+      await runBack(place.position.us, startOf(staged), isWanted);
+      if (isWanted())
+        await controller.openInstead(words, startWith(place.lab, staged, startOf(staged)), place);
+    }
+  } finally {
+    useBeats.setState({ isBusy: false });
+  }
+}
+
+/**
+ * Opens a beat with the lab's own press, so that it is the same each time.
+ * @param plays from the press on; otherwise it stands where it is told
+ */
+export async function openBeat(index: number, plays: boolean): Promise<boolean> {
+  const { lab, beats } = useBeats.getState();
+  controller.pause();
+  const staged = lab && beats && (await controller.ask('beat', { beats, index, press: ownPress(lab) }));
+  if (!staged) return false;
+  const start = startWith(lab, staged, plays ? startOf(staged) : staged.toldUs);
+  return controller.openInstead(`“${beatsOf(beats)[index]?.button ?? ''}”`, { ...start, playing: plays });
+}
+
+function ownPress({ scenario, opensAtSec = OPENS_AT_SEC }: Lab): StagedBeat['press'] {
+  return { seed: scenario.seed, atSec: opensAtSec + 1 };
+}
+
+/** The first press is at the playhead, and the later ones go back to it. */
+function pressAt({ spec, position, lab }: RunPlace): StagedBeat['press'] {
+  const state = useLab.getState();
+  const atSec = position.us / US_PER_S;
+  if (isCalm(state) && atSec <= LATEST_SEC) return { seed: spec.seed, atSec };
+  const known = beatOn(state) ?? useBeats.getState().last;
+  return known?.press ?? ownPress(lab);
+}
+
+function startOf({ press }: StagedBeat): number {
+  return Math.round(press.atSec * US_PER_S);
+}
+
+/** The calm run gets the trouble, and goes on. */
+async function giveInputs(words: string, staged: StagedBeat, { spec }: RunPlace): Promise<void> {
+  const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startOf(staged) });
+  const answer = await controller.ask('setLog', { log });
+  if (!answer) return;
+  useLab.setState({ log: answer.log });
+  remember({ words, log: answer.before });
+  noteBeat(spec, staged);
+  controller.play();
+}
+
+/** The run of a beat at a time. */
+function startWith({ scenario, invariants }: Lab, staged: StagedBeat, us: number): RunStart {
+  const log = createLog(staged.now.inputs);
+  const spec = { scenario, invariants, knobs: staged.now.knobs, seed: staged.press.seed, log };
+  const at = { branch: log.current, us, events: Number.MAX_SAFE_INTEGER };
+  noteBeat(spec, staged);
+  return { spec, at };
+}
+
+async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): Promise<void> {
+  if (fromUs <= toUs || prefersStillness()) return;
+  const startMs = performance.now();
+  for (let share = 0; share < 1 && isWanted();) {
+    await new Promise((resolve) => setTimeout(resolve, 16));
+    share = Math.min(1, (performance.now() - startMs) / RUNS_BACK_MS);
+    await controller.seek(fromUs + (toUs - fromUs) * share);
+  }
+}
+
+/**
+ * Gives an opened moment its beat again, with line and ghost.
+ * @param number as `beatNumber` gave it
+ * @param pressUs as `pressTime` gave it. Without it the first input counts, which is right for most beats
+ */
+export async function takeUpBeat(number: number, pressUs?: number): Promise<void> {
+  const state = useLab.getState();
+  const [beats, { spec }] = [beatsFor(state), state];
+  if (!beats || !spec) return;
+  useBeats.setState({ isOffered: true });
+  const first = currentBranch(spec.log).inputs.at(0);
+  const atUs = pressUs ?? (first && Math.max(0, first.atUs - 1));
+  if (number === 0 || atUs === undefined) return;
+  const press = { seed: spec.seed, atSec: atUs / US_PER_S };
+  if (press.atSec > LATEST_SEC) return;
+  const staged = await controller.look('beat', { beats, index: number - 1, press });
+  // A run that has left its beat leads back to it.
+  if (useLab.getState().spec === spec && staged) noteBeat(spec, staged);
+}

@@ -1,0 +1,394 @@
+/** All commands of the page, for the command palette and the keys. Actions on nodes and links come from `actions`. */
+import { navigate } from 'wouter/use-hash-location';
+import { labEntries } from '../../../labs/index';
+import type { NodeDetails } from '../../../protocol/messages';
+import { OWN_LAB, type Experiment } from '../../../scenario/types';
+import { requestFit } from '../../diagram/canvas/fit';
+import { compareCommands } from '../compare/compare-commands';
+import { disarmPartition, usePartitionTool } from '../../diagram/canvas/partition-tool';
+import { formatSpeed } from '../../../ui/format';
+import { guideCommands } from '../guide/guide-commands';
+import { openCardCommand } from '../../diagram/inside/command';
+import { closeTool, themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
+import { startWith } from '../../state/run/baseline';
+import { controller } from '../../state/run/controller';
+import { isThere, isSource, sourceIds } from '../../state/run/nodes';
+import { takeStep, type Grain } from '../../state/run/steps';
+import { leaveExperiment, skipToVerdict, startExperiment } from '../../state/run/experiments';
+import { startOver } from '../timeline/start-over';
+import { notify, select, useLab, type LabState } from '../../state/run/store';
+import { editCopy } from '../open-system/edit-copy';
+import { enterStage } from '../../state/stage';
+import { shareCommands } from '../share/actions';
+import { showCanvas, showPanel, type SheetId } from '../../state/sheet';
+import { nextStop, SPEED_STOPS } from '../timeline/speed';
+import type { ActionGroup, Command } from '../../state/actions/action';
+import {
+  healEverything,
+  linkActions,
+  messageActions,
+  nodeActions,
+  toggleCrash,
+  trafficActions,
+} from '../../state/actions/actions';
+import { saveAllWork } from '../backup/actions';
+import { exportCommands } from '../export/export-commands';
+import { whyCommands } from '../why/why-commands';
+import { leaveWhy } from '../../state/why/store';
+import { closeDialogs, openHelp, openPalette, openSides, useDialogs } from '../../state/dialogs';
+import { nodeOfDigit } from './digits';
+import { shortcutOf } from '../../state/actions/keys';
+import { pickScenarioFile } from './pick-file';
+import { timeToolCommands } from './time-commands';
+import { troubleCommands } from './trouble-commands';
+
+type Rest = Omit<Command, 'id' | 'group' | 'title' | 'run'>;
+
+/** Returns a function that makes commands of one group. */
+function maker(group: string) {
+  return (id: string, title: string, run: () => void, rest: Rest = {}): Command => ({
+    id,
+    group,
+    title,
+    shortcut: shortcutOf(id),
+    run,
+    ...rest,
+  });
+}
+
+/** The commands that keys can run: those of the palette, and those that make sense only as keys. */
+export function keyCommands(state: LabState): Command[] {
+  const make = maker('Page');
+  return [
+    ...timeCommands(state),
+    ...timeToolCommands(state),
+    ...systemCommands(state),
+    ...guideCommands(state),
+    ...digitCommands(state),
+    ...compareCommands(state),
+    ...whyCommands(state).filter(({ shortcut }) => shortcut !== undefined),
+    make('fit', 'Show everything', requestFit),
+    make('palette', 'All commands', togglePalette),
+    make('stage', 'Present', enterStage),
+    make('help', 'Keys', openHelp),
+    make('leave', 'Leave', () => {
+      if (usePartitionTool.getState().armed) disarmPartition();
+      else if (!leaveWhy()) select(null);
+    }),
+  ];
+}
+
+function togglePalette(): void {
+  if (useDialogs.getState().open === 'palette') closeDialogs();
+  else openPalette();
+}
+
+/**
+ * All commands that are available now.
+ * @param details the actions of the nodes' own kinds, in addition to those of all nodes
+ */
+export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDetails>): Command[] {
+  return [
+    ...timeCommands(state),
+    ...timeToolCommands(state),
+    ...systemCommands(state),
+    ...selectionCommands(state, details),
+    ...guideCommands(state),
+    ...experimentCommands(state),
+    ...troubleCommands(state),
+    ...presetCommands(state),
+    ...compareCommands(state),
+    ...shareCommands(),
+    ...whyCommands(state),
+    ...exportCommands(state),
+    ...pageCommands(),
+    ...labCommands(state),
+    ...selectCommands(state),
+    ...nodeCommands(state, details),
+    ...linkCommands(state),
+    ...speedCommands(),
+  ];
+}
+
+/** Groups that appear only in search results, because they have too many commands. */
+export const FOUND_ONLY: ReadonlySet<string> = new Set(['Nodes', 'Links', 'Speed']);
+
+function timeCommands({ life, speed }: LabState): Command[] {
+  const make = maker('Time');
+  const step =
+    (grain: Grain, back = false) =>
+    () =>
+      void takeStep(grain, back);
+  const pace = (up: boolean) => () => {
+    controller.setSpeed(nextStop(speed, up));
+  };
+  const fastest = nextStop(speed, true) === speed ? 'This is the highest speed.' : null;
+  const slowest = nextStop(speed, false) === speed ? 'This is the lowest speed.' : null;
+  return [
+    make(
+      'play',
+      life === 'running' ? 'Pause' : 'Play',
+      () => {
+        controller.togglePlay();
+      },
+      { keywords: ['play', 'pause', 'go', 'stop'] },
+    ),
+    make('next step', 'Next step', step('step'), { keywords: ['step forward', 'deliver'] }),
+    make('previous step', 'Previous step', step('step', true), { keywords: ['step back'] }),
+    make('next event', 'Next event', step('event'), { keywords: ['step forward'] }),
+    make('previous event', 'Previous event', step('event', true), { keywords: ['step back'] }),
+    make('next meaningful', 'Next meaningful event', step('meaningful'), { keywords: ['step forward'] }),
+    make('previous meaningful', 'Previous meaningful event', step('meaningful', true), {
+      keywords: ['step back'],
+    }),
+    make('start', 'To the start', () => void controller.seek(0), { keywords: ['beginning'] }),
+    make('live', 'Live: to the newest moment', () => void controller.goLive()),
+    make('restart', 'Start over', () => void startOver(), {
+      keywords: ['restart the run from the beginning'],
+    }),
+    make('faster', 'Faster', pace(true), { refusal: fastest, keywords: ['speed up'] }),
+    make('slower', 'Slower', pace(false), { refusal: slowest, keywords: ['speed down'] }),
+  ];
+}
+
+function speedCommands(): Command[] {
+  const make = maker('Speed');
+  return SPEED_STOPS.map((stop) =>
+    make(`speed ${stop}`, `Speed ${formatSpeed(stop)}`, () => {
+      controller.setSpeed(stop);
+    }),
+  );
+}
+
+function systemCommands(state: LabState): Command[] {
+  const make = maker('System');
+  const { selection, faces } = state;
+  const node = selection?.kind === 'node' ? selection.id : null;
+  const source = node !== null && isSource(state, node) ? node : sourceIds(state)[0];
+  const heal = healEverything();
+  const spike = source === undefined ? undefined : trafficActions(source)[0];
+  return [
+    make('spike', spike?.title ?? 'Spike', spike?.run ?? (() => undefined), {
+      context: source,
+      refusal: spike ? null : 'This lab has no traffic source.',
+      keywords: ['traffic', 'load'],
+    }),
+    make(
+      'crash',
+      node === null ? 'Crash or restart' : faces[node]?.life === 'down' ? 'Restart' : 'Crash',
+      () => {
+        if (node !== null) toggleCrash(node);
+      },
+      { context: node ?? undefined, refusal: node === null ? 'Select a node first.' : null },
+    ),
+    openCardCommand(state),
+    make('heal', heal.title, heal.run, { refusal: heal.refusal, keywords: ['repair', 'restore'] }),
+    // The palette is used by keyboard, so the command that needs no pointer comes first.
+    make('sides', 'Choose partition sides', openSides, { keywords: ['split', 'network', 'partition'] }),
+    make('partition', 'Draw partition', () => {
+      showCanvas();
+      usePartitionTool.setState({ armed: true });
+    }),
+  ];
+}
+
+/** The ids of the present nodes, in the order of the scenario. */
+function presentNodes(state: LabState): string[] {
+  return (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isThere(state, id));
+}
+
+function selectCommand(name: string, id: string): Command {
+  return maker('Nodes')(name, `Select ${id}`, () => {
+    showCanvas();
+    select({ kind: 'node', id });
+  });
+}
+
+function selectCommands(state: LabState): Command[] {
+  return presentNodes(state).map((id) => selectCommand(`select ${id}`, id));
+}
+
+function digitCommands(state: LabState): Command[] {
+  const selected = state.selection?.kind === 'node' ? state.selection.id : null;
+  return [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((digit) => {
+    const id = nodeOfDigit(digit, presentNodes(state), selected);
+    return id === undefined ? [] : [selectCommand(`node ${digit}`, id)];
+  });
+}
+
+/** The actions for an element as commands of one group. Their keys work only for the selected element. */
+function fromActions(
+  groups: readonly ActionGroup[],
+  group: string,
+  context: string,
+  selected: boolean,
+): Command[] {
+  return groups.flatMap(({ actions }) =>
+    actions.map((action) => ({
+      ...action,
+      group,
+      context,
+      shortcut: selected ? action.shortcut : undefined,
+    })),
+  );
+}
+
+function actionsOfNode(
+  state: LabState,
+  id: string,
+  details: ReadonlyMap<string, NodeDetails>,
+): ActionGroup[] {
+  const face = state.faces[id];
+  return face ? nodeActions(face, details.get(id) ?? null) : [];
+}
+
+function selectionCommands(state: LabState, details: ReadonlyMap<string, NodeDetails>): Command[] {
+  const { selection, opened } = state;
+  if (selection?.kind === 'node') {
+    const { id } = selection;
+    return fromActions(actionsOfNode(state, id, details), `Selected: ${id}`, id, true);
+  }
+  if (selection?.kind === 'link') {
+    const name = `${selection.from} ↔ ${selection.to}`;
+    return fromActions(linkActions(selection.from, selection.to), `Selected: ${name}`, name, true);
+  }
+  const link = selection ? opened?.links[selection.link] : undefined;
+  if (!selection || !link) return [];
+  const name = `${link.from} → ${link.to} #${selection.number}`;
+  return fromActions(messageActions(link.from, link.to, selection.number), `Selected: ${name}`, name, true);
+}
+
+function nodeCommands(state: LabState, details: ReadonlyMap<string, NodeDetails>): Command[] {
+  const selected = state.selection?.kind === 'node' ? state.selection.id : null;
+  return presentNodes(state)
+    .filter((id) => id !== selected)
+    .flatMap((id) => fromActions(actionsOfNode(state, id, details), 'Nodes', id, false));
+}
+
+/** The actions for every link. The two directions of a link have common commands. */
+function linkCommands(state: LabState): Command[] {
+  const there = new Set(presentNodes(state));
+  const seen = new Set<string>();
+  const { selection } = state;
+  if (selection?.kind === 'link') seen.add(`${selection.from} ${selection.to}`);
+  return (state.opened?.links ?? []).flatMap(({ from, to }) => {
+    if (!there.has(from) || !there.has(to)) return [];
+    if (seen.has(`${from} ${to}`) || seen.has(`${to} ${from}`)) return [];
+    seen.add(`${from} ${to}`);
+    return fromActions(linkActions(from, to), 'Links', `${from} ↔ ${to}`, false);
+  });
+}
+
+/** Runs an experiment and shows a notice about it, because only the story shows that an experiment has begun. */
+async function announced(experiment: Experiment): Promise<void> {
+  await startExperiment(experiment);
+  if (useLab.getState().trial?.experiment !== experiment) return;
+  const text = `${experiment.title}: under way, with a verdict at ${experiment.untilSec} s.`;
+  notify(text, 'calm', undefined, experiment.id);
+}
+
+function experimentCommands({ lab, trial }: LabState): Command[] {
+  const make = maker('Experiments');
+  const underWay = trial
+    ? [
+        make('leave experiment', 'Back to my run', () => void leaveExperiment()),
+        make('skip to verdict', 'Skip to the verdict', () => void skipToVerdict(), {
+          refusal: trial.verdict ? 'There is a verdict already.' : null,
+        }),
+      ]
+    : [];
+  const all = (lab?.experiments ?? []).map((experiment) =>
+    make(`experiment ${experiment.id}`, experiment.title, () => void announced(experiment), {
+      help: experiment.expect,
+      keywords: ['experiment', 'run'],
+    }),
+  );
+  return [...underWay, ...all];
+}
+
+function presetCommands({ lab }: LabState): Command[] {
+  const make = maker('Start from');
+  return (lab?.presets ?? []).map(({ id, title, help, knobs }) =>
+    make(`preset ${id}`, title, () => void startWith(knobs), {
+      help,
+      keywords: ['preset', 'start'],
+    }),
+  );
+}
+
+const PANELS: readonly (readonly [SheetId, string])[] = [
+  ['controls', 'Knobs'],
+  ['inspect', 'Inspect'],
+  ['story', 'Story'],
+  ['code', 'Code'],
+  ['log', 'Log'],
+  ['charts', 'Charts'],
+  ['more', 'More'],
+  ['labs', 'Labs'],
+];
+
+function pageCommands(): Command[] {
+  const make = maker('Page');
+  const { singleKeys, tools } = usePrefs.getState();
+  return [
+    ...PANELS.map(([id, title]) =>
+      make(
+        `show ${id}`,
+        `Show ${title}`,
+        () => {
+          showPanel(id);
+        },
+        { keywords: id === 'controls' ? ['controls', 'settings'] : [] },
+      ),
+    ),
+    ...PANELS.filter(([id]) => id !== 'labs' && tools.includes(id)).map(([id, title]) =>
+      make(`hide ${id}`, `Close ${title}`, () => {
+        if (id !== 'labs') closeTool(id);
+      }),
+    ),
+    make('fit', 'Show everything', requestFit, { keywords: ['fit view', 'zoom'] }),
+    make('theme', themeInForce() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme, {
+      keywords: ['colours', 'mode'],
+    }),
+    make('stage', 'Present', enterStage, { keywords: ['stage', 'talk', 'full screen'] }),
+    make('help', 'Keys', openHelp, { keywords: ['shortcuts', 'help', 'keyboard'] }),
+    make('single keys', singleKeys ? 'Switch single keys off' : 'Switch single keys on', () => {
+      usePrefs.setState({ singleKeys: !singleKeys });
+    }),
+    make('file', 'Open scenario file or recording…', pickScenarioFile, {
+      keywords: ['import', 'json', 'load', 'restore', 'saved work'],
+    }),
+    make('backup', 'Save all work', saveAllWork, { keywords: ['backup', 'drawings', 'progress'] }),
+  ];
+}
+
+function labCommands({ labId }: LabState): Command[] {
+  const make = maker('Labs');
+  const others = labEntries.filter(({ id }) => id !== labId);
+  return [
+    ...others.map(({ id, title, summary }) =>
+      make(
+        `lab ${id}`,
+        title,
+        () => {
+          navigate(`/${id}`);
+        },
+        { help: summary, keywords: ['open lab'] },
+      ),
+    ),
+    ...(labId === OWN_LAB
+      ? []
+      : [make('edit copy', 'Edit a copy', editCopy, { keywords: ['build', 'own'] })]),
+    make(
+      'code',
+      'Write your own',
+      () => {
+        navigate('/code');
+      },
+      { keywords: ['code', 'exercises', 'javascript', 'maelstrom'] },
+    ),
+    make('labs', 'All labs', () => {
+      navigate('/');
+    }),
+  ];
+}

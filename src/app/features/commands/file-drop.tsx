@@ -1,0 +1,73 @@
+import { useEffect, useState } from 'react';
+import { withCode } from '../../state/loading/on-demand';
+import styles from './file-drop.module.css';
+import { FILE_FIELD } from './pick-file';
+
+function open(files: readonly File[]): void {
+  void withCode(
+    'The code that opens files',
+    () => import('./scenario-file'),
+    ({ openFiles }) => openFiles(files),
+    `${files[0]?.name ?? 'The file'} could not be opened.`,
+  );
+}
+
+/** Tells whether files are over an element that accepts files itself, such as a list of keys. */
+function hasOtherTaker({ target }: DragEvent): boolean {
+  return target instanceof Element && target.closest('[data-takes-files]') !== null;
+}
+
+/** Opens the files that the user selects or drops anywhere on the page. */
+export function FileDrop({
+  take = open,
+  says = 'Drop a scenario, a recording, a guide or results to open them',
+}) {
+  const [over, setOver] = useState(false);
+  useEffect(() => {
+    const onDragOver = (event: DragEvent): void => {
+      if (event.dataTransfer?.types.includes('Files') !== true) return;
+      if (hasOtherTaker(event)) {
+        setOver(false);
+        return;
+      }
+      event.preventDefault();
+      event.dataTransfer.dropEffect = 'copy';
+      setOver(true);
+    };
+    const onDragLeave = (event: DragEvent): void => {
+      if (event.relatedTarget === null) setOver(false);
+    };
+    const onDrop = (event: DragEvent): void => {
+      const files = [...(event.dataTransfer?.files ?? [])];
+      setOver(false);
+      if (files.length === 0 || hasOtherTaker(event)) return;
+      event.preventDefault();
+      take(files);
+    };
+    window.addEventListener('dragover', onDragOver);
+    window.addEventListener('dragleave', onDragLeave);
+    window.addEventListener('drop', onDrop);
+    return () => {
+      window.removeEventListener('dragover', onDragOver);
+      window.removeEventListener('dragleave', onDragLeave);
+      window.removeEventListener('drop', onDrop);
+    };
+  }, [take]);
+  return (
+    <>
+      <input
+        id={FILE_FIELD}
+        type="file"
+        accept=".json,application/json,.mmd,.mermaid,.md,.txt"
+        hidden
+        onChange={({ currentTarget }) => {
+          const file = currentTarget.files?.[0];
+          if (file) take([file]);
+          // Choosing the same file again must also count as a change.
+          currentTarget.value = '';
+        }}
+      />
+      {over && <p className={styles.drop}>{says}</p>}
+    </>
+  );
+}

@@ -1,0 +1,71 @@
+/** Finds commands by the text that the user types. */
+import { defaultFilter } from 'cmdk';
+import { searchLabs } from '../search/search';
+import type { Command } from '../../state/actions/action';
+import { FOUND_ONLY } from './commands';
+
+/** The number of results that are shown. */
+const SHOWN = 60;
+/** A result with a lower share of the best score is left out: its letters match only by chance. */
+const WEAK = 0.05;
+/** A result with a lower score is left out, even if there is no better one. */
+const CHANCE = 0.05;
+/**
+ * Commands of these groups replace the run on screen. They get a lower score, because Enter runs the first result.
+ */
+const REPLACING: ReadonlySet<string> = new Set(['Experiments', 'Start from', 'Labs']);
+/** The score of the best lab that the search of labs finds: below a command that has the typed words in its title. */
+const BEST_LAB = 0.6;
+const LABS_SHOWN = 5;
+
+export interface CommandGroup {
+  title: string;
+  commands: Command[];
+}
+
+/**
+ * The commands that match a text, in groups and with the best match first. Without a text, these are the most common
+ * commands.
+ */
+export function findCommands(commands: readonly Command[], text: string): CommandGroup[] {
+  const wanted = text.trim();
+  if (wanted === '') return grouped(commands.filter(({ group }) => !FOUND_ONLY.has(group)));
+  const own = commands.map((command) => ({ command, score: scoreOf(command, wanted) }));
+  // Whoever begins with the first word of a command means that command, even with a typo further on.
+  const verb = `${wanted.toLowerCase().split(' ')[0] ?? ''} `;
+  const meant = own.filter(
+    ({ command, score }) =>
+      score >= CHANCE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
+  );
+  const labs = labScores(wanted, Math.min(BEST_LAB, ...meant.map(({ score }) => score * 0.9)));
+  const scored = own
+    .map(({ command, score }) => ({ command, score: Math.max(score, labs.get(command.id) ?? 0) }))
+    .sort((a, b) => b.score - a.score);
+  const least = Math.max(CHANCE, (scored[0]?.score ?? 0) * WEAK);
+  const found = scored.filter(({ score }) => score >= least).slice(0, SHOWN);
+  return grouped(found.map(({ command }) => command));
+}
+
+/** Scores by the id of the command that opens a lab. A lab must know most of the words: `crash s9` opens none. */
+function labScores(wanted: string, best: number): Map<string, number> {
+  const hits = searchLabs(wanted)
+    .filter(({ share }) => share > 0.5)
+    .slice(0, LABS_SHOWN);
+  return new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, (best * score) / (hits[0]?.score ?? 1)]));
+}
+
+/** The score of a command for a text. Available commands come before refused ones. */
+function scoreOf({ group, title, context = '', keywords = [], refusal }: Command, wanted: string): number {
+  const score = defaultFilter(`${title} ${context}`.trim(), wanted, [`${context} ${title}`, ...keywords]);
+  return typeof refusal === 'string' || REPLACING.has(group) ? score * 0.8 : score;
+}
+
+function grouped(commands: readonly Command[]): CommandGroup[] {
+  const groups = new Map<string, Command[]>();
+  for (const command of commands) {
+    const known = groups.get(command.group);
+    if (known) known.push(command);
+    else groups.set(command.group, [command]);
+  }
+  return [...groups].map(([title, members]) => ({ title, commands: members }));
+}

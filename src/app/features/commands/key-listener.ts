@@ -1,0 +1,53 @@
+/** Listens for keys and runs their commands. */
+import { usePrefs } from '../../state/storage/prefs';
+import { notify, useLab } from '../../state/run/store';
+import { leadFocus } from './bar-focus';
+import { keyCommands } from './commands';
+import { useDialogs } from '../../state/dialogs';
+import { commandOf, type KeyPlace } from '../../state/actions/keys';
+
+const TYPED_IN =
+  'textarea, select, input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"], [type="file"])';
+const OVERLAY = '[role="dialog"]:not([data-sheet]), [role="alertdialog"], [role="menu"]';
+
+function focusOf(element: Element | null): KeyPlace['focus'] {
+  if (!element || element === document.body) return 'page';
+  if (element.matches(TYPED_IN) || (element as HTMLElement).isContentEditable) return 'text';
+  if (element.matches('button:not([role]), a[href], summary')) return 'button';
+  return element.matches('input, [role], [tabindex]:not([tabindex="-1"])') ? 'control' : 'page';
+}
+
+function currentPlace(): KeyPlace {
+  const { open } = useDialogs.getState();
+  return {
+    focus: focusOf(document.activeElement),
+    overlay: open === 'palette' ? 'palette' : document.querySelector(OVERLAY) ? 'other' : 'none',
+    nodeSelected: useLab.getState().selection?.kind === 'node',
+    singleKeys: usePrefs.getState().singleKeys,
+  };
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  leadFocus(event);
+  // A control that uses the key itself has called `preventDefault`.
+  if (event.defaultPrevented || event.isComposing) return;
+  const id = commandOf(event, currentPlace());
+  const command = id === null ? undefined : keyCommands(useLab.getState()).find((one) => one.id === id);
+  if (!command) return;
+  event.preventDefault();
+  if (typeof command.refusal === 'string') notify(command.refusal);
+  else command.run();
+}
+
+/**
+ * Starts listening.
+ * @returns a function that ends it
+ */
+export function listenToKeys(): () => void {
+  window.addEventListener('keydown', onKeyDown);
+  window.addEventListener('keyup', leadFocus);
+  return () => {
+    window.removeEventListener('keyup', leadFocus);
+    window.removeEventListener('keydown', onKeyDown);
+  };
+}

@@ -1,0 +1,113 @@
+import { Command as Menu } from 'cmdk';
+import { Dialog } from 'radix-ui';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { NodeDetails } from '../../../protocol/messages';
+import dialog from '../../../ui/dialog.module.css';
+import { Kbd } from '../../../ui/kbd';
+import { controller } from '../../state/run/controller';
+import { isThere } from '../../state/run/nodes';
+import { useLab } from '../../state/run/store';
+import type { Command } from '../../state/actions/action';
+import { allCommands } from './commands';
+import { closeDialogs } from '../../state/dialogs';
+import { findCommands } from './find';
+import styles from './palette.module.css';
+
+/** The number of nodes whose own actions are requested. In a larger system, only the first nodes are asked. */
+const NODES_ASKED = 60;
+
+/** The command palette: the user finds every command by typing. */
+export function Palette() {
+  const [text, setText] = useState('');
+  // The state at the time of opening, so that the rows do not change while the user types.
+  const [state] = useState(useLab.getState);
+  const example = state.opened?.nodes.findLast(({ id }) => isThere(state, id))?.id ?? 's2';
+  const details = useDetails();
+  const commands = useMemo(() => allCommands(state, details), [state, details]);
+  const groups = useMemo(() => findCommands(commands, text), [commands, text]);
+  const list = useRef<HTMLDivElement>(null);
+  // After each change of the text, the best match is selected.
+  useEffect(() => {
+    list.current?.scrollTo({ top: 0 });
+  }, [text]);
+  return (
+    <Dialog.Root
+      open
+      onOpenChange={(open) => {
+        if (!open) closeDialogs();
+      }}
+    >
+      <Dialog.Portal>
+        <Dialog.Overlay className={dialog.scrim} />
+        <Dialog.Content className={styles.palette} aria-describedby={undefined}>
+          <Dialog.Title className="visually-hidden">Commands</Dialog.Title>
+          <Menu className={styles.menu} label="Commands" shouldFilter={false} vimBindings={false} loop>
+            <Menu.Input
+              className={styles.input}
+              placeholder={`Type a command, such as “crash ${example}”.`}
+              value={text}
+              onValueChange={setText}
+            />
+            <Menu.List ref={list} className={styles.list} label="Commands">
+              <Menu.Empty className={styles.nothing}>No command matches “{text.trim()}”.</Menu.Empty>
+              {groups.map((group) => (
+                <Menu.Group key={group.title} className={styles.group} heading={group.title}>
+                  {group.commands.map((command) => (
+                    <Item key={`${command.group} ${command.id}`} command={command} />
+                  ))}
+                </Menu.Group>
+              ))}
+            </Menu.List>
+          </Menu>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}
+
+/** A refused command can still get the focus, so that the user can read the reason. */
+function Item({ command }: { command: Command }) {
+  const { title, context, help, refusal, shortcut } = command;
+  const refused = typeof refusal === 'string';
+  const under = refused ? refusal : help;
+  return (
+    <Menu.Item
+      className={styles.item}
+      value={`${command.group} ${command.id}`}
+      data-refused={refused || undefined}
+      onSelect={() => {
+        if (refused) return;
+        closeDialogs();
+        command.run();
+      }}
+    >
+      <span className={styles.words}>
+        <span className={styles.title}>
+          {title}
+          {context !== undefined && <span className={styles.context}> {context}</span>}
+        </span>
+        {under !== undefined && <span className={styles.under}>{under}</span>}
+      </span>
+      {shortcut !== undefined && <Kbd>{shortcut}</Kbd>}
+    </Menu.Item>
+  );
+}
+
+/** The actions of the nodes' own kinds, as soon as the nodes have reported them. */
+function useDetails(): ReadonlyMap<string, NodeDetails> {
+  const [details, setDetails] = useState<ReadonlyMap<string, NodeDetails>>(new Map());
+  useEffect(() => {
+    let ended = false;
+    const state = useLab.getState();
+    const ids = (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isThere(state, id));
+    const asked = ids.slice(0, NODES_ASKED).map((node) => controller.look('inspect', { node }));
+    void Promise.all(asked).then((answers) => {
+      if (ended) return;
+      setDetails(new Map(answers.flatMap((one) => (one ? [[one.id, one] as const] : []))));
+    });
+    return () => {
+      ended = true;
+    };
+  }, []);
+  return details;
+}

@@ -1,0 +1,172 @@
+/** Opens a scenario, a recording or a guide in place of the run on screen. If this fails, the run stays. */
+import { navigate } from 'wouter/use-hash-location';
+import { labEntries } from '../../../labs/index';
+import type { Checked } from '../../../patterns/reading/checked';
+import {
+  isChallenge,
+  placedInFile,
+  readFile,
+  readJsonFile,
+  sizeProblem,
+  type FileContent,
+} from '../../../scenario/file';
+import { isRecording } from '../../../scenario/recording';
+import { LIMITS } from '../../../scenario/schema';
+import { readText } from '../../../patterns/reading/text';
+import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { isBackup, MARK_BYTES } from '../../../scenario/backup-mark';
+import { loadBackup } from '../backup/actions';
+import { addFiles } from '../../state/class';
+import { withGuides } from '../guide/with-guides';
+import { withCode } from '../../state/loading/on-demand';
+import { openOwnFile, readInWorker } from '../open-system/file';
+import { isProgress, loadProgress } from '../progress/file';
+import type { Placed } from '../../state/run/place';
+import { notify } from '../../state/run/store';
+import { goToLab } from '../share/go-to-lab';
+import { openMoment } from '../share/open';
+import { useShare } from '../../state/share';
+import { fieldsOf } from '../../state/storage/storage';
+import { mermaidIn } from '../../../builder/mermaid/sign';
+import { openFlowchart } from '../mermaid/with-mermaid';
+
+/** The end of a link to a result, also when it is escaped. */
+const RESULT = /(\/|%2F)r(\/|%2F)\d/i;
+
+/** Restores the backups among some files. @returns the other files */
+async function withoutBackups(files: readonly File[]): Promise<File[]> {
+  const others: File[] = [];
+  for (const file of files) {
+    const start = await file
+      .slice(0, MARK_BYTES)
+      .arrayBuffer()
+      .catch(() => null);
+    if (start && isBackup(new Uint8Array(start))) await loadBackup(file);
+    else others.push(file);
+  }
+  return others;
+}
+
+/** Opens dropped files: backups into the browser, results in the table of a class, and anything else in its lab. */
+export async function openFiles(dropped: readonly File[]): Promise<void> {
+  const files = await withoutBackups(dropped);
+  const [file] = files;
+  const bytes = file && (await bytesOf(file));
+  if (!file || !bytes) return;
+  const read = bytes.ok ? readFile(file.name, bytes.value) : bytes;
+  const isInLab = useShare.getState().hasArrived;
+  if ((files.length > 1 || !(read.ok || (bytes.ok && hasNodes(bytes.value)))) && (await haveResults(files))) {
+    addFiles(files);
+    navigate('/class');
+    return;
+  }
+  const open = async (): Promise<void> => {
+    await openFile(file);
+    if (files.length > 1) notify(`One file opens at a time, so only ${file.name} was taken.`, 'warn');
+  };
+  const lab = read.ok ? labOf(read.value) : OWN_LAB;
+  if (isInLab || lab === OWN_LAB) await open();
+  else if (labEntries.some(({ id }) => id === lab)) goToLab(lab, () => void open());
+  else notify(`${file.name} was not opened: there is no lab called ${lab}.`, 'bad');
+}
+
+/** The lab that must be open first. An own system and an exercise open their pages themselves. */
+function labOf(content: FileContent): string {
+  if ('guide' in content) return content.guide.lab;
+  const { moment } = content;
+  return moment && !moment.scenario && !moment.program ? moment.lab : OWN_LAB;
+}
+
+/** Tells whether a file is meant as a scenario, or is a recording with one. */
+function holdsSystem(name: string, bytes: Uint8Array): boolean {
+  const json = readJsonFile(name, bytes);
+  if (!json.ok) return false;
+  const { content } = json.value;
+  return !isRecording(content) || (content.faultline === 'recording' && 'scenario' in content);
+}
+
+function hasNodes(bytes: Uint8Array): boolean {
+  const json = readJsonFile('', bytes);
+  return json.ok && 'nodes' in fieldsOf(json.value.content);
+}
+
+/** Takes files at the table of a class: all are results, but for a scenario and a backup. */
+export async function openAtClass(files: readonly File[]): Promise<void> {
+  const bytes = files.length === 1 && files[0] ? await bytesOf(files[0]) : null;
+  if (bytes?.ok && hasNodes(bytes.value)) await openFiles(files);
+  else addFiles(await withoutBackups(files));
+}
+
+/** Takes files at a challenge: a scenario becomes its design, and all else opens as usual. */
+export async function openAtChallenge(
+  files: readonly File[],
+  take: (design: Scenario) => void,
+): Promise<void> {
+  const file = files.length === 1 ? files[0] : undefined;
+  const bytes = file && (await bytesOf(file));
+  if (!file || !bytes?.ok || !hasNodes(bytes.value)) return openFiles(files);
+  const read = await readInWorker(file.name, bytes.value);
+  if (!read.ok) notify(read.problem, 'bad', undefined, file.name);
+  else if (!read.value.scenario) await openFiles(files);
+  else {
+    take(read.value.scenario);
+    notify(`${file.name} is now your design. Undo brings the old one back.`);
+  }
+}
+
+async function haveResults(files: readonly File[]): Promise<boolean> {
+  for (const file of files) {
+    const text = await file
+      .slice(0, LIMITS.fileBytes)
+      .arrayBuffer()
+      .then(
+        (bytes) => readText(new Uint8Array(bytes)),
+        () => null,
+      );
+    if (file.name.endsWith('.eml') || (text?.ok && RESULT.test(text.value.text.replace(/[\s>=]/g, ''))))
+      return true;
+  }
+  return false;
+}
+
+/** Opens a file in the current lab. If this fails, one sentence gives the reason. */
+async function openFile(file: File): Promise<void> {
+  const { name } = file;
+  const bytes = await bytesOf(file);
+  if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);
+  if (bytes.ok && isChallenge(bytes.value)) {
+    await withCode(
+      'The challenges',
+      () => import('../own-challenge/open'),
+      ({ openChallengeFile }) => openChallengeFile(name, bytes.value),
+      `${name} could not be opened.`,
+    );
+    return;
+  }
+  if (bytes.ok && holdsSystem(name, bytes.value)) return openOwnFile(name, bytes.value);
+  const flowchart = bytes.ok ? mermaidIn(bytes.value) : null;
+  if (flowchart !== null) return openFlowchart(name, flowchart);
+  const checked = bytes.ok ? readFile(name, bytes.value) : bytes;
+  if (!bytes.ok || !checked.ok) {
+    if (!checked.ok) notify(checked.problem, 'bad');
+    return;
+  }
+  if ('guide' in checked.value) {
+    const { guide } = checked.value;
+    return withGuides((code) => code.openOwnGuide(guide, name));
+  }
+  const placed: Placed = (sentence, path) => placedInFile(bytes.value, sentence, path);
+  const { moment } = checked.value;
+  if (moment) await openMoment(moment, name, placed);
+}
+
+async function bytesOf(file: File): Promise<Checked<Uint8Array>> {
+  const tooLarge = sizeProblem(file.name, file.size);
+  if (tooLarge !== null) return { ok: false, problem: tooLarge };
+  try {
+    return { ok: true, value: new Uint8Array(await file.arrayBuffer()) };
+  } catch {
+    // The file is a folder or no longer exists.
+    return { ok: false, problem: `${file.name} cannot be read.` };
+  }
+}

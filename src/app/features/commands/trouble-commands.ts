@@ -1,0 +1,45 @@
+/** *Find a failure* in the palette: the dialog, and each outcome by its name. */
+import { outcomesOf } from '../../../scenario/outcome';
+import { NONE, type LabState } from '../../state/run/store';
+import type { Command } from '../../state/actions/action';
+import { openBreaking, openTrouble } from '../../state/dialogs';
+
+const BREAKING = [
+  { id: 'report', title: 'Break it for me', keywords: ['report', 'weakest', 'bottleneck'] },
+  { id: 'rescue', title: 'The point of no return', keywords: ['rescue', 'outage'] },
+] as const;
+
+/** One command for each dialog, and one for each outcome of the lab. */
+export function troubleCommands({ lab, opened }: LabState): Command[] {
+  const outcomes = outcomesOf(lab?.outcomes ?? NONE, opened?.invariants ?? NONE);
+  const group = 'Find a failure';
+  const refusal = outcomes.length > 0 ? null : 'This lab has no outcomes to search for.';
+  const any: Command = {
+    id: 'trouble',
+    group,
+    title: 'Find a failure…',
+    keywords: ['search', 'outcome', 'fuzz', 'seeds', 'invariant'],
+    refusal,
+    run: () => {
+      openTrouble();
+    },
+  };
+  const named = outcomes.map(({ id, title, help }): Command => ({
+    id: `find ${id}`,
+    group,
+    title: `Find: ${title}`,
+    help,
+    keywords: ['search', 'outcome', 'break'],
+    run: () => {
+      openTrouble(id);
+    },
+  }));
+  const breaking = BREAKING.map((one): Command => ({
+    ...one,
+    group,
+    run: () => {
+      openBreaking(one.id);
+    },
+  }));
+  return [any, ...named, ...breaking];
+}

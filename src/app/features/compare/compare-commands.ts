@@ -1,0 +1,71 @@
+/** Commands that compare runs: for the menu, the palette and the keys. */
+import type { Command } from '../../state/actions/action';
+import { shortcutOf } from '../../state/actions/keys';
+import { goToDivergence, swapWithBaseline, unpinBaseline } from '../../state/run/baseline';
+import { divergenceUs } from '../../state/run/divergence';
+import type { LabState } from '../../state/run/store';
+import { openComparison, openSideBySide, openSweep, openTwin, pin } from '../../views/comparison/open';
+
+const GROUP = 'Compare';
+
+/** The commands for comparing runs that are available now. */
+export function compareCommands(state: LabState): Command[] {
+  const { baseline, overlay, trial } = state;
+  const busy = trial ? 'An experiment is under way: go back to your run first.' : null;
+  const none = baseline ? null : 'No run is pinned.';
+  const systems = state.lab?.sideBySide?.systems.map(({ title }) => title);
+  const sideBySide = systems && {
+    id: 'side by side',
+    title: `Side by side: ${systems.join(', ')}`,
+    help: 'The same clients and the same faults on each of them.',
+    run: openSideBySide,
+  };
+  const list: Omit<Command, 'group'>[] = [
+    ...(sideBySide ? [sideBySide] : []),
+    {
+      id: 'pin',
+      title: baseline ? 'Pin this run as baseline instead' : 'Pin as baseline',
+      help: 'It stays as a dashed line in every chart. Turn a knob to repeat the run with the new value.',
+      refusal: busy,
+      run: () => void pin(),
+    },
+    {
+      id: 'twin',
+      title: 'Twin: two runs side by side',
+      help: 'The same seed and faults, but other knobs.',
+      refusal: busy,
+      run: () => void openTwin(),
+    },
+    {
+      id: 'comparison',
+      title: 'Comparison, with many seeds',
+      help: 'The change of every figure, and whether many seeds confirm it.',
+      run: openComparison,
+    },
+    {
+      id: 'sweep',
+      title: 'Sweep one or two knobs',
+      help: 'Runs many values and seeds in the background.',
+      run: openSweep,
+    },
+    {
+      id: 'parting',
+      title: 'Go to the first difference between the two runs',
+      refusal: (baseline ?? overlay) ? null : 'There is no run beside this one.',
+      run: () => void goToDivergence(divergenceUs(state)),
+    },
+    {
+      id: 'swap baseline',
+      title: 'Swap with the baseline',
+      refusal: busy ?? none,
+      run: () => void swapWithBaseline(),
+    },
+    { id: 'unpin', title: 'Unpin the baseline', refusal: none, run: unpinBaseline },
+  ];
+  return list.map((one) => ({
+    ...one,
+    group: GROUP,
+    shortcut: shortcutOf(one.id),
+    keywords: ['compare', 'baseline'],
+  }));
+}

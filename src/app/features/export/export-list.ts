@@ -1,0 +1,37 @@
+/** The exports of the current view. Their code is loaded on demand. */
+import { openFilm } from '../../state/dialogs';
+import { withCode } from '../../state/loading/on-demand';
+
+export interface ExportChoice {
+  id: string;
+  title: string;
+  run: () => void;
+}
+
+type Exports = typeof import('./exports');
+
+function choice(id: string, title: string, save: (exports: Exports) => Promise<void>): ExportChoice {
+  const run = (): void =>
+    void withCode(
+      'The code that saves files',
+      () => import('./exports'),
+      save,
+      `${title} could not be saved.`,
+    );
+  return { id, title, run };
+}
+
+export const EXPORTS: readonly ExportChoice[] = [
+  choice('export topology svg', 'Topology as SVG', (to) => to.exportTopology('svg')),
+  choice('export topology png', 'Topology as PNG', (to) => to.exportTopology('png')),
+  choice('export space-time svg', 'Space-time as SVG', (to) => to.exportSpaceTime('svg')),
+  choice('export space-time png', 'Space-time as PNG', (to) => to.exportSpaceTime('png')),
+  choice('export shiviz', 'Trace as a ShiViz log', (to) => to.exportShiviz()),
+  choice('export metrics', 'Metrics as CSV', (to) => to.exportMetrics()),
+  { id: 'export film', title: 'Film as GIF or video…', run: openFilm },
+];
+
+/** Tells whether a lab has the view that an export needs. */
+export function isOffered({ id }: ExportChoice, views: readonly string[]): boolean {
+  return !id.includes('space-time') || views.includes('space-time');
+}

@@ -1,0 +1,161 @@
+/** Exports the current view as files: pictures of the views, the trace as a log, the metrics as a table. */
+import type { ChartData, ChartLine, ShivizLog } from '../../../protocol/messages';
+import { fileStem } from '../../../scenario/file-names';
+import { csvOf } from '../../charts/panel/csv';
+import { WINDOW_US } from '../../charts/panel/ranges';
+import { readTokens } from '../../../ui/colours';
+import { useOverlay } from '../../diagram/canvas/overlay';
+import { shownTopology } from '../../diagram/canvas/shown-topology';
+import { formatMoment, formatNumber } from '../../../ui/format';
+import { useInsides } from '../../diagram/inside/feed';
+import { controller } from '../../state/run/controller';
+import { faultOn } from '../../state/run/open-clips';
+import { notify, useLab } from '../../state/run/store';
+import { drawSpaceTime } from '../../views/space-time/draw';
+import { sight } from '../../views/space-time/geometry';
+import { lensNow, pictureNow, useStage } from '../../views/space-time/stage';
+import { drawInsides } from './cards';
+import { drawMarks } from './marks';
+import { fileName, type NameParts } from './names';
+import { pngOf, saveBlob } from '../../../ui/save-file';
+import { SvgPen } from './svg-pen';
+import { frameOf } from './topology';
+import { traceCard } from './trace-card';
+
+/** The content of a drawing, without its frame. */
+interface Drawing {
+  text: string;
+  width: number;
+  height: number;
+}
+
+function nameOf(what: string, ending: string, span: Pick<NameParts, 'atUs' | 'toUs'>): string {
+  const { labId, lab, spec } = useLab.getState();
+  return fileName({ labId: fileStem(labId, lab?.scenario), seed: spec?.seed ?? 0, what, ending, ...span });
+}
+
+function nowUs(): number {
+  return (controller.frames.latest?.position ?? useLab.getState().position).us;
+}
+
+async function savePicture(
+  drawing: Drawing,
+  form: 'svg' | 'png',
+  what: string,
+  span: { atUs: number; toUs?: number },
+): Promise<void> {
+  const blob = form === 'svg' ? new Blob([drawing.text], { type: 'image/svg+xml' }) : await pngOf(drawing);
+  saveBlob(blob, nameOf(what, form, span));
+}
+
+/** Measures texts in the fonts of the browser. */
+function measurer(): ((font: string, text: string) => number) | null {
+  const context = document.createElement('canvas').getContext('2d');
+  if (!context) return null;
+  return (font, text) => {
+    context.font = font;
+    return context.measureText(text).width;
+  };
+}
+
+function titleOf(what: string): string {
+  return `${useLab.getState().lab?.scenario.title ?? ''}: ${what} at ${formatMoment(nowUs())}`;
+}
+
+/** The topology as it is now. */
+export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
+  const shown = shownTopology();
+  if (!shown?.placed || shown.boxes.size === 0) {
+    notify('Open the topology first: only a visible view can be saved.');
+    return;
+  }
+  const state = useLab.getState();
+  const frame = frameOf(shown.boxes.values());
+  const pen = new SvgPen(measurer());
+  pen.fillStyle = shown.palette.ground;
+  pen.fillRect(frame.x, frame.y, frame.width, frame.height);
+  shown.drawInto(pen);
+  for (const card of shown.cardElements()) {
+    const place = shown.placed.picture.cards.find(({ id }) => id === card.getAttribute('data-id'));
+    if (place) traceCard(pen, card, place);
+  }
+  const { insides } = useInsides.getState();
+  if (insides) {
+    const shows = { faces: Object.values(state.faces), insides, faultOn: (id: string) => faultOn(state, id) };
+    drawInsides(pen, { ...shown.placed, links: state.opened?.links ?? [] }, shows, readTokens());
+  }
+  drawMarks(pen, useOverlay.getState().marks, readTokens());
+  await savePicture({ ...frame, text: pen.file(frame, titleOf('topology')) }, form, 'topology', {
+    atUs: nowUs(),
+  });
+}
+
+/** Saves the visible part of the space-time diagram. */
+export async function exportSpaceTime(form: 'svg' | 'png'): Promise<void> {
+  const { width, height } = useStage.getState();
+  const lens = lensNow();
+  if (width === 0 || !useStage.getState().data) {
+    notify('Open the space-time view first: only a visible view can be saved.');
+    return;
+  }
+  const pen = new SvgPen(measurer());
+  drawSpaceTime(pen, lens, pictureNow());
+  const { fromUs, toUs } = sight(lens);
+  const text = pen.file({ x: 0, y: 0, width, height }, titleOf('space-time'));
+  const span = { atUs: Math.max(0, fromUs), toUs: Math.min(toUs, nowUs()) };
+  await savePicture({ width, height, text }, form, 'space-time', span);
+}
+
+/** Exports the trace for ShiViz: the range of the space-time view, or otherwise the whole run so far. */
+export async function exportShiviz(): Promise<void> {
+  const { width, data } = useStage.getState();
+  const seen = width > 0 && data ? sight(lensNow()) : { fromUs: 0, toUs: Infinity };
+  const span = { fromUs: Math.max(0, seen.fromUs), toUs: Math.min(seen.toUs, nowUs()) };
+  const log = await controller.ask('shiviz', span);
+  if (!log) return;
+  if (log.events === 0) {
+    notify('There are no events in the visible range.');
+    return;
+  }
+  saveBlob(
+    new Blob([log.text], { type: 'text/plain' }),
+    nameOf('shiviz', 'log', { atUs: log.fromUs, toUs: log.toUs }),
+  );
+  notify(savedWords(log));
+}
+
+/** Describes the content of a log, and how to get the missing part. */
+function savedWords({ events, isCut, fromUs, toUs }: ShivizLog): string {
+  const saved = `Saved ${formatNumber(events)} events, from ${formatMoment(fromUs)} to ${formatMoment(toUs)}.`;
+  if (!isCut) return saved;
+  return `${saved} Later events were left out, because ShiViz cannot show more. Choose another range in the space-time view.`;
+}
+
+/** All charts of the lab in one table, from the start until now. */
+export async function exportMetrics(): Promise<void> {
+  const specs = useLab.getState().lab?.charts ?? [];
+  const range = { fromUs: 0, toUs: nowUs() };
+  const data = await controller.ask('charts', { specs, ...range, stepUs: WINDOW_US });
+  if (!data) return;
+  const lines = specs.flatMap(({ title, unit }, i) => linesOf(title, unit, data[i]));
+  const text = csvOf('', lines, range);
+  saveBlob(
+    new Blob([text], { type: 'text/csv;charset=utf-8' }),
+    nameOf('metrics', 'csv', { atUs: 0, toUs: range.toUs }),
+  );
+}
+
+/** The lines of a chart. The name of each line includes the name and unit of the chart. */
+function linesOf(chart: string, unit: string, data: ChartData | undefined) {
+  return (data?.lines ?? []).map((line) => ({
+    title: `${chart}: ${line.label}${unit === '' ? '' : ` (${unit})`}`,
+    points: pointsOf(line),
+  }));
+}
+
+function pointsOf({ points: flat }: ChartLine): { t: number; v: number | null }[] {
+  return Array.from({ length: flat.length / 2 }, (_, i) => {
+    const value = flat[2 * i + 1] ?? NaN;
+    return { t: flat[2 * i] ?? 0, v: Number.isFinite(value) ? value : null };
+  });
+}

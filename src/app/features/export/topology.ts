@@ -1,0 +1,15 @@
+/** The frame of the topology in a picture file. */
+import type { Box } from '../../diagram/canvas/geometry';
+
+/** The space around the cards. */
+const PAD = 40;
+
+/** The frame that holds all cards. */
+export function frameOf(boxes: Iterable<Box>): Box {
+  const all = [...boxes];
+  const left = Math.min(...all.map(({ x }) => x)) - PAD;
+  const top = Math.min(...all.map(({ y }) => y)) - PAD;
+  const right = Math.max(...all.map(({ x, width }) => x + width)) + PAD;
+  const bottom = Math.max(...all.map(({ y, height }) => y + height)) + PAD;
+  return { x: left, y: top, width: right - left, height: bottom - top };
+}

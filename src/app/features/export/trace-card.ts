@@ -1,0 +1,100 @@
+/** Draws a card into a picture file as the browser has laid it out. So the file has the words of the screen. */
+import type { Box } from '../../diagram/canvas/geometry';
+import { box } from '../../diagram/instruments/marks';
+import { drawMarks } from './marks';
+import type { Pen } from '../../../ui/pen';
+
+/** Turns a place on the screen into a place in the picture. */
+type Placing = (rect: DOMRect) => Box;
+
+/** Icons and instruments are no boxes and words, and a file has no buttons. */
+const LEFT_OUT = 'svg, button, .visually-hidden';
+
+/** @param place the box of the card in the picture */
+export function traceCard(pen: Pen, card: Element, place: Box): void {
+  const seen = card.getBoundingClientRect();
+  if (seen.width === 0) return;
+  const scale = place.width / seen.width;
+  const placing: Placing = ({ x, y, width, height }) => ({
+    x: place.x + (x - seen.x) * scale,
+    y: place.y + (y - seen.y) * scale,
+    width: width * scale,
+    height: height * scale,
+  });
+  for (const part of card.children) trace(pen, part, { placing, bottom: Infinity, zoom: 1 });
+}
+
+/** What an element gets from those around it. */
+interface Around {
+  placing: Placing;
+  /** What is lower on the screen is cut off. */
+  bottom: number;
+  zoom: number;
+}
+
+function trace(pen: Pen, element: Element, around: Around): void {
+  const [style, rect] = [getComputedStyle(element), element.getBoundingClientRect()];
+  const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
+  if (isHidden || element.matches(LEFT_OUT) || rect.top > around.bottom) return;
+  const within = {
+    placing: around.placing,
+    bottom: style.overflowY === 'visible' ? around.bottom : Math.min(around.bottom, rect.bottom),
+    zoom: around.zoom * (Number(style.zoom) || 1),
+  };
+  drawBox(pen, around.placing(rect), style);
+  for (const child of element.childNodes) {
+    if (child instanceof Element) trace(pen, child, within);
+    else if (child instanceof Text) write(pen, child, style, within);
+  }
+}
+
+function drawBox(pen: Pen, place: Box, style: CSSStyleDeclaration): void {
+  const thick = parseFloat(style.borderLeftWidth);
+  const [fill, stroke] = [hexOf(style.backgroundColor), hexOf(style.borderLeftColor)];
+  const shape = box(place, parseFloat(style.borderTopLeftRadius), {
+    ...(!fill.endsWith('00') && { fill: 'panel' }),
+    ...(thick > 0 && { stroke: 'link', thick }),
+    ...(style.borderLeftStyle === 'dashed' && { dash: [5, 4] }),
+  });
+  drawMarks(pen, [shape], (ink) => (ink === 'panel' ? fill : stroke));
+}
+
+function write(pen: Pen, text: Text, style: CSSStyleDeclaration, { placing, bottom, zoom }: Around): void {
+  pen.font = `${style.fontWeight} ${parseFloat(style.fontSize) * zoom}px ${style.fontFamily}`;
+  [pen.textAlign, pen.textBaseline, pen.fillStyle] = ['left', 'middle', hexOf(style.color)];
+  for (const line of linesOf(text)) {
+    const rect = line.getBoundingClientRect();
+    const { x, y, width, height } = placing(rect);
+    if (width > 0 && rect.top + rect.height / 2 < bottom)
+      pen.fillText(line.toString(), x, y + height / 2, width);
+  }
+}
+
+/** The lines into which the browser has broken a text. */
+function linesOf(text: Text): Range[] {
+  const lines: Range[] = [];
+  // A line can also break after a hyphen or a slash.
+  for (const { index, 0: letters } of text.data.matchAll(/[^\s/-]+[/-]?|\S/g)) {
+    const word = new Range();
+    word.setStart(text, index);
+    word.setEnd(text, index + letters.length);
+    const [line, { top, height }] = [lines.at(-1), word.getBoundingClientRect()];
+    if (line && top < line.getBoundingClientRect().top + height / 2) line.setEnd(text, word.endOffset);
+    else lines.push(word);
+  }
+  return lines;
+}
+
+/** A computed colour as `#rrggbbaa`. A mixed one comes as `color(srgb …)`, which many readers of SVG do not know. */
+function hexOf(colour: string): string {
+  const [red = 0, green = 0, blue = 0, alpha = 1] = colour.match(/[\d.]+/g)?.map(Number) ?? [];
+  const most = colour.startsWith('color(') ? 1 : 255;
+  const shares = [red / most, green / most, blue / most, alpha];
+  return `#${shares
+    .map((share) =>
+      Math.round(share * 255)
+        .toString(16)
+        .padStart(2, '0'),
+    )
+    .join('')}`;
+}

@@ -1,0 +1,113 @@
+/** The file formats of a film. An encoder takes each picture from a canvas. */
+import { applyPalette, GIFEncoder } from 'gifenc';
+import { readTokens } from '../../../ui/colours';
+import { FILM, FRAME_MS } from './stretch';
+
+export interface Encoder {
+  ending: string;
+  take: () => Promise<void> | undefined;
+  /** @param goesOn ends a long work by returning false */
+  finish: (goesOn: () => boolean) => Promise<Blob>;
+}
+
+/** The place after all colours: the pixel is that of the picture before. */
+const UNCHANGED = 255;
+const KEEPS_PICTURE = 1;
+
+const GROUNDS = ['ground', 'panel', 'raised', 'hover', 'line', 'line2', 'acc2', 'on-acc'];
+const INKS = ['ink', 'ink2', 'link', 'acc', 'ok', 'warn', 'bad', 'you'];
+const SERIES = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
+
+/** The colours of the theme, with shades between grounds and inks for smooth edges and tints. */
+function coloursOf(pen: CanvasRenderingContext2D): number[][] {
+  const token = readTokens();
+  const rgb = (name: string): number[] => {
+    pen.fillStyle = token(name);
+    pen.fillRect(0, 0, 1, 1);
+    return [...pen.getImageData(0, 0, 1, 1).data.slice(0, 3)];
+  };
+  const shades = (ground: string, inks: string[], count: number): number[][] =>
+    inks
+      .map(rgb)
+      .flatMap((to) =>
+        Array.from({ length: count }, (_, step) =>
+          rgb(ground).map((part, i) => Math.round(part + (((to[i] ?? 0) - part) * (step + 1)) / count)),
+        ),
+      );
+  return [
+    ...GROUNDS.map(rgb),
+    ...shades('ground', INKS, 13),
+    ...shades('raised', INKS, 8),
+    ...shades('ground', SERIES, 9),
+  ];
+}
+
+export function gifEncoder(pen: CanvasRenderingContext2D): Encoder {
+  const { width, height } = FILM;
+  const gif = GIFEncoder();
+  const colours = coloursOf(pen);
+  let before: Uint32Array | null = null;
+  return {
+    ending: 'gif',
+    take: () => {
+      const { data } = pen.getImageData(0, 0, width, height);
+      const [now, pixels] = [new Uint32Array(data.buffer), applyPalette(data, colours)];
+      if (before) for (let i = 0; i < now.length; i++) if (now[i] === before[i]) pixels[i] = UNCHANGED;
+      gif.writeFrame(pixels, width, height, {
+        palette: before ? undefined : colours,
+        delay: FRAME_MS,
+        transparent: before !== null,
+        transparentIndex: UNCHANGED,
+        dispose: KEEPS_PICTURE,
+      });
+      before = now;
+      return undefined;
+    },
+    finish: () => {
+      gif.finish();
+      return Promise.resolve(new Blob([gif.bytes()], { type: 'image/gif' }));
+    },
+  };
+}
+
+/** The type of video that this browser records; undefined for none. */
+export function videoType(): string | undefined {
+  if (typeof MediaRecorder === 'undefined') return undefined;
+  return ['video/webm', 'video/mp4'].find((type) => MediaRecorder.isTypeSupported(type));
+}
+
+/** Browsers record in real time, and a picture may take longer to draw. So all are drawn first, and then played. */
+export function videoEncoder(pen: CanvasRenderingContext2D): Encoder {
+  const type = videoType() ?? '';
+  const pictures: Blob[] = [];
+  return {
+    ending: type.slice('video/'.length),
+    take: async () => {
+      const picture = await new Promise<Blob | null>((done) => {
+        pen.canvas.toBlob(done);
+      });
+      if (!picture) throw new Error('The browser gives no picture.');
+      pictures.push(picture);
+    },
+    finish: async (goesOn) => {
+      const recorder = new MediaRecorder(pen.canvas.captureStream(), { mimeType: type });
+      let dueMs = 0;
+      for (const picture of pictures) {
+        const image = await createImageBitmap(picture);
+        await new Promise((done) => setTimeout(done, dueMs - performance.now()));
+        dueMs = Math.max(dueMs + FRAME_MS, performance.now() + FRAME_MS / 2);
+        pen.drawImage(image, 0, 0);
+        image.close();
+        if (recorder.state === 'inactive') recorder.start();
+        if (!goesOn()) break;
+      }
+      await new Promise((done) => setTimeout(done, FRAME_MS));
+      return new Promise((done) => {
+        recorder.addEventListener('dataavailable', ({ data }) => {
+          done(data);
+        });
+        recorder.stop();
+      });
+    },
+  };
+}

@@ -1,0 +1,115 @@
+import { useRef, useState } from 'react';
+import { US_PER_S } from '../../../kernel/time';
+import { typedAmount } from '../../../scenario/typed';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { closeDialogs, useDialogs } from '../../state/dialogs';
+import type { Shown } from '../../views/fitted-picture';
+import { useOpenedCards, useShownPicture } from '../../diagram/inside/open-cards';
+import { useLab } from '../../state/run/store';
+import { COMPARING, TOPOLOGY } from '../../state/view-choice';
+import { useShownViews } from '../../views/use-shown-views';
+import { gifEncoder, videoEncoder, videoType } from './encoders';
+import { saveFilm } from './film';
+import styles from './film.module.css';
+import { FILM, timesOf } from './stretch';
+
+const FIELDS = [
+  ['from', 'From (s)'],
+  ['to', 'To (s)'],
+  ['speed', 'Speed'],
+] as const;
+
+/** The length of the film that is offered. */
+const OFFERED_SEC = 10;
+
+/** Rounded up: a run often stands at a failure, and its film must not end just before that. */
+const tenthsOf = (us: number): number => Math.ceil((10 * us) / US_PER_S) / 10;
+const numberIn = (text: string, unit: string): number =>
+  typedAmount(text.replace(',', '.'), { unit, max: Infinity });
+
+function offered(): Record<(typeof FIELDS)[number][0], string> {
+  const { position, speed } = useLab.getState();
+  const fromUs = Math.max(0, position.us - OFFERED_SEC * speed * US_PER_S);
+  return { from: String(tenthsOf(fromUs)), to: String(tenthsOf(position.us)), speed: String(speed) };
+}
+
+/** The picture that is open, with its opened cards. A film has one run, so it has no view that compares runs. */
+function useFilmed(): { shown: Shown; leavesOut: boolean } {
+  const views = useShownViews();
+  const canvas = useShownPicture(({ shown }) => shown);
+  const opening = canvas ? canvas.opening : views.opening;
+  const opened = useOpenedCards(opening);
+  const open = views.open.filter((id) => !COMPARING.includes(id));
+  const shown = {
+    open: open.length > 0 ? open : [TOPOLOGY],
+    opening: opening || opened.length > 0 ? { ...opening, opened } : null,
+    cards: opening?.cards ?? null,
+  };
+  return { shown, leavesOut: open.length < views.open.length };
+}
+
+/** Asks for a stretch of the run, and saves it as a GIF or a video. */
+export function FilmDialog() {
+  const [form, setForm] = useState(offered);
+  const [done, setDone] = useState<number | null>(null);
+  const [said, setSaid] = useState('');
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const { shown, leavesOut } = useFilmed();
+  const endSec = useLab(({ headUs }) => tenthsOf(headUs));
+  const speed = numberIn(form.speed, '×');
+  const times = timesOf({ fromSec: numberIn(form.from, 's'), toSec: numberIn(form.to, 's'), speed }, endSec);
+  const refusal = !times.ok ? times.problem : done === null ? null : 'The film is being drawn.';
+  const save = async (encode: typeof gifEncoder): Promise<void> => {
+    if (!times.ok || !canvas.current) return;
+    const dialog = useDialogs.getState();
+    const goesOn = (share: number): boolean => {
+      setDone(share);
+      return useDialogs.getState() === dialog;
+    };
+    setDone(0);
+    const isSaved = await saveFilm(
+      { times: times.value, speed, shown },
+      canvas.current,
+      encode,
+      goesOn,
+    ).catch(() => false);
+    setSaid(isSaved ? 'The film is saved.' : 'The film could not be made. Try a shorter stretch.');
+    setDone(null);
+  };
+  return (
+    <Dialog title="Save a film" onClose={closeDialogs}>
+      <p>
+        The film shows the picture that is open and the line, for a stretch of simulated time.
+        {leavesOut && ' It leaves out views that compare runs.'}
+      </p>
+      <div className={styles.row}>
+        {FIELDS.map(([name, title]) => (
+          <label key={name}>
+            {title}
+            <input
+              inputMode="decimal"
+              value={form[name]}
+              onChange={({ target }) => {
+                setForm({ ...form, [name]: target.value });
+              }}
+            />
+          </label>
+        ))}
+      </div>
+      <div className={styles.row}>
+        <Button look="primary" refusal={refusal} onClick={() => void save(gifEncoder)}>
+          Save GIF
+        </Button>
+        {videoType() !== undefined && (
+          <Button refusal={refusal} onClick={() => void save(videoEncoder)}>
+            Save video
+          </Button>
+        )}
+        {done !== null && <progress aria-label="Pictures drawn" value={done} />}
+      </div>
+      <canvas ref={canvas} {...FILM} className={styles.preview} hidden={done === null && said === ''} />
+      <p role="status">{refusal ?? said}</p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,95 @@
+/** Makes a film in an unseen frame with a run of its own. The run on screen stays where it is. */
+import { fileStem } from '../../../scenario/file-names';
+import { beatTold, invitationOf } from '../../state/beats/store';
+import type { Shown } from '../../views/fitted-picture';
+import { fileName } from '../export/names';
+import { saveBlob } from '../../../ui/save-file';
+import { themeInForce } from '../../state/storage/prefs';
+import { controller } from '../../state/run/controller';
+import { useLab, type RunPlace } from '../../state/run/store';
+import type { Encoder } from './encoders';
+import type { SetFrame, Shot, Take } from './shot';
+import { FILM } from './stretch';
+
+/** A frame whose page has not started by then will not. */
+const STARTS_WITHIN_MS = 60_000;
+
+export interface Film {
+  times: readonly number[];
+  speed: number;
+  shown: Shown;
+}
+
+function shotOf({ lab, spec }: RunPlace, { times, speed, shown }: Film): Shot {
+  const state = useLab.getState();
+  const invitation = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
+  return {
+    lab,
+    spec,
+    shown,
+    speed,
+    selection: state.selection?.kind === 'node' ? state.selection : null,
+    theme: themeInForce(),
+    fromUs: times[0] ?? 0,
+    lineAt: (us, told) =>
+      told ? (beatTold({ ...state, position: { ...state.position, us } }) ?? told).parts : invitation,
+  };
+}
+
+function openSet(frame: HTMLIFrameElement, labId: string, shot: Shot): Promise<Take> {
+  return new Promise((done, fail) => {
+    const timer = setTimeout(fail, STARTS_WITHIN_MS);
+    const onReady: SetFrame['onReady'] = (take) => {
+      clearTimeout(timer);
+      done(take);
+    };
+    // A frame may not have the very address of its page.
+    const src = `${location.pathname}?film#/${labId}/embed`;
+    Object.assign(frame, FILM, { shot, onReady, src, inert: true });
+    frame.dataset.film = '';
+    frame.style.cssText = 'position:fixed;top:0;left:0;border:0;opacity:0';
+    document.body.append(frame);
+  });
+}
+
+/**
+ * Draws the pictures on a canvas, and saves the file.
+ * @param goesOn is told the share that is done, and ends the work by returning false
+ * @returns whether the file was saved
+ */
+export async function saveFilm(
+  film: Film,
+  canvas: HTMLCanvasElement,
+  encode: (pen: CanvasRenderingContext2D) => Encoder,
+  goesOn: (share: number) => boolean,
+): Promise<boolean> {
+  const [place, { times }] = [controller.place(), film];
+  const pen = canvas.getContext('2d', { willReadFrequently: true });
+  if (!place || !pen) return false;
+  const { take, finish, ending } = encode(pen);
+  const frame = document.createElement('iframe');
+  try {
+    const draw = await openSet(frame, place.labId, shotOf(place, film));
+    for (const [i, us] of times.entries()) {
+      if (!goesOn(i / times.length)) return false;
+      await draw(us, pen);
+      await take();
+    }
+  } finally {
+    frame.remove();
+  }
+  const file = await finish(() => goesOn(1));
+  if (!goesOn(1)) return false;
+  const span = { atUs: times[0] ?? 0, toUs: times.at(-1) };
+  saveBlob(
+    file,
+    fileName({
+      labId: fileStem(place.labId, place.lab.scenario),
+      seed: place.spec.seed,
+      what: 'film',
+      ending,
+      ...span,
+    }),
+  );
+  return true;
+}

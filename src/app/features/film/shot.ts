@@ -1,0 +1,25 @@
+/** What the page and the frame that draws its film tell each other. Types only. */
+import type { RunSpec, Told } from '../../../protocol/messages';
+import type { Lab } from '../../../scenario/types';
+import type { Shown } from '../../views/fitted-picture';
+import type { Theme } from '../../state/storage/prefs';
+import type { Selection } from '../../state/run/store';
+
+/** What is filmed: the run, and the picture that is open. */
+export interface Shot {
+  lab: Lab;
+  spec: RunSpec;
+  shown: Shown;
+  selection: Selection | null;
+  theme: Theme;
+  fromUs: number;
+  speed: number;
+  /** The words under the picture. @param told what the run says then */
+  lineAt: (us: number, told: Told | null) => Told['parts'];
+}
+
+/** Draws the picture of a time. Times only grow. */
+export type Take = (us: number, pen: CanvasRenderingContext2D) => Promise<void>;
+
+/** The element of the frame carries the shot, and is told when its page is ready. */
+export type SetFrame = HTMLIFrameElement & { shot: Shot; onReady: (take: Promise<Take>) => void };

@@ -1,0 +1,68 @@
+/** Moves the run of the film's frame from picture to picture. Nothing here depends on the real time. */
+import { create } from 'zustand';
+import type { Told } from '../../../protocol/messages';
+import { loadDrawers } from '../../diagram/instruments/drawers';
+import { codeFailure } from '../narration/code-failure';
+import { openedNodes } from '../../diagram/layout/first';
+import { imposeTheme } from '../../state/storage/prefs';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { setOpenViews } from '../../state/open-views';
+import { VIEWS } from '../../views/views';
+import { drawPart } from './camera';
+import type { Shot, Take } from './shot';
+
+export const useTaken = create<{ shot: Shot | null; line: Told['parts'] }>(() => ({ shot: null, line: [] }));
+
+/** The space-time view asks for its data after a pause of its own, which is shorter than this. */
+const SLOW_VIEW_MS = 160;
+/** A part that has not come after so many frames of the screen is missing. */
+const MOST_ROUNDS = 3_000;
+
+const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
+
+/** Waits until the picture has asked for all that it needs, and has drawn it. @param calm rounds without news */
+async function settled(set: HTMLElement, calm: number): Promise<void> {
+  let quiet = 0;
+  const observer = new MutationObserver(() => (quiet = 0));
+  observer.observe(set, { subtree: true, childList: true, attributes: true, characterData: true });
+  try {
+    for (let round = 0; quiet < calm; round++) {
+      if (round > MOST_ROUNDS) throw new Error('The picture does not come to rest.');
+      const asked = controller.asked;
+      quiet++;
+      await new Promise(requestAnimationFrame);
+      await pause(0);
+      const isLoading = document.fonts.status === 'loading' || set.querySelector('[data-loading]') !== null;
+      if (asked === null || asked !== controller.asked || isLoading) quiet = 0;
+    }
+  } finally {
+    observer.disconnect();
+  }
+}
+
+/** Opens the run of the shot at its first time. @throws Error when it cannot be opened */
+export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
+  const { lab, spec, shown, selection, speed, fromUs } = shot;
+  imposeTheme(shot.theme);
+  const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
+  if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
+  await Promise.all(shown.open.map(async (id) => VIEWS[id]?.preload()));
+  const { opened, labId } = useLab.getState();
+  useLab.setState({ lab, selection });
+  setOpenViews(labId, shown.opening ? [] : shown.open);
+  const cards = openedNodes(opened?.nodes ?? [], shown.opening?.opened ?? []);
+  const ask = cards.length > 0 ? { opened: { cards, names: lab.names ?? {} } } : {};
+  return async (us, pen) => {
+    const isFirst = useTaken.getState().shot === null;
+    const still = await controller.ask('still', { us, speed, ...ask });
+    if (!still) throw new Error('The run has ended.');
+    await loadDrawers(still.insides);
+    const failure = codeFailure(useLab.getState());
+    useTaken.setState({ shot, line: failure ? [{ text: failure }] : shot.lineAt(us, still.told) });
+    if (isFirst) await settled(set, 12);
+    if (shown.open.includes('space-time')) await pause(SLOW_VIEW_MS);
+    await settled(set, 2);
+    await drawPart(set, pen);
+  };
+}

@@ -1,0 +1,50 @@
+/** What a stop asks of the visitor, and the verdict on it: for the card of a guide, and wherever else a guide is shown. */
+import { Zap } from 'lucide-react';
+import { taskInput } from '../../../scenario/guide';
+import { Button } from '../../../ui/button';
+import { useAimAt } from '../../diagram/canvas/aimed';
+import { part } from '../../state/loading/part';
+import styles from './guide-card.module.css';
+import { doTask, guess } from './player';
+import { useGuide, type AtStop } from '../../state/guide';
+
+const GoalAsking = part('The task', async () => (await import('./goal')).GoalAsking);
+
+/** The question of a stop with its answers, and its task or goal. */
+export function Asking(at: AtStop) {
+  return at.stop.goal ? <GoalAsking {...at} goal={at.stop.goal} /> : <Prediction {...at} />;
+}
+
+function Prediction({ guide, index, stop: { question, task } }: AtStop) {
+  const guessed = useGuide(({ guesses }) => guesses[index]);
+  const input = taskInput(guide, index);
+  useAimAt(input?.target ?? null);
+  const hasNodes = question?.answers.some(({ node }) => node !== undefined) === true;
+  const way = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';
+  return (
+    <div className={styles.column} role="group" aria-label={question ? 'Prediction' : 'Task'}>
+      <h3 className={styles.asks}>{question?.asks ?? 'Your turn'}</h3>
+      {question && (
+        <div className={styles.answers}>
+          {question.answers.map(({ text }, i) => (
+            <Button key={i} aria-pressed={guessed === i} onClick={() => void guess(i)}>
+              {text}
+            </Button>
+          ))}
+        </div>
+      )}
+      {task && (
+        <Button className={styles.task} onClick={() => void doTask()}>
+          <Zap size={18} aria-hidden="true" /> {question && 'After your guess: '}
+          {task.says.replace(/\.$/, '')}
+        </Button>
+      )}
+      {!question && <p className={styles.hint}>{way}</p>}
+      {!task && (
+        <p className={styles.hint}>
+          {hasNodes ? 'Or click it in the picture.' : 'Make a guess. The run will show the answer.'}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+/** Compares what a visitor has done with what a guide expects. Pure. */
+import type { Clip } from '../../../protocol/messages';
+import { formatInput } from '../../../scenario/words';
+
+type Input = Clip['input'];
+
+/** `trying`: the visitor turns the knob of the task, and has not reached its value. */
+type Deed = 'nothing' | 'task' | 'trying' | 'other';
+
+const CURES = ['heal', 'restart', 'resume', 'restore'];
+
+/** A target in one spelling, whatever the order of its sides and of their nodes. */
+function plain(target: string): string {
+  const sides = target.replaceAll(' ', '').split(/\||<?->/);
+  return sides
+    .map((side) => side.split(',').sort().join())
+    .sort()
+    .join('|');
+}
+
+function healsAll({ action, target }: Input): boolean {
+  return action === 'heal' && (target === '' || target === '*');
+}
+
+/** The strength and the length of a fault do not count: the buttons of the page offer only some. */
+function fulfils(input: Input, task: Input): boolean {
+  const isThere = plain(input.target) === plain(task.target);
+  if (CURES.includes(input.action) && CURES.includes(task.action))
+    return isThere || healsAll(input) || healsAll(task);
+  if (!isThere || input.action !== task.action) return false;
+  // A spike of 0 stops the traffic.
+  if (task.action === 'spike') return (input.args[0] === 0) === (task.args[0] === 0);
+  return task.action !== 'do' || input.args[0] === task.args[0];
+}
+
+/**
+ * What the inputs of a run have beyond those of the guide.
+ * @param knob all names of the knob that the task sets
+ */
+export function deedIn(
+  inputs: readonly Input[],
+  expected: readonly Input[],
+  task: Input | null,
+  knob: ReadonlySet<string>,
+): Deed {
+  const active = inputs.filter(({ muted }) => !muted);
+  const known = new Set(expected.map(formatInput));
+  const own = active.filter((input) => !known.has(formatInput(input)));
+  if (active.length - own.length !== expected.length) return 'other';
+  if (own.length === 0) return 'nothing';
+  if (!task) return 'other';
+  if (task.action !== 'set') return own.every((input) => fulfils(input, task)) ? 'task' : 'other';
+  if (!own.every(({ action, target }) => action === 'set' && knob.has(target))) return 'other';
+  return own.at(-1)?.args[0] === task.args[0] ? 'task' : 'trying';
+}

@@ -1,0 +1,89 @@
+/** The draft of a guide: what the author has typed and chosen. The browser keeps one for each lab, with its run. */
+import * as v from 'valibot';
+import type { InputLog } from '../../../protocol/messages';
+import type { Fact } from '../../../scenario/guide';
+import { checkMoment, writeMoment, type Moment } from '../../../scenario/moment';
+import { otherNames } from '../backup/others';
+import { askToKeep } from '../../state/storage/persistence';
+import { followStored, recall, remember, type Form } from '../../state/storage/storage';
+import { placesOf, type Choices } from './make';
+
+export interface Draft {
+  title: string;
+  choices: Choices;
+}
+
+const FORM: Form = { subject: 'draft of a guide', version: 1, migrations: {} };
+
+// Only the shape is checked here: a draft may be unfinished. The guide that is made of it is checked in full.
+const [text, number] = [v.optional(v.string()), v.optional(v.number())];
+const fact = v.custom<Fact>((content) => typeof content === 'object' && content !== null);
+const answer = v.object({ text: v.string(), node: text, when: v.array(fact) });
+const aim = v.object({
+  says: v.string(),
+  metric: v.string(),
+  stat: v.picklist(['failed', 'count', 'last', 'mean', 'p95', 'broken']),
+  atLeast: number,
+  atMost: number,
+});
+const choice = v.object({
+  caption: text,
+  task: text,
+  notes: text,
+  right: number,
+  question: v.optional(v.object({ asks: v.string(), answers: v.array(answer) })),
+  goal: v.optional(
+    v.object({ says: v.string(), aims: v.array(aim), knobs: v.optional(v.array(v.string())), most: number }),
+  ),
+});
+const stored = v.object({ title: v.string(), choices: v.record(v.string(), choice), moment: v.unknown() });
+
+function nameOf(lab: string): string {
+  return `faultline.guide-draft.${lab}`;
+}
+
+export type KeptDraft = Draft & { moment: Moment };
+
+export function draftIn(fields: unknown): KeptDraft | null {
+  const read = v.safeParse(stored, fields);
+  const moment = read.success ? checkMoment(read.output.moment) : null;
+  return read.success && moment?.ok ? { ...read.output, moment: moment.value } : null;
+}
+
+export function keptDraft(lab: string): KeptDraft | null {
+  return draftIn(recall(nameOf(lab), FORM));
+}
+
+/** The drafts that backups have put beside that of the lab. */
+export function otherDrafts(lab: string): { name: string; draft: KeptDraft }[] {
+  return otherNames(nameOf(lab)).flatMap((name) => {
+    const draft = draftIn(recall(name, FORM));
+    return draft ? { name, draft } : [];
+  });
+}
+
+/** Another draft and that of the lab change places, so neither is lost. */
+export function swapDraft(lab: string, other: string): void {
+  const [own, taken] = [recall(nameOf(lab), FORM), recall(other, FORM)];
+  remember(other, FORM, own);
+  remember(nameOf(lab), FORM, taken);
+}
+
+/** @returns a function that ends it */
+export const followDrafts = (lab: string, changed: () => void): (() => void) =>
+  followStored(nameOf(lab), changed);
+
+/** Captions that are notes of bookmarks by now are left out: they may be changed there. */
+export function keepDraft({ title, choices }: Draft, moment: Moment): void {
+  const rest = { ...choices };
+  for (const { us, note } of moment.log.bookmarks ?? [])
+    if (rest[us]?.caption === note) rest[us] = { ...rest[us], caption: undefined };
+  remember(nameOf(moment.lab), FORM, { title, choices: rest, moment: writeMoment(moment) });
+  askToKeep();
+}
+
+/** Tells whether a draft was made for a run with this log: they have a stop in common. */
+export function belongsTo(moment: Moment, log: InputLog): boolean {
+  const times = new Set(placesOf(moment.log).map(({ us }) => us));
+  return placesOf(log).some(({ us }) => times.has(us));
+}

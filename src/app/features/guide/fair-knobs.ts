@@ -1,0 +1,37 @@
+/** The knobs of a goal with their specs and values, in the lab on screen. */
+import { US_PER_S } from '../../../kernel/time';
+import type { Clip, ParamSpec } from '../../../protocol/messages';
+import type { Trouble } from '../../../scenario/guide-goal';
+import type { Lab, LabKnob } from '../../../scenario/types';
+import { knobSpec } from '../../state/run/knob-spec';
+import { useLab, type LabState } from '../../state/run/store';
+import type { Knobs } from '../../state/guide';
+
+export type SpecKnob = LabKnob & { spec: ParamSpec };
+
+/** The trouble of a goal whose stop is at this time. */
+export function troubleOf(lab: Lab, inputs: readonly Clip['input'][], atSec: number): Trouble {
+  const nodes = useLab.getState().opened?.nodes ?? [];
+  return {
+    lab,
+    inputs: inputs.filter(({ atUs }) => atUs <= Math.round(atSec * US_PER_S)),
+    isSource: (node) => nodes.some(({ id, isSource }) => id === node && isSource),
+  };
+}
+
+/** Each try begins anew, so no knob says that it restarts the run. The knobs of a section stand together. */
+export function specsOf(knobs: readonly LabKnob[]): SpecKnob[] {
+  const sections = knobs.map(({ section }) => section);
+  return knobs
+    .toSorted((a, b) => sections.indexOf(a.section) - sections.indexOf(b.section))
+    .flatMap((knob) => {
+      const spec = knobSpec(useLab.getState(), knob);
+      return spec && spec.type !== 'ref' ? [{ ...knob, spec: { ...spec, restarts: false } }] : [];
+    });
+}
+
+/** The state of the page as if its run had begun with these knobs, and had no inputs. */
+export function startedWith(knobs: Knobs): LabState {
+  const state = useLab.getState();
+  return { ...state, log: null, spec: state.spec && { ...state.spec, knobs } };
+}

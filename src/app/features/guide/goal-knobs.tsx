@@ -1,0 +1,143 @@
+/** The knobs of a goal. Turning them changes nothing yet: a try makes the run again with them. */
+import { Play, Undo2 } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import type { ParamValue } from '../../../protocol/messages';
+import { stopSetup, type Goal, type Guide } from '../../../scenario/guide';
+import { allowedKnobs, allowedWords, knobsProblem } from '../../../scenario/guide-goal';
+import type { Lab } from '../../../scenario/types';
+import { counted } from '../../../scenario/wording';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { KnobControl } from '../panels/knob';
+import { knobProblem, knobRelevant } from '../../state/run/knob-spec';
+import { knobValue, useLab } from '../../state/run/store';
+import styles from './dialogs.module.css';
+import { specsOf, startedWith, troubleOf } from './fair-knobs';
+import { tryGoal } from './player';
+import { useGuide, type Knobs } from '../../state/guide';
+
+const NONE: Knobs = {};
+/** A longer list gets a search. */
+const SHORT = 8;
+
+export function GoalKnobs({ onTry }: { onTry?: () => void }) {
+  const guide = useGuide((state) => state.guide);
+  const index = useGuide((state) => state.index);
+  const lab = useLab((state) => state.lab);
+  const goal = guide?.stops[index]?.goal;
+  return guide && goal && lab && <List key={index} {...{ guide, index, goal, lab, onTry }} />;
+}
+
+function List({
+  guide,
+  index,
+  goal,
+  lab,
+  onTry,
+}: {
+  guide: Guide;
+  index: number;
+  goal: Goal;
+  lab: Lab;
+  onTry?: () => void;
+}) {
+  const turned = useGuide((state) => state.turned[index] ?? NONE);
+  const [search, setSearch] = useState('');
+  const [refused, setRefused] = useState<{ target: string; why: string | null } | null>(null);
+  const { own, trouble, knobs } = useMemo(() => {
+    const { knobs: own, inputs } = stopSetup(lab, guide, index);
+    const trouble = troubleOf(lab, inputs, guide.stops[index]?.atSec ?? 0);
+    return { own, trouble, knobs: specsOf(allowedKnobs(trouble, goal)) };
+  }, [lab, guide, index, goal]);
+  const [before, now] = [startedWith(own), startedWith({ ...own, ...turned })];
+  const set = (to: Knobs): void => {
+    useGuide.setState((state) => ({ turned: { ...state.turned, [index]: to } }));
+  };
+  const words = search.toLowerCase().split(/\s+/);
+  const shown = knobs.filter(({ target, section = '', spec }) => {
+    const text = [target, section, spec.title, spec.help].join(' ').toLowerCase();
+    // A task with a list of knobs may leave out the one that switches another on.
+    const isThere = target in turned || knobRelevant(now, target, spec) || knobs.length <= SHORT;
+    return isThere && words.every((word) => text.includes(word));
+  });
+  const count = Object.keys(turned).length;
+  const problem = knobsProblem(trouble, goal, turned);
+  return (
+    <div className={styles.parts}>
+      <p>
+        <b>{goal.says}</b> {allowedWords(goal)} The traffic and the fault stay as they are.
+      </p>
+      {knobs.length > SHORT && (
+        <input
+          type="search"
+          placeholder="Search knobs"
+          aria-label="Search knobs"
+          value={search}
+          onChange={({ target }) => {
+            setSearch(target.value);
+          }}
+        />
+      )}
+      {shown.map(({ target, section, spec }, i) => {
+        const problemOf = (to: ParamValue): string | null => knobProblem(now, target, spec, to);
+        const turn = (to: ParamValue): void => {
+          const why = problemOf(to);
+          // A field is left by the press on another knob, so both may be turned before the list is drawn again.
+          const rest = Object.entries(useGuide.getState().turned[index] ?? NONE).filter(
+            ([one]) => one !== target,
+          );
+          setRefused({ target, why });
+          if (why === null)
+            set({ ...Object.fromEntries(rest), ...(to !== knobValue(before, target) && { [target]: to }) });
+        };
+        return (
+          <div key={target} data-knob={target}>
+            {section !== undefined && section !== shown[i - 1]?.section && (
+              <h3 className={styles.section}>{section}</h3>
+            )}
+            <div className={classes(styles.knob, target in turned && styles.turned)}>
+              <KnobControl
+                spec={spec}
+                value={knobValue(now, target) ?? spec.default}
+                turn={turn}
+                problem={problemOf}
+              />
+              {refused?.target === target && refused.why !== null && (
+                <p className={styles.problem} role="alert">
+                  {refused.why}
+                </p>
+              )}
+            </div>
+          </div>
+        );
+      })}
+      {shown.length === 0 && <p className={styles.hint}>No knob matches “{search}”.</p>}
+      <div className={classes(styles.sending, styles.stuck)}>
+        <div className={styles.buttons}>
+          <Button
+            look="primary"
+            refusal={problem}
+            onClick={() => {
+              onTry?.();
+              void tryGoal(useGuide.getState().turned[index] ?? NONE);
+            }}
+          >
+            <Play size={14} aria-hidden="true" /> Try it
+          </Button>
+          {count > 0 && (
+            <Button
+              onClick={() => {
+                set(NONE);
+              }}
+            >
+              <Undo2 size={14} aria-hidden="true" /> Turn all back
+            </Button>
+          )}
+          <span className={problem === null ? styles.hint : styles.problem} role="status">
+            {problem ?? `${counted(count, 'knob')} turned`}
+          </span>
+        </div>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,81 @@
+/** A goal on the card of a guide: what is asked, the way to the knobs, and the verdict on the latest try. */
+import { SlidersHorizontal } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { US_PER_S } from '../../../kernel/time';
+import type { Goal } from '../../../scenario/guide';
+import { allowedWords, judgedWords, verdictWords, type Judged } from '../../../scenario/guide-goal';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { GoalKnobs } from './goal-knobs';
+import styles from './guide-card.module.css';
+import { guideLab } from './player';
+import { useGuide, type AtStop } from '../../state/guide';
+import { VerdictLine } from './verdict-line';
+
+export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }) {
+  const attempt = useGuide((state) => state.attempt);
+  const kept = useGuide((state) => state.judged[index]);
+  const lab = useLab((state) => state.lab);
+  const [isTurning, setTurning] = useState(false);
+  const [untouched, setUntouched] = useState<{ goal: Goal; judged: Judged | null } | null>(null);
+  useEffect(() => {
+    if (lab)
+      void controller.ask('tryGoal', { lab: guideLab(lab), guide, index, knobs: {} }).then((judged) => {
+        setUntouched({ goal, judged });
+      });
+  }, [lab, guide, index, goal]);
+  const isTrying = attempt?.isOver === false;
+  const shown = attempt?.judged ?? kept;
+  const before = untouched?.goal === goal && untouched.judged && judgedWords(goal, untouched.judged);
+  const close = (): void => {
+    setTurning(false);
+  };
+  return (
+    <div className={styles.column} role="group" aria-label="Goal">
+      <h3 className={styles.asks}>
+        {goal.says} {allowedWords(goal)}
+      </h3>
+      <div aria-live="polite">
+        {isTrying && <Progress fromSec={goal.fromSec} toSec={stop.atSec} />}
+        {!isTrying && shown && (
+          <VerdictLine
+            verdict={{
+              about: goal.says,
+              outcome: shown.isMet ? 'good' : 'bad',
+              says: verdictWords(goal, shown),
+            }}
+          />
+        )}
+        <p className={styles.text}>
+          {before && `With no knob turned: ${before}.`}
+          {!isTrying && kept?.isMet && !shown?.isMet && ' Your earlier try has met the goal, and it counts.'}
+        </p>
+      </div>
+      <Button
+        className={kept?.isMet && !isTrying ? styles.again : styles.task}
+        onClick={() => {
+          setTurning(true);
+        }}
+      >
+        <SlidersHorizontal size={18} aria-hidden="true" /> {shown ? 'Try other knobs…' : 'Turn knobs…'}
+      </Button>
+      {isTurning && (
+        <Dialog title="Turn knobs" onClose={close}>
+          <GoalKnobs onTry={close} />
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+function Progress({ fromSec, toSec }: { fromSec: number; toSec: number }) {
+  const sec = useLab(({ position }) => position.us / US_PER_S);
+  return (
+    <p className={styles.way} aria-live="off">
+      <progress aria-label="The way to the verdict" max={toSec - fromSec} value={sec - fromSec} />
+      The same run, with your knobs
+    </p>
+  );
+}

@@ -1,0 +1,33 @@
+import { describe, expect, it } from 'vitest';
+import { onOff } from '../../../kernel/params';
+import { beats } from '../../../labs/work-queue/beats';
+import { aimsOf, goalWords, offersOf, solve } from './goals';
+
+describe('the goals of the maker', () => {
+  it('begin with one that the run misses, and leave out requests where there are none', () => {
+    const aims = aimsOf(beats, []);
+    const said = (figures: number[]) => offersOf(aims, figures).map((offer) => goalWords(offer.aims));
+    expect(said([3, 50, 200, 4])[0]).toBe('No request may fail or hang.');
+    expect(said([0, 50, 200, 4])[0]).toBe('Zero jobs lost.');
+    expect(said([0, 0, 0, 4])).toEqual(['Zero jobs lost.']);
+  });
+
+  it.each([
+    [Infinity, { 'n.a': true, 'n.c': true }, true],
+    [1, { 'n.a': true }, false],
+  ])('are searched knob by knob, with at most %d', async (most, knobs, isMet) => {
+    const spec = onOff({ title: '', help: '', default: false });
+    const best = await solve({
+      aims: [{ says: '', metric: '*', stat: 'failed', atMost: 0 }],
+      cure: {},
+      most,
+      knobsWith: (turned) =>
+        ['n.a', 'n.b', 'n.c'].map((target) => ({ target, spec, value: turned[target] ?? false })),
+      judge: (turned) => {
+        const failed = (turned['n.a'] ? 0 : 5) + (turned['n.c'] ? 0 : 2);
+        return Promise.resolve({ isMet: failed === 0, figures: [failed], hung: 0, refusal: null });
+      },
+    });
+    expect([best?.knobs, best?.judged.isMet]).toEqual([knobs, isMet]);
+  });
+});

@@ -1,0 +1,152 @@
+/** The goals that the maker offers, and a search for knobs that meet one. Pure. */
+import type { Opened, ParamSpec, ParamValue } from '../../../protocol/messages';
+import type { Beats } from '../../../scenario/beats';
+import type { Aim } from '../../../scenario/guide';
+import { figureWords, type Judged } from '../../../scenario/guide-goal';
+import type { Knobs } from '../../state/guide';
+
+const FAILED: Aim = { says: 'requests failed', metric: '*', stat: 'failed' };
+const TIME: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', stat: 'p95' };
+const ANSWERS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
+
+/** The lab's own harm, unless that is all failed requests or their time. */
+function harmOf(beats: Beats | null): Aim[] {
+  if (!beats || !('harm' in beats)) return [];
+  const { metric, stat } = beats.harm;
+  // A goal has its own stretch of time.
+  const says = beats.harm.says.replace(/ in the last ([\d.]+ s|second)$/, '');
+  const source = /^([\w-]+)\.requests\.\{failed/.exec(metric)?.[1];
+  if (source !== undefined)
+    return [
+      { says: says === FAILED.says ? `requests of ${source} failed` : says, metric: source, stat: 'failed' },
+    ];
+  return stat === 'max' || ['errorsPerSec', TIME.metric].includes(metric) ? [] : [{ says, metric, stat }];
+}
+
+/** All that a goal can be about, without bounds. One run measures them. */
+export function aimsOf(beats: Beats | null, invariants: Opened['invariants']): Aim[] {
+  const promises = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
+  return [FAILED, ANSWERS, TIME, ...harmOf(beats), ...promises];
+}
+
+export interface Offer {
+  title: string;
+  aims: Aim[];
+  /** The run misses it with no knob turned. */
+  isMissed: boolean;
+}
+
+/** The goals of a run, with bounds to begin with. Those that it misses come first. @param figures those of `aimsOf` */
+export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offer[] {
+  const [failed = 0, answers = 0, time = 0] = figures.map((figure) => figure ?? 0);
+  const round = (value: number): number => Number(value.toPrecision(2));
+  const own = aims.slice(3).map((aim, i): Offer => {
+    const figure = figures[i + 3] ?? 0;
+    const atMost = aim.stat === 'last' ? Math.floor(round(figure / 4)) : 0;
+    const title = aim.stat === 'broken' ? `“${aim.says}” must hold` : `At most … ${aim.says}`;
+    return { title, aims: [{ ...aim, atMost }], isMissed: figure > atMost };
+  });
+  const ofRequests: Offer[] = [
+    {
+      title: 'No request may fail or hang, or only few',
+      aims: [{ ...FAILED, atMost: 0 }],
+      isMissed: failed > 0,
+    },
+    ...own.filter(({ aims: [aim] }) => aim?.stat !== 'broken'),
+    ...own.filter(({ aims: [aim] }) => aim?.stat === 'broken'),
+    // Requests that fail have no response time, so giving up early must not help.
+    {
+      title: 'Fast answers',
+      aims: [
+        { ...TIME, atMost: round(0.75 * time) },
+        { ...FAILED, atMost: failed },
+      ],
+      isMissed: time > 0,
+    },
+    {
+      title: 'More good answers',
+      aims: [{ ...ANSWERS, atLeast: Math.ceil(1.1 * answers) + 1 }],
+      isMissed: true,
+    },
+  ];
+  const offers = failed + answers > 0 ? ofRequests : own;
+  return offers.toSorted((a, b) => Number(b.isMissed) - Number(a.isMissed));
+}
+
+/** `No request may fail or hang.` */
+export function goalWords(aims: readonly Aim[]): string {
+  const sentences = aims.map((aim) => {
+    const { says, metric, stat, atLeast, atMost = 0 } = aim;
+    if (stat === 'broken') return `“${says}” must hold.`;
+    if (atLeast !== undefined) return `At least ${figureWords(aim, atLeast)}.`;
+    const hung = stat === 'failed' ? ' or hung' : '';
+    if (atMost > 0) return `At most ${figureWords(aim, atMost)}${hung}.`;
+    return stat === 'failed' && metric === '*' ? 'No request may fail or hang.' : `Zero ${says}${hung}.`;
+  });
+  return sentences.join(' ');
+}
+
+/** Other values that are worth a try. */
+function valuesOf(spec: ParamSpec, value: ParamValue): ParamValue[] {
+  if (spec.type === 'switch') return [!value];
+  if (spec.type === 'choice')
+    return spec.options.map((option) => option.value).filter((one) => one !== value);
+  if (spec.type === 'ref' || spec.type === 'name') return [];
+  const wanted = value === 0 ? [spec.default, spec.max / 100] : [Number(value) / 4, Number(value) * 4];
+  const fitting = wanted.map((one) =>
+    Math.min(spec.max, Math.max(spec.min, spec.integer ? Math.round(one) : one)),
+  );
+  return [...new Set(fitting)].filter((one) => one !== value);
+}
+
+export interface Search {
+  aims: readonly Aim[];
+  /** The knobs that have an effect with these turned, and their values then. */
+  knobsWith: (turned: Knobs) => { target: string; spec: ParamSpec; value: ParamValue }[];
+  /** The lab's own cure. */
+  cure: Knobs;
+  most: number;
+  /** Null ends the search. */
+  judge: (knobs: Knobs) => Promise<Judged | null>;
+}
+
+export interface Solution {
+  knobs: Knobs;
+  judged: Judged;
+}
+
+const MOST_TRIES = 150;
+const MOST_KNOBS = 4;
+const ORDER = ['switch', 'choice', 'number'];
+
+/** Tries the cure, then one knob at a time, and builds on the best. @returns the first that meets the goal, or the best */
+export async function solve({ aims, knobsWith, cure, most, judge }: Search): Promise<Solution | null> {
+  const distance = ({ figures, refusal }: Judged): number =>
+    aims.reduce((sum, { atLeast = -Infinity, atMost = Infinity }, i) => {
+      const figure = figures[i] ?? null;
+      return figure === null || refusal !== null
+        ? Infinity
+        : sum + Math.max(0, figure - atMost, atLeast - figure);
+    }, 0);
+  let best = null as Solution | null;
+  let tries = 0;
+  for (
+    let round = 0, base: Knobs | null = null;
+    round < MOST_KNOBS && base !== (best?.knobs ?? undefined);
+    round++
+  ) {
+    const from: Knobs = best?.knobs ?? {};
+    base = from;
+    const singles = knobsWith(from)
+      .toSorted((a, b) => ORDER.indexOf(a.spec.type) - ORDER.indexOf(b.spec.type))
+      .flatMap(({ target, spec, value }) => valuesOf(spec, value).map((one) => ({ ...from, [target]: one })));
+    for (const knobs of [...(round === 0 ? [from, cure] : []), ...singles]) {
+      if (Object.keys(knobs).length > most) continue;
+      const judged = tries++ < MOST_TRIES ? await judge(knobs) : null;
+      if (!judged) return best;
+      if (judged.isMet) return { knobs, judged };
+      if (!best || distance(judged) < distance(best.judged)) best = { knobs, judged };
+    }
+  }
+  return best;
+}

@@ -1,0 +1,250 @@
+import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import type { ToldPart } from '../../../protocol/messages';
+import { stopUs } from '../../../scenario/guide';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { ActionButtons } from '../../diagram/canvas/action-buttons';
+import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { formatSince } from '../../../ui/format';
+import { followLine, useHeldLine } from '../narration/held-line';
+import line from '../narration/speaking-line.module.css';
+import { StepButton, StepWords } from '../narration/step-line';
+import { part } from '../../state/loading/part';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { WIDE } from '../../state/sheet';
+import { speedWords } from '../timeline/speed';
+import { Asking } from './asking';
+import styles from './guide-card.module.css';
+import { goToStop, leaveGuide, nextStop, previousStop, restartGuide } from './player';
+import { offersStep } from './steps';
+import { scoreOf, verdictOf } from './result';
+import { ResultDialog } from './result-dialog';
+import { awaitsGuess, useGuide, type AtStop } from '../../state/guide';
+import { VerdictLine } from './verdict-line';
+
+const GuideChart = part('The chart', async () => (await import('./guide-chart')).GuideChart);
+
+/** The open guide, in place of the line and the chart. For a visitor on a way of their own, it offers the way back. */
+export function GuideCard() {
+  const { guide, index, phase } = useGuide();
+  const stop = guide?.stops[index];
+  if (!guide || !stop) return null;
+  if (phase !== 'astray') return <Card guide={guide} index={index} stop={stop} />;
+  return (
+    <section className={styles.astray} aria-label="Guide">
+      <p>You are trying your own idea. The guide waits at stop {index + 1}.</p>
+      <Button look="primary" onClick={() => void goToStop(index)}>
+        Back to the guide
+      </Button>
+      <Leave />
+    </section>
+  );
+}
+
+function Card(at: AtStop) {
+  const { guide, index, stop } = at;
+  const state = useGuide();
+  const card = useRef<HTMLElement>(null);
+  const isPlaying = state.phase === 'playing';
+  const verdict = verdictOf(guide, index - 1, state);
+  const asks = !isPlaying && (stop.question ?? stop.task ?? stop.goal) !== undefined;
+  const chart = stop.look?.chart;
+  const step = useLab((lab) => lab.step);
+  useEffect(followLine, []);
+  useEffect(() => {
+    // The button that was pressed may be gone.
+    if (document.activeElement === document.body) card.current?.focus({ preventScroll: true });
+  }, [state]);
+  useEffect(() => {
+    // On a phone, a high picture lies partly behind the card.
+    const id = stop.look?.nodes?.[0];
+    if (id !== undefined && !matchMedia(WIDE).matches)
+      document.querySelector(`[data-id="${CSS.escape(id)}"]`)?.scrollIntoView({ block: 'nearest' });
+  }, [stop]);
+  return (
+    <section ref={card} className={styles.card} aria-label="Guide" tabIndex={-1}>
+      <div className={styles.columns}>
+        <div className={styles.column} aria-live="polite">
+          {isPlaying ? (
+            <OnTheWay {...at} />
+          ) : (
+            <>
+              {index === 0 && <p className={styles.hint}>{guide.title}</p>}
+              {verdict && <VerdictLine verdict={verdict} />}
+              <h2 className={styles.caption}>{stop.caption}</h2>
+              {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
+            </>
+          )}
+        </div>
+        {asks && <Asking {...at} />}
+        {step && !asks && <StepWords step={step} />}
+        {(isPlaying || (!asks && !step && verdict && chart === undefined)) && <Told />}
+        {chart !== undefined && (
+          <div className={styles.chart}>
+            <GuideChart id={chart} />
+          </div>
+        )}
+      </div>
+      <Foot {...at} />
+      {state.showsResult && <ResultDialog guide={guide} />}
+    </section>
+  );
+}
+
+/** What the visitor waits for, and how long. */
+function OnTheWay({ guide, index, stop }: AtStop) {
+  const { guesses, done } = useGuide();
+  const us = useLab(({ position }) => position.us);
+  const speed = useLab((state) => state.speed);
+  const { question, task } = stop;
+  const [fromUs, toUs] = [stopUs(stop), stopUs(guide.stops[index + 1] ?? stop)];
+  const guessed = question?.answers[guesses[index] ?? -1];
+  return (
+    <>
+      {task && (
+        <p className={classes(styles.verdict, done.includes(index) && styles.good)}>
+          <Check size={18} aria-hidden="true" /> {done.includes(index) ? 'Done' : 'The guide did it'}:{' '}
+          {task.says}
+        </p>
+      )}
+      <h2 className={styles.caption}>{question?.asks ?? (task ? 'Watch what follows.' : stop.caption)}</h2>
+      {guessed && <p className={styles.text}>Your guess: {guessed.text}</p>}
+      <p className={styles.way} aria-live="off">
+        <progress
+          aria-label="The way to the next stop"
+          max={Math.max(1, toUs - fromUs)}
+          value={us - fromUs}
+        />
+        at {formatSince(us)} · {speedWords(speed)}
+      </p>
+    </>
+  );
+}
+
+/** The words of the line that speaks. Nothing in them can be clicked, so offers to click are left out. */
+function Told() {
+  const told = useHeldLine(({ held }) => held?.told);
+  const isSecret = useGuide(awaitsGuess) && told?.rule === 'promise';
+  // A guide stops the clients only to count what they have done.
+  const isAside = useLab(({ clips }) =>
+    clips.some(
+      ({ input }) => input.id === told?.aboutInput && input.action === 'spike' && input.args[0] === 0,
+    ),
+  );
+  if (!told || isSecret || isAside) return null;
+  const shown = told.parts.flatMap((part, i) => {
+    if (isOffer(part)) return [];
+    return isOffer(told.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
+  });
+  return (
+    <p className={styles.told}>{shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}</p>
+  );
+}
+
+function isOffer(part: ToldPart | undefined): boolean {
+  return part?.link !== undefined && part.text.startsWith('(');
+}
+
+function Foot({ guide, index, stop }: AtStop) {
+  const state = useGuide();
+  const isRunning = useLab(({ life }) => life === 'running');
+  const isPlaying = state.phase === 'playing';
+  const isLast = index === guide.stops.length - 1;
+  const hasResult = scoreOf(guide, state) !== '';
+  const isTrying = state.attempt?.isOver === false;
+  const isOpen = stop.goal !== undefined && (isTrying || !state.judged[index]?.isMet);
+  const waits =
+    stop.question && !(index in state.guesses)
+      ? 'Go on without a guess'
+      : isOpen
+        ? 'Go on without the goal'
+        : stop.task && 'Let the guide do it';
+  const step = useLab((lab) => (lab.step && offersStep(guide, index, lab.step) ? lab.step : null));
+  const quiet = isPlaying || isTrying ? 'Skip ahead' : step ? 'Skip the steps' : waits;
+  return (
+    <div className={styles.foot}>
+      <div className={styles.where}>
+        <span className={styles.dots} aria-hidden="true">
+          {guide.stops.map((_, i) => (
+            <i key={i} className={classes(i < index && styles.past, i === index && styles.here)} />
+          ))}
+        </span>
+        {index + 1} of {guide.stops.length}
+        {!isPlaying && !isTrying && (
+          <span className={styles.stands}>{isLast && !isOpen ? 'finished' : 'the run waits'}</span>
+        )}
+        <Leave />
+      </div>
+      <Actions />
+      <div className={styles.moves}>
+        {(index > 0 || isPlaying) && (
+          <Button look="ghost" title="PageUp" onClick={() => void previousStop()}>
+            <ArrowLeft size={16} aria-hidden="true" /> Back
+          </Button>
+        )}
+        {isPlaying && (
+          <Button
+            look="ghost"
+            onClick={() => {
+              controller.togglePlay();
+            }}
+          >
+            {isRunning ? 'Pause' : 'Play'}
+          </Button>
+        )}
+        {isLast && !isTrying ? (
+          <>
+            <Button look="ghost" onClick={() => void restartGuide()}>
+              <RotateCcw size={16} aria-hidden="true" /> Start over
+            </Button>
+            <Button look={hasResult ? 'ghost' : 'primary'} onClick={goOnAlone}>
+              Explore on your own
+            </Button>
+            {hasResult && (
+              <Button
+                look={isOpen ? 'plain' : 'primary'}
+                onClick={() => {
+                  useGuide.setState({ showsResult: true });
+                }}
+              >
+                Your result
+              </Button>
+            )}
+          </>
+        ) : (
+          <Button look={quiet ? 'ghost' : 'primary'} title="PageDown" onClick={() => void nextStop()}>
+            {quiet ?? 'Next'} <ArrowRight size={16} aria-hidden="true" />
+          </Button>
+        )}
+        {step && <StepButton step={step} className={styles.step} />}
+      </div>
+    </div>
+  );
+}
+
+/** The action bar, where the picture has no room for it. */
+function Actions() {
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const selection = useLab((state) => state.selection);
+  if (isAtThing || !selection || selection.kind === 'message') return null;
+  return (
+    <div className={line.actions}>
+      <ActionButtons about={selection} />
+    </div>
+  );
+}
+
+function goOnAlone(): void {
+  leaveGuide();
+  controller.play();
+}
+
+function Leave() {
+  return (
+    <Button look="ghost" className={styles.leave} onClick={goOnAlone}>
+      Leave the guide <X size={14} aria-hidden="true" />
+    </Button>
+  );
+}

@@ -1,0 +1,48 @@
+/** The commands of guides, for the palette and the keys. */
+import { navigate } from 'wouter/use-hash-location';
+import { guideIds } from '../../../labs/guides';
+import type { Command } from '../../state/actions/action';
+import { openChallengeMaker, openGuideMaker } from '../../state/dialogs';
+import { shortcutOf } from '../../state/actions/keys';
+import type { LabState } from '../../state/run/store';
+import { useGuide } from '../../state/guide';
+import { withGuides } from './with-guides';
+
+export function guideCommands({ labId }: LabState): Command[] {
+  const keywords = ['guide', 'tour', 'tutorial', 'lesson', 'class', 'teacher', 'student', 'homework'];
+  const make = (id: string, title: string, run: () => void): Command => ({
+    id,
+    group: 'Guide',
+    title,
+    run,
+    keywords,
+    shortcut: shortcutOf(id),
+  });
+  const moves = [
+    make('next stop', 'Next stop', () => void withGuides((code) => code.nextStop())),
+    make('previous stop', 'Previous stop', () => void withGuides((code) => code.previousStop())),
+    make(
+      'leave guide',
+      'Leave the guide',
+      () =>
+        void withGuides((code) => {
+          code.leaveGuide();
+        }),
+    ),
+  ];
+  return [
+    ...(useGuide.getState().guide ? moves : []),
+    ...guideIds(labId).map((id) =>
+      make(
+        `guide ${id}`,
+        id === 'tour' ? 'Show me this lab' : 'Show me the long talk',
+        () => void withGuides((code) => code.showGuide(id)),
+      ),
+    ),
+    make('make guide', 'Make a guide or a task with a goal…', openGuideMaker),
+    make('make challenge', 'Make a challenge of this…', openChallengeMaker),
+    make('class results', 'Read the results of a class', () => {
+      navigate('/class');
+    }),
+  ];
+}

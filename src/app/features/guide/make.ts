@@ -1,0 +1,183 @@
+/** Makes the stops of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
+import { US_PER_S } from '../../../kernel/time';
+import type { AskedQuestion, Bookmark, Clip, InputLog } from '../../../protocol/messages';
+import { currentBranch, sharedUntilUs } from '../../../run/history/log';
+import type { Fact, Goal, Stop } from '../../../scenario/guide';
+import type { Moment } from '../../../scenario/moment';
+import { formatInput, inputWords } from '../../../scenario/words';
+import { formatSince } from '../../../ui/format';
+import { goalWords } from './goals';
+
+type Input = Clip['input'];
+export type Question = NonNullable<Stop['question']>;
+
+/** A time at which a guide can stop: at a bookmark, right before an input, or both. */
+export interface Place {
+  us: number;
+  bookmark?: Bookmark;
+  input?: Input;
+}
+
+/** What the author has chosen for a place. */
+export interface Choice {
+  caption?: string;
+  /** The words of the task, when the visitor is to do the input. */
+  task?: string;
+  question?: Question;
+  /** The answer that the run gave when the question was chosen. */
+  right?: number;
+  /** Without words of its own, it gets those of its aims. */
+  goal?: Omit<Goal, 'fromSec'>;
+  notes?: string;
+}
+
+/** Choices by the time of their place. */
+export type Choices = Readonly<Record<number, Choice>>;
+
+/** The visitor waits at most this many real seconds for the next stop. */
+const LONGEST_WAY_SEC = 12;
+
+export function inputsOf(log: InputLog): Input[] {
+  return currentBranch(log).inputs.filter(({ muted }) => !muted);
+}
+
+/** The places of the current branch, up to its last bookmark. */
+export function placesOf(log: InputLog): Place[] {
+  const marks = (log.bookmarks ?? []).filter(
+    ({ branch, us }) => us <= sharedUntilUs(log, branch, log.current),
+  );
+  const places = new Map<number, Place>(
+    marks.map((bookmark) => [bookmark.us, { us: bookmark.us, bookmark }]),
+  );
+  const lastUs = Math.max(...places.keys());
+  const inputs = inputsOf(log);
+  for (const input of inputs) {
+    const us = input.atUs - 1;
+    // The words of a task have no end, except for a spike. Inputs of one time would change their order.
+    const fits =
+      (input.untilUs === null || input.action === 'spike') &&
+      inputs.every((one) => one === input || one.atUs !== input.atUs);
+    if (fits && us >= 0 && us < lastUs) places.set(us, { ...places.get(us), us, input });
+  }
+  return [...places.values()].sort((a, b) => a.us - b.us);
+}
+
+/** The places that are stops. */
+export function chosenPlaces(log: InputLog, choices: Choices): Place[] {
+  return placesOf(log).filter(
+    ({ us, bookmark }) => bookmark !== undefined || choices[us]?.task !== undefined,
+  );
+}
+
+/** An input as an order: `Crash s2`. */
+export function orderOf(input: Input): string {
+  const { action, target } = input;
+  const said = inputWords(input);
+  if (action === 'do') return said;
+  if (action === 'set') return `Set ${target} to ${String(input.args[0])}`;
+  const rest = said.split(' ').filter((word) => word !== action);
+  return [action.charAt(0).toUpperCase() + action.slice(1), ...rest].join(' ');
+}
+
+function taskOf(input: Input, says: string): Stop['task'] {
+  const lasts = input.untilUs === null ? '' : ` ${input.untilUs - input.atUs}us`;
+  return { says: says.trim() || orderOf(input), does: formatInput(input).replace(/^\S+ /, '') + lasts };
+}
+
+export function stopsOf(
+  { log, knobs, seed, views, speed }: Pick<Moment, 'log' | 'knobs' | 'seed' | 'views' | 'speed'>,
+  choices: Choices,
+): Stop[] {
+  const places = chosenPlaces(log, choices);
+  const tasks = new Set(places.map(({ us, input }) => choices[us]?.task !== undefined && input));
+  const lastUs = places.at(-1)?.us ?? 0;
+  const inputs = inputsOf(log)
+    .filter((input) => !tasks.has(input) && input.atUs <= lastUs)
+    .map(formatInput);
+  return places.map(({ us, bookmark, input }, i) => {
+    const next = places[i + 1];
+    const { caption = bookmark?.note ?? '', task, question, goal, notes = '' } = choices[us] ?? {};
+    const isAsking = (input && task !== undefined) === true || (next && question) !== undefined;
+    const least = ((next?.us ?? us) - us) / US_PER_S / LONGEST_WAY_SEC;
+    return {
+      ...(i === 0 && { run: { knobs, seed, inputs } }),
+      atSec: us / US_PER_S,
+      caption: caption.trim() || `The run at ${formatSince(us)}.`,
+      ...(views.length > 0 && { look: { views } }),
+      ...(next && { pace: Number(Math.max(speed, least).toPrecision(2)) }),
+      ...(input && task !== undefined && { task: taskOf(input, task) }),
+      ...(next && question && { question: askedAt(us, question) }),
+      ...(goal &&
+        !isAsking && {
+          goal: {
+            ...goal,
+            says: goal.says.trim() || goalWords(goal.aims),
+            fromSec: goalStartUs(log, places, us) / US_PER_S,
+          },
+        }),
+      ...(notes.trim() !== '' && { notes }),
+    };
+  });
+}
+
+/** What a question is about, whatever its words and the time of its stop. */
+export function subjectOf({ answers }: Question): string {
+  return JSON.stringify(
+    answers.map(({ when }) => when),
+    (name, value: unknown) => (name === 'fromSec' ? undefined : value),
+  );
+}
+
+/** Tells whether the author says which answer is right, and not the run. */
+export function isOwnQuestion({ answers }: Question): boolean {
+  return answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
+}
+
+/** A question that counts from this stop on. */
+function askedAt(us: number, { asks, answers }: Question): Question {
+  const from = (fact: Fact): Fact => ('fromSec' in fact ? { ...fact, fromSec: us / US_PER_S } : fact);
+  return { asks, answers: answers.map((answer) => ({ ...answer, when: answer.when.map(from) })) };
+}
+
+/**
+ * Ticks or unticks a task. That can put a stop in, or take one out. A question stays with the stop at which it is
+ * judged, so it moves, and its answer does not turn.
+ * @param task its words; undefined for no task
+ */
+export function withTask(log: InputLog, choices: Choices, us: number, task: string | undefined): Choices {
+  const changed = { ...choices, [us]: { ...choices[us], task } };
+  const [was, is] = [chosenPlaces(log, choices), chosenPlaces(log, changed)];
+  const before = is.findLast((place) => place.us < us)?.us;
+  if (was.length === is.length || before === undefined) return changed;
+  const [from, to] = task === undefined ? [us, before] : [before, us];
+  const { question, right, ...rest } = changed[from] ?? {};
+  if (!question || changed[to]?.question || changed[to]?.goal) return changed;
+  return { ...changed, [from]: rest, [to]: { ...changed[to], question, right } };
+}
+
+/** A goal counts from the first stop, or from just before the first input if that is earlier. */
+export function goalStartUs(log: InputLog, places: readonly Place[], us: number): number {
+  const times = [
+    ...places.map((place) => place.us),
+    ...inputsOf(log).map(({ atUs }) => Math.max(0, atUs - 1)),
+  ];
+  const first = Math.min(...times);
+  return first < us ? first : 0;
+}
+
+/** Why a stop cannot be sent yet, if there is a reason. @param offered the questions that have one right answer there */
+export function stopProblem(
+  { question, goal }: Partial<Stop> = {},
+  offered: readonly AskedQuestion[] | undefined,
+  number: number,
+): string | undefined {
+  const stop = `stop ${number}`;
+  if (goal?.aims.length === 0) return `Choose the goal of ${stop}.`;
+  if (goal?.knobs?.length === 0) return `Tick at least one knob for the goal of ${stop}.`;
+  if (!question) return undefined;
+  if ([question.asks, ...question.answers.map(({ text }) => text)].some((text) => text.trim() === ''))
+    return `Write the question of ${stop}, and each of its answers.`;
+  const isClear =
+    isOwnQuestion(question) || !offered || offered.some((one) => subjectOf(one) === subjectOf(question));
+  return isClear ? undefined : `The question of ${stop} has no clear answer any more. Choose another.`;
+}

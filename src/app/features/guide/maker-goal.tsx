@@ -1,0 +1,323 @@
+/** The goal of a stop in the maker: what is asked, which knobs may be turned, and whether it can be met. */
+import { useEffect, useMemo, useState } from 'react';
+import { US_PER_S } from '../../../kernel/time';
+import { stopSetup, type Aim, type Goal, type Guide } from '../../../scenario/guide';
+import { GUIDE_LIMITS } from '../../../scenario/guide-file';
+import {
+  allowedKnobs,
+  fixedBecause,
+  goalKnobs,
+  isWithin,
+  judgedWords,
+  type Judged,
+} from '../../../scenario/guide-goal';
+import { Button } from '../../../ui/button';
+import { beatsFor } from '../../state/beats/store';
+import { formatSince } from '../../../ui/format';
+import { knobRelevant } from '../../state/run/knob-spec';
+import { controller } from '../../state/run/controller';
+import { knobValue, useLab } from '../../state/run/store';
+import styles from './dialogs.module.css';
+import { specsOf, startedWith, troubleOf, type SpecKnob } from './fair-knobs';
+import { aimsOf, goalWords, offersOf, solve, type Solution } from './goals';
+import type { Choice } from './make';
+import type { RowProps } from './maker-row';
+import { guideLab } from './player';
+import type { Knobs } from '../../state/guide';
+
+type Chosen = NonNullable<Choice['goal']>;
+type Place = Pick<RowProps, 'lab' | 'bare' | 'index' | 'fromUs'>;
+
+/** The search for a solution begins when nothing has been changed for so long. */
+const SEARCH_AFTER_MS = 400;
+
+function judge({ lab, bare, index, fromUs }: Place, chosen: Chosen, knobs: Knobs): Promise<Judged | null> {
+  const goal: Goal = { ...chosen, fromSec: fromUs / US_PER_S };
+  const guide: Guide = {
+    ...bare,
+    stops: bare.stops.map((stop, i) => (i === index ? { ...stop, goal } : stop)),
+  };
+  return controller.ask('tryGoal', { lab: guideLab(lab), guide, index, knobs });
+}
+
+const isSame = (a: Aim | undefined, b: Aim | undefined): boolean =>
+  a?.metric === b?.metric && a?.stat === b?.stat;
+
+export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { goal }, choose }: RowProps) {
+  const at = useMemo(() => ({ lab, bare, index, fromUs }), [lab, bare, index, fromUs]);
+  const [known, setKnown] = useState<{
+    at: Place;
+    aims: Aim[];
+    figures: Judged['figures'];
+    hung: number;
+  } | null>(null);
+  useEffect(() => {
+    let isNewest = true;
+    const state = useLab.getState();
+    const aims = aimsOf(beatsFor(state), state.opened?.invariants ?? []);
+    void judge(at, { says: '', aims }, {}).then((judged) => {
+      if (isNewest && judged) setKnown({ at, aims, figures: judged.figures, hung: judged.hung });
+    });
+    return () => {
+      isNewest = false;
+    };
+  }, [at]);
+  const offers = known ? offersOf(known.aims, known.figures) : [];
+  const first = known?.at === at && goal?.aims.length === 0 ? offers[0] : undefined;
+  useEffect(() => {
+    if (first) choose({ goal: { says: '', aims: first.aims } });
+  });
+  const figures =
+    goal?.aims.map((aim) => known?.figures[known.aims.findIndex((one) => isSame(one, aim))] ?? null) ?? [];
+  const isMet = goal?.aims.every((aim, i) => isWithin(aim, figures[i] ?? null)) === true;
+  const set = (change: Partial<Chosen>): void => {
+    if (goal) choose({ goal: { ...goal, ...change } });
+  };
+  return (
+    <>
+      <select
+        aria-label={`Goal at stop ${index + 1}`}
+        value={offers.findIndex(({ aims }) => isSame(aims[0], goal?.aims[0]))}
+        onChange={({ target }) => {
+          const aims = offers[Number(target.value)]?.aims;
+          choose({ goal: aims && { ...goal, says: '', aims } });
+        }}
+      >
+        <option value={-1}>No goal</option>
+        {offers.map(({ title }, i) => (
+          <option key={i} value={i}>
+            Goal: {title}
+          </option>
+        ))}
+      </select>
+      {goal && goal.aims.length > 0 && (
+        <>
+          {goal.aims.map((aim, i) => (
+            <Bound
+              key={`${aim.metric} ${aim.stat}`}
+              aim={aim}
+              set={(to) => {
+                set({ says: '', aims: goal.aims.with(i, to) });
+              }}
+            />
+          ))}
+          {known?.at === at && (
+            <div className={styles.offer} role="status">
+              <p>
+                With no knob turned, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
+                <b>
+                  {judgedWords({ ...goal, fromSec: 0 }, { isMet, figures, hung: known.hung, refusal: null })}
+                </b>
+                .{' '}
+                {isMet ? (
+                  <span className={styles.problem}>
+                    That meets the goal, so students have nothing to do. Choose another goal, or break
+                    something.
+                  </span>
+                ) : (
+                  'That misses the goal, so students have to act.'
+                )}
+              </p>
+              {!isMet && <Solvable at={at} goal={goal} set={set} />}
+            </div>
+          )}
+          <label>
+            The goal in your words
+            <input
+              value={goal.says}
+              placeholder={goalWords(goal.aims)}
+              maxLength={GUIDE_LIMITS.caption}
+              onChange={({ target }) => {
+                set({ says: target.value });
+              }}
+            />
+          </label>
+          <Allowed at={at} goal={goal} set={set} />
+        </>
+      )}
+    </>
+  );
+}
+
+function Bound({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
+  const [typed, setTyped] = useState<string | null>(null);
+  if (aim.stat === 'broken') return null;
+  const side = aim.atLeast === undefined ? 'atMost' : 'atLeast';
+  return (
+    <label className={styles.check}>
+      {side === 'atMost' ? 'At most' : 'At least'}
+      <input
+        type="number"
+        min={0}
+        step="any"
+        value={typed ?? aim[side]}
+        onChange={({ target: { value, valueAsNumber } }) => {
+          setTyped(value);
+          if (valueAsNumber >= 0 && valueAsNumber <= 1e15) set({ ...aim, [side]: valueAsNumber });
+        }}
+        onBlur={() => {
+          setTyped(null);
+        }}
+      />
+      {aim.says}
+      {aim.stat === 'failed' && ' or hung'}
+    </label>
+  );
+}
+
+interface PartProps {
+  at: Place;
+  goal: Chosen;
+  set: (change: Partial<Chosen>) => void;
+}
+
+function runOf({ lab, bare, index }: Place) {
+  const { knobs, inputs } = stopSetup(lab, bare, index);
+  return { own: knobs, trouble: troubleOf(lab, inputs, bare.stops[index]?.atSec ?? 0) };
+}
+
+function Allowed({ at, goal: { knobs, most }, set }: PartProps) {
+  const { trouble } = runOf(at);
+  const all = specsOf(goalKnobs(at.lab)).map((knob) => ({
+    ...knob,
+    why: fixedBecause(trouble, knob.target),
+  }));
+  const fixed = all.filter(({ why }) => why !== null);
+  return (
+    <>
+      <div className={styles.pair}>
+        <select
+          aria-label="Knobs that students may turn"
+          value={knobs ? 'some' : 'any'}
+          onChange={({ target }) => {
+            set({ knobs: target.value === 'some' ? [] : undefined });
+          }}
+        >
+          <option value="any">Students may turn any knob</option>
+          <option value="some">Only the knobs that I tick</option>
+        </select>
+        <select
+          aria-label="Number of knobs that students may turn"
+          value={most ?? 0}
+          onChange={({ target }) => {
+            set({ most: Number(target.value) || undefined });
+          }}
+        >
+          {['As many as they like', 'Only one', 'At most two', 'At most three'].map((words, i) => (
+            <option key={i} value={i}>
+              {words}
+            </option>
+          ))}
+        </select>
+      </div>
+      {knobs && (
+        <div className={styles.pair}>
+          {all.map(({ target, spec, why }) =>
+            why !== null ? null : (
+              <label key={target} className={styles.check}>
+                <input
+                  type="checkbox"
+                  checked={knobs.includes(target)}
+                  onChange={({ target: { checked } }) => {
+                    set({ knobs: checked ? [...knobs, target] : knobs.filter((one) => one !== target) });
+                  }}
+                />
+                {nameOf({ target, spec })}
+              </label>
+            ),
+          )}
+        </div>
+      )}
+      <details>
+        <summary>Students cannot remove the fault or the traffic</summary>
+        <p className={styles.hint}>
+          Each try has your inputs, and must keep at least half of the good answers.{' '}
+          {fixed.length > 0 && `These knobs are locked: ${fixed.map(nameOf).join(', ')}.`}
+        </p>
+      </details>
+    </>
+  );
+}
+
+function nameOf({ target, spec }: SpecKnob): string {
+  return `${spec.title} (${target.slice(0, target.lastIndexOf('.'))})`;
+}
+
+/** Looks for knobs that meet the goal, so that no class gets a task without a solution. */
+function Solvable({ at, goal, set }: PartProps) {
+  const key = JSON.stringify({ ...goal, says: '' });
+  const [found, setFound] = useState<{ key: string; at: Place; best: Solution | null } | null>(null);
+  useEffect(() => {
+    let isNewest = true;
+    const chosen = JSON.parse(key) as Chosen;
+    const { own, trouble } = runOf(at);
+    const knobs = specsOf(allowedKnobs(trouble, chosen));
+    const beats = beatsFor(useLab.getState());
+    const search = async (): Promise<void> => {
+      const best = await solve({
+        aims: chosen.aims,
+        most: chosen.most ?? Infinity,
+        cure: (beats && 'cure' in beats ? beats.cure.knobs : undefined) ?? {},
+        knobsWith: (turned) => {
+          const state = startedWith({ ...own, ...turned });
+          return knobs
+            .filter(({ target, spec }) => knobRelevant(state, target, spec))
+            .map(({ target, spec }) => ({ target, spec, value: knobValue(state, target) ?? spec.default }));
+        },
+        judge: async (turned) => (isNewest ? judge(at, chosen, turned) : null),
+      });
+      if (isNewest) setFound({ key, at, best });
+    };
+    const timer = setTimeout(() => void search(), SEARCH_AFTER_MS);
+    return () => {
+      isNewest = false;
+      clearTimeout(timer);
+    };
+  }, [at, key]);
+  if (found?.key !== key || found.at !== at) return <p>Looking for a solution…</p>;
+  const { best } = found;
+  const turned = specsOf(goalKnobs(at.lab)).flatMap((knob) => {
+    const value = best?.knobs[knob.target];
+    return value === undefined ? [] : [`${nameOf(knob)} ${valueWords(knob, value)}`];
+  });
+  if (!best || turned.length === 0)
+    return (
+      <p className={styles.problem}>
+        No knob was found that helps. Choose another goal, or allow more knobs.
+      </p>
+    );
+  const words = `${turned.join(', ')}: ${judgedWords({ ...goal, fromSec: 0 }, best.judged)}.`;
+  if (best.judged.isMet)
+    return (
+      <p>
+        <b>It can be met.</b> One solution is {words}
+      </p>
+    );
+  const aims = goal.aims.map((aim, i) => {
+    const figure = best.judged.figures[i] ?? 0;
+    return isWithin(aim, figure)
+      ? aim
+      : { ...aim, [aim.atLeast === undefined ? 'atMost' : 'atLeast']: figure };
+  });
+  return (
+    <>
+      <p>
+        <b className={styles.problem}>No solution was found.</b> The best try was {words}
+      </p>
+      <Button
+        onClick={() => {
+          set({ says: '', aims });
+        }}
+      >
+        Make that the goal
+      </Button>
+    </>
+  );
+}
+
+function valueWords({ spec }: SpecKnob, value: Knobs[string]): string {
+  if (spec.type === 'switch') return value ? 'on' : 'off';
+  if (spec.type === 'choice')
+    return `“${spec.options.find((option) => option.value === value)?.title ?? ''}”`;
+  return `${String(value)} ${spec.type === 'number' ? spec.unit : ''}`.trim();
+}

@@ -1,0 +1,204 @@
+/** One place of a guide in the maker: its caption, and what it asks. */
+import { Plus, X } from 'lucide-react';
+import type { GuideAnswer } from '../../../scenario/guide';
+import { GUIDE_LIMITS } from '../../../scenario/guide-file';
+import { Button, IconButton } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { formatMoment } from '../../../ui/format';
+import { renameBookmark } from '../timeline/bookmark-actions';
+import styles from './dialogs.module.css';
+import { isOwnQuestion, orderOf, subjectOf, type Question } from './make';
+import { GoalForm } from './maker-goal';
+import type { RowProps } from './maker-row';
+
+export function Row(props: RowProps) {
+  const { place, index, bare, fromUs, choice, choose, setTask } = props;
+  const { us, bookmark, input } = place;
+  const number = String(index + 1);
+  const mayAsk = index >= 0 && index + 1 < bare.stops.length;
+  const isAsking =
+    (input !== undefined && choice.task !== undefined) || (mayAsk && choice.question !== undefined);
+  const hasGoal = choice.goal !== undefined && !isAsking;
+  return (
+    <li className={classes(styles.stop, input && styles.input)}>
+      {index >= 0 && (
+        <label>
+          <b>Stop {number}</b> at {formatMoment(us)}: caption
+          <input
+            value={choice.caption ?? bookmark?.note ?? ''}
+            placeholder="What happens here?"
+            maxLength={GUIDE_LIMITS.caption}
+            onChange={({ target }) => {
+              choose({ caption: target.value });
+            }}
+            onBlur={({ target }) => {
+              if (bookmark && target.value !== bookmark.note) renameBookmark(bookmark, target.value);
+            }}
+          />
+        </label>
+      )}
+      {input && !hasGoal && (
+        <label className={styles.check}>
+          <input
+            type="checkbox"
+            checked={choice.task !== undefined}
+            onChange={({ target }) => {
+              setTask(target.checked ? orderOf(input) : undefined);
+            }}
+          />
+          Make “{orderOf(input)}” a task for the visitor
+        </label>
+      )}
+      {input && choice.task !== undefined && (
+        <input
+          aria-label={`Words of the task at stop ${number}`}
+          value={choice.task}
+          maxLength={GUIDE_LIMITS.caption}
+          onChange={({ target }) => {
+            choose({ task: target.value });
+          }}
+        />
+      )}
+      {mayAsk && !hasGoal && <Prediction {...props} />}
+      {index >= 0 && !isAsking && fromUs < us && (index > 0 || !mayAsk || hasGoal) && <GoalForm {...props} />}
+      {index >= 0 && (
+        <details>
+          <summary>Notes for a speaker{choice.notes ? ' (written)' : ''}</summary>
+          <textarea
+            aria-label={`Notes for a speaker at stop ${number}`}
+            rows={3}
+            value={choice.notes ?? ''}
+            maxLength={GUIDE_LIMITS.notes}
+            onChange={({ target }) => {
+              choose({ notes: target.value });
+            }}
+          />
+        </details>
+      )}
+    </li>
+  );
+}
+
+const ownAnswer = (isRight: boolean): GuideAnswer => ({ text: '', when: [{ isRight }] });
+const OWN: Question = { asks: '', answers: [ownAnswer(true), ownAnswer(false)] };
+
+function Prediction({ index, offered, choice: { question, right }, choose }: RowProps) {
+  const isOwn = question !== undefined && isOwnQuestion(question);
+  const chosen = offered?.findIndex((one) => question && subjectOf(one) === subjectOf(question)) ?? -1;
+  const now = offered?.[chosen]?.right;
+  const textOf = (answer: number): string => question?.answers[answer]?.text ?? '';
+  return (
+    <>
+      <select
+        aria-label={`Prediction at stop ${index + 1}`}
+        value={isOwn ? 'own' : chosen < 0 && question ? 'other' : chosen}
+        onChange={({ target: { value } }) => {
+          const one = offered?.[Number(value)];
+          choose({
+            question: value === 'own' ? OWN : one && { asks: one.asks, answers: one.answers },
+            right: one?.right,
+          });
+        }}
+      >
+        <option value={-1}>No question</option>
+        {question && !isOwn && chosen < 0 && <option value="other">{question.asks}</option>}
+        <option value="own">A question of my own…</option>
+        {offered?.map(({ asks }, i) => (
+          <option key={i} value={i}>
+            {asks}
+          </option>
+        ))}
+      </select>
+      {question && (
+        <label>
+          The question in your words
+          <input
+            value={question.asks}
+            maxLength={GUIDE_LIMITS.caption}
+            onChange={({ target }) => {
+              choose({ question: { ...question, asks: target.value } });
+            }}
+          />
+        </label>
+      )}
+      {question && isOwn && <Answers question={question} isOwn choose={choose} />}
+      {question && !isOwn && (
+        <>
+          <p className={styles.hint} role="status">
+            The answer of the run at the next stop:{' '}
+            <b>{now === undefined ? (offered ? 'none' : '…') : textOf(now)}</b>
+          </p>
+          {now !== undefined && right !== undefined && now !== right && (
+            <p className={styles.problem} role="alert">
+              The answer was “{textOf(right)}” when you chose this question. The stops have changed since.
+            </p>
+          )}
+          <details>
+            <summary>The answers in your words</summary>
+            <Answers question={question} isOwn={false} choose={choose} />
+          </details>
+        </>
+      )}
+    </>
+  );
+}
+
+function Answers({
+  question,
+  isOwn,
+  choose,
+}: { question: Question; isOwn: boolean } & Pick<RowProps, 'choose'>) {
+  const { answers } = question;
+  const set = (to: readonly GuideAnswer[]): void => {
+    choose({ question: { ...question, answers: to } });
+  };
+  return (
+    <div className={styles.list}>
+      {isOwn && <p className={styles.hint}>Mark the right answer. The run does not check it.</p>}
+      {answers.map((answer, i) => {
+        const isRight = answer.when.some((fact) => 'isRight' in fact && fact.isRight);
+        return (
+          <div key={i} className={styles.check}>
+            {isOwn && (
+              <input
+                type="radio"
+                aria-label={`Answer ${i + 1} is right`}
+                checked={isRight}
+                onChange={() => {
+                  set(answers.map(({ text }, k) => ({ ...ownAnswer(k === i), text })));
+                }}
+              />
+            )}
+            <input
+              aria-label={`Answer ${i + 1}`}
+              value={answer.text}
+              maxLength={GUIDE_LIMITS.title}
+              onChange={({ target }) => {
+                set(answers.with(i, { ...answer, text: target.value }));
+              }}
+            />
+            {isOwn && !isRight && answers.length > 2 && (
+              <IconButton
+                look="ghost"
+                label={`Remove answer ${i + 1}`}
+                icon={<X size={14} aria-hidden="true" />}
+                onClick={() => {
+                  set(answers.toSpliced(i, 1));
+                }}
+              />
+            )}
+          </div>
+        );
+      })}
+      {isOwn && answers.length < GUIDE_LIMITS.answers && (
+        <Button
+          onClick={() => {
+            set([...answers, ownAnswer(false)]);
+          }}
+        >
+          <Plus size={14} aria-hidden="true" /> Add an answer
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,197 @@
+import { Target } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { Link } from 'wouter';
+import type { AskedQuestion, InputLog, RunSpec } from '../../../protocol/messages';
+import type { Guide } from '../../../scenario/guide';
+import { checkGuide, GUIDE_LIMITS, writeGuide } from '../../../scenario/guide-file';
+import type { Lab } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { closeDialogs } from '../../state/dialogs';
+import { formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { openMoment } from '../share/open';
+import { momentAt } from '../share/take';
+import { addBookmark } from '../timeline/bookmark-actions';
+import styles from './dialogs.module.css';
+import { belongsTo, followDrafts, keepDraft, keptDraft, otherDrafts, swapDraft, type Draft } from './draft';
+import { chosenPlaces, goalStartUs, placesOf, stopProblem, stopsOf, withTask, type Choice } from './make';
+
+import { Row } from './maker-stop';
+import { guideLab } from './player';
+import { Sending } from './sending';
+import { ownTrouble, stopsForGoal } from './set-task';
+
+const EMPTY: Draft = { title: '', choices: {} };
+
+/** The dialog that makes a guide of the bookmarks of the run on screen. */
+export function GuideMaker() {
+  const spec = useLab((state) => state.spec);
+  const log = useLab((state) => state.log);
+  const lab = useLab((state) => state.lab);
+  return (
+    <Dialog title="Make a guide" onClose={closeDialogs}>
+      {spec && log && lab && <Form spec={spec} log={log} lab={lab} />}
+    </Dialog>
+  );
+}
+
+function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
+  const nowUs = useLab(({ position }) => position.us);
+  const labId = useLab((state) => state.labId);
+  const [kept, setKept] = useState(() => keptDraft(labId));
+  const [draft, setDraft] = useState<Draft>(kept && belongsTo(kept.moment, log) ? kept : EMPTY);
+  useEffect(
+    () =>
+      followDrafts(labId, () => {
+        const now = keptDraft(labId);
+        setKept(now);
+        if (now && belongsTo(now.moment, log)) setDraft((own) => (own === EMPTY ? now : own));
+      }),
+    [labId, log],
+  );
+  const { title, choices } = draft;
+  const moment = useMemo(() => {
+    const place = controller.place();
+    return place && momentAt({ ...place, spec: { ...spec, log } }, null);
+  }, [spec, log]);
+  useEffect(() => {
+    if (moment && draft !== EMPTY) keepDraft(draft, moment);
+  }, [draft, moment]);
+  const name = title.trim() || spec.scenario.title.slice(0, GUIDE_LIMITS.title);
+  const stops = useMemo(() => (moment ? stopsOf(moment, choices) : []), [moment, choices]);
+  const made = useMemo(
+    () => moment && checkGuide(writeGuide({ ...moment, title: name, stops })),
+    [moment, name, stops],
+  );
+  const bare = useBare(stops);
+  const offered = useQuestions(lab, bare);
+  const places = chosenPlaces(log, choices);
+  const problem = places.map((_, i) => stopProblem(stops[i], offered?.[i], i + 1)).find(Boolean);
+  const choose = (us: number, change: Choice): void => {
+    setDraft((now) => ({ ...now, choices: { ...now.choices, [us]: { ...now.choices[us], ...change } } }));
+  };
+  const goOn = async (): Promise<void> => {
+    if (kept && (await openMoment(kept.moment, 'Your draft'))) setDraft(kept);
+  };
+  return (
+    <div className={styles.parts}>
+      {kept && draft === EMPTY && (
+        <Button className={styles.long} onClick={() => void goOn()}>
+          Go on with your draft{kept.title && ` “${kept.title}”`}
+        </Button>
+      )}
+      <OtherDrafts labId={labId} take={setDraft} />
+      {stops.every(({ goal }) => !goal) && <SetTask choose={choose} />}
+      <p className={styles.hint}>
+        A guide leads through this run, and each bookmark is a stop. A stop can ask a question, give a task,
+        or set a goal. For more stops, close this, go to a moment and bookmark it (B).
+      </p>
+      <label>
+        Title
+        <input
+          value={title}
+          placeholder={spec.scenario.title}
+          maxLength={GUIDE_LIMITS.title}
+          onChange={({ target }) => {
+            setDraft({ choices, title: target.value });
+          }}
+        />
+      </label>
+      <ol className={styles.parts}>
+        {placesOf(log).map((place) => {
+          const index = places.findIndex(({ us }) => us === place.us);
+          return (
+            <Row
+              key={place.us}
+              {...{ place, index, lab, bare }}
+              fromUs={goalStartUs(log, places, place.us)}
+              offered={offered?.[index]}
+              choice={choices[place.us] ?? {}}
+              choose={(change) => {
+                choose(place.us, change);
+              }}
+              setTask={(task) => {
+                setDraft({ title, choices: withTask(log, choices, place.us, task) });
+              }}
+            />
+          );
+        })}
+      </ol>
+      {places.every(({ us }) => us !== nowUs) && (
+        <Button onClick={() => void addBookmark()}>Add a stop here, at {formatMoment(nowUs)}</Button>
+      )}
+      {stops.length === 0 || !made ? (
+        <p className={styles.hint}>
+          Have your students sent results? Paste them into <Link href="/class">Results of a class</Link>.
+        </p>
+      ) : made.ok && !problem ? (
+        <Sending own={made.value} />
+      ) : (
+        <p className={styles.problem} role="alert">
+          {problem ?? (made.ok ? '' : made.problem)}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function OtherDrafts({ labId, take }: { labId: string; take: (draft: Draft) => void }) {
+  const open = async ({ name, draft }: ReturnType<typeof otherDrafts>[number]): Promise<void> => {
+    if (!(await openMoment(draft.moment, 'Your draft'))) return;
+    swapDraft(labId, name);
+    take(draft);
+  };
+  return otherDrafts(labId).map((other) => (
+    <Button key={other.name} className={styles.long} onClick={() => void open(other)}>
+      Switch to your other draft{other.draft.title && ` “${other.draft.title}”`}
+    </Button>
+  ));
+}
+
+function SetTask({ choose }: { choose: (us: number, change: Choice) => void }) {
+  const trouble = useLab(ownTrouble);
+  const [isBusy, setBusy] = useState(false);
+  const set = async (): Promise<void> => {
+    setBusy(true);
+    const us = await stopsForGoal();
+    if (us !== undefined) choose(us, { goal: { says: '', aims: [] }, task: undefined, question: undefined });
+    setBusy(false);
+  };
+  return (
+    <div className={styles.offer}>
+      <Button look="primary" refusal={isBusy ? 'One moment.' : null} onClick={() => void set()}>
+        <Target size={14} aria-hidden="true" /> Set a task with a goal
+      </Button>
+      <p className={styles.hint}>
+        Students see the trouble, and turn knobs until the run meets your goal, such as “No request may fail”.
+        {trouble !== undefined &&
+          ` Nothing is broken yet, so the trouble will be “${trouble}”. For another, close this and break something first.`}
+      </p>
+    </div>
+  );
+}
+
+/** The run and the times of a guide. It stays the same object while only words are typed. */
+function useBare(stops: Guide['stops']): Guide {
+  const text = JSON.stringify(
+    stops.map(({ run, atSec, task }) => ({ run, atSec, caption: '', task: task && { ...task, says: '' } })),
+  );
+  return useMemo(() => ({ id: 'own', title: '', stops: JSON.parse(text) as Guide['stops'] }), [text]);
+}
+
+/** The questions that each stop can ask; undefined until the run has told. */
+function useQuestions(lab: Lab, guide: Guide): AskedQuestion[][] | undefined {
+  const [known, setKnown] = useState<{ guide: Guide; questions: AskedQuestion[][] } | null>(null);
+  useEffect(() => {
+    let isNewest = true;
+    void controller.ask('questions', { lab: guideLab(lab), guide }).then((questions) => {
+      if (isNewest && questions) setKnown({ guide, questions });
+    });
+    return () => {
+      isNewest = false;
+    };
+  }, [lab, guide]);
+  return known?.guide === guide ? known.questions : undefined;
+}

@@ -1,0 +1,186 @@
+/** Opens guides: those of a lab, and own ones from an address or a file. If that fails, the run on screen stays. */
+import { FIRST_REVISIONS } from '../../../labs/first-revisions';
+import { loadGuide } from '../../../labs/guides';
+import { labEntries } from '../../../labs/index';
+import type { Checked } from '../../../patterns/reading/checked';
+import { labMadeWith, OTHER_VERSION } from '../../../run/history/made-with';
+import type { Guide } from '../../../scenario/guide';
+import type { OwnGuide } from '../../../scenario/guide-file';
+import type { Judged } from '../../../scenario/guide-goal';
+import { markOf, readResult, readWork, type Result, type Work } from '../../../scenario/guide-result';
+import { ENGINE_REVISION } from '../../../scenario/revision';
+import { OWN_LAB, type Scenario, type Lab } from '../../../scenario/types';
+import { loadOrSay } from '../../state/loading/on-demand';
+import { controller } from '../../state/run/controller';
+import { notify, useLab } from '../../state/run/store';
+import { goToLab } from '../share/go-to-lab';
+import { useShare } from '../../state/share';
+import { ownPath, readGuideLink } from './link';
+import { goToStop, guideLab, restartGuide, startGuide } from './player';
+import { useGuide } from '../../state/guide';
+import { keepWalk, leftIn } from './walks';
+
+export { leaveGuide, nextStop, previousStop, restartGuide } from './player';
+
+const ownPaths = new WeakMap<Guide, string | null>();
+const ownMarks = new WeakMap<Guide, string>();
+
+/** The digits by which a result names this guide. */
+export function markTo(guide: Guide): string {
+  return ownMarks.get(guide) ?? markOf(guide);
+}
+
+/** The path of a guide of the open lab; null when it can only travel as a file. */
+export function pathTo(guide: Guide): string | null {
+  const own = ownPaths.get(guide);
+  return own === undefined ? `/${useShare.getState().home?.id ?? ''}/guide/${guide.id}` : own;
+}
+
+/** Starts a guide of the open lab. */
+export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise<void> {
+  const { home } = useShare.getState();
+  const loading = home && loadGuide(home.id, id);
+  if (!loading) {
+    notify(`This lab has no guide called “${id.slice(0, 40)}”.`, 'bad');
+    return;
+  }
+  const guide = await loadOrSay(
+    'The guide',
+    () => loading,
+    () => void showGuide(id, purpose),
+  );
+  // A copy, so that it begins without the guesses of an earlier walk.
+  if (guide && useShare.getState().home === home) await begin({ ...guide }, purpose);
+}
+
+/** Starts an own guide, with the scenario that it was made for. A guide of another lab opens that lab first. */
+export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose = 'goOn'): Promise<void> {
+  const { home } = useShare.getState();
+  if (own.lab === OWN_LAB && own.scenario && !isRunning(own.scenario)) {
+    const { openSystem } = await import('../../state/own-system');
+    openSystem(own.scenario, { from: { onOpen: () => void openOwnGuide(own, name, purpose) } });
+    return;
+  }
+  if (home?.id !== own.lab) {
+    openElsewhere(own, name);
+    return;
+  }
+  const load = async () => ({ lab: await labMadeWith(own, home.lab), path: await ownPath(own) });
+  const made = await loadOrSay(
+    'The scenario of this guide',
+    load,
+    () => void openOwnGuide(own, name, purpose),
+  );
+  if (!made || useShare.getState().home !== home) return;
+  const guide = { id: 'own', title: own.title, stops: own.stops };
+  ownPaths.set(guide, made.path);
+  ownMarks.set(guide, markOf(own));
+  await begin(guide, purpose, made.lab ?? home.lab);
+  if (!made.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
+}
+
+/** Tells whether the page runs an own system with just these nodes. */
+function isRunning({ nodes }: Scenario): boolean {
+  const { home, hasArrived } = useShare.getState();
+  const idsOf = (all: Scenario['nodes']): string => all.map(({ id }) => id).join();
+  return hasArrived && home?.id === OWN_LAB && idsOf(home.lab.scenario.nodes) === idsOf(nodes);
+}
+
+function openElsewhere(own: OwnGuide, name: string): void {
+  if (!labEntries.some(({ id }) => id === own.lab)) {
+    notify(`${name} was not opened: there is no lab called ${own.lab}.`, 'bad');
+    return;
+  }
+  goToLab(own.lab, () => void openOwnGuide(own, name));
+}
+
+/** Opens `/raft/guide/tour` or `/raft/g/1.…`. With `/r/…` behind it, it shows what somebody has answered. */
+export async function openGuidePath(path: string): Promise<void> {
+  const [, lab = '', kind, code = '', mark, work = ''] = path.split('/');
+  const before = useGuide.getState().guide;
+  const isKept = mark !== 'r';
+  if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '', isKept ? 'goOn' : 'look');
+  else {
+    const read = await readGuideLink(lab, code);
+    if (read.ok) await openOwnGuide(read.value, 'The link', isKept ? 'goOn' : 'look');
+    else notify(read.problem, 'bad');
+  }
+  const { guide } = useGuide.getState();
+  if (!guide || guide === before || isKept) return;
+  const read = await resultIn(work, guide.id === 'own' ? markTo(guide) : null, `${lab}/${guide.id}`);
+  const sent = read.ok ? readWork(guide, read.value.answers, read.value.tries) : null;
+  if (!read.ok) notify(`The result in the link was not opened: ${read.problem}`, 'bad');
+  else if (read.value.mark !== markTo(guide) && kind === 'guide')
+    notify(
+      `The answers in the link are for an older ${guide.id}, so they were not judged. This is the present one.`,
+      'warn',
+    );
+  else if (!sent || read.value.mark !== markTo(guide))
+    notify('The answers in the link do not fit this guide, so it opens at its first stop.', 'bad');
+  else {
+    await goToStop(guide.stops.length - 1);
+    if (await takeWork(guide, sent)) useGuide.setState({ sender: read.value, showsResult: true });
+  }
+}
+
+/**
+ * Reads what follows `/r/`. Version 1 has the answers, and for a lab's guide its revision.
+ * @param mark that of an own guide, which is in the link itself
+ */
+async function resultIn(
+  code: string,
+  mark: string | null,
+  guide: string,
+): Promise<Checked<Omit<Result, 'atSec'> & { atSec: number | null }>> {
+  const [, version, packed = ''] = /^(\d{1,3})\.([\w-]*)/.exec(code) ?? [];
+  if (version !== undefined) return readResult(Number(version), packed);
+  const [, answers = '', revision = FIRST_REVISIONS[guide] ?? ''] =
+    /^([\dyn]*)(?:\.([\da-f]{8}))?/.exec(code) ?? [];
+  return { ok: true, value: { mark: mark ?? revision, name: '', atSec: null, answers, tries: {} } };
+}
+
+/** Makes this the work of the visitor, and lets the run judge it. @returns whether the guide is still open */
+async function takeWork(guide: Guide, work: Work): Promise<boolean> {
+  const { lab } = useLab.getState();
+  if (!lab || useGuide.getState().guide !== guide) return false;
+  useGuide.setState({ ...work, turned: work.tries });
+  const ask = { lab: guideLab(lab), guide };
+  const right = await controller.ask('rights', ask);
+  const judged: Record<number, Judged> = {};
+  for (const [stop, knobs] of Object.entries(work.tries)) {
+    const verdict = await controller.ask('tryGoal', { ...ask, index: Number(stop), knobs });
+    if (verdict) judged[Number(stop)] = verdict;
+  }
+  if (useGuide.getState().guide !== guide) return false;
+  useGuide.setState((state) => ({
+    right: { ...right, ...state.right },
+    judged: { ...judged, ...state.judged },
+  }));
+  return true;
+}
+
+/** `goOn`: where this browser has left the guide. `look`: at the result of somebody else, which is not kept. */
+type Purpose = 'begin' | 'goOn' | 'look';
+
+async function begin(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {
+  const mark = markTo(guide);
+  const left = purpose === 'goOn' ? leftIn(guide, mark) : null;
+  await startGuide(guide, left?.index ?? 0, lab);
+  if (left && (await takeWork(guide, left.work)) && !left.isReload)
+    notify('You go on where you were, with your answers.', 'calm', {
+      title: 'Start over',
+      run: () => void restartGuide(),
+    });
+  if (purpose !== 'look') keepWalk(guide, mark);
+}
+
+// The address names the open guide, so that it can be copied and a reload keeps it. Other addresses stay as they are.
+useGuide.subscribe(({ guide }, before) => {
+  const lab = useShare.getState().home?.id ?? '';
+  const { hash } = location;
+  if (guide === before.guide) return;
+  const path = guide && pathTo(guide);
+  const isOld = before.guide !== null && hash.startsWith(`#${pathTo(before.guide) ?? '#'}`);
+  if (path !== null && hash.startsWith(`#${path}`)) return;
+  if (isOld || hash === `#/${lab}`) history.replaceState(null, '', `#${path ?? `/${lab}`}`);
+});

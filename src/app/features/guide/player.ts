@@ -1,0 +1,329 @@
+/** Leads the run on screen from stop to stop of a guide, and notices what the visitor does on the way. */
+import { US_PER_S } from '../../../kernel/time';
+import { changeBranch, createLog, currentBranch, type Branch } from '../../../run/history/log';
+import { runStartOf, stopSetup, stopUs, taskInput, type Guide } from '../../../scenario/guide';
+import type { GuideLab } from '../../../scenario/guide-goal';
+import type { Lab } from '../../../scenario/types';
+import { inputWords } from '../../../scenario/words';
+import { controller } from '../../state/run/controller';
+import { runOf } from '../../state/run/same-run';
+import { showStep } from '../../state/run/steps';
+import { notify, sameKnob, select, useLab, type LabState } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import { setOpenViews } from '../../state/open-views';
+import { deedIn } from './deeds';
+import { mayStepOn } from './steps';
+import { NO_GUIDE, NO_WORK, useGuide, type Knobs } from '../../state/guide';
+
+/** The lab of each guide that was not made for the present scenario. */
+const labs = new WeakMap<Guide, Lab>();
+
+/** The inputs that the guide has given to its run. */
+let given: Branch['inputs'] = [];
+/** Moves run one after the other, however fast a remote is pressed. */
+let turn: Promise<void> = Promise.resolve();
+let moves = 0;
+/** Grows when a guide is left, which ends the moves that are under way. */
+let visit = 0;
+
+function inTurn(move: () => Promise<void>): Promise<void> {
+  const asked = visit;
+  moves++;
+  const moved = turn.then(() => (asked === visit ? move() : undefined)).finally(() => moves--);
+  turn = moved.catch(() => undefined);
+  return moved;
+}
+
+function inGuide(move: (guide: Guide, index: number) => Promise<void>): Promise<void> {
+  return inTurn(async () => {
+    const { guide, index } = useGuide.getState();
+    if (guide) await move(guide, index);
+  });
+}
+
+/**
+ * Opens a guide in the lab on screen. Undo returns to the run before it.
+ * @param lab the lab with the scenario for which the guide was made, if that is not the present one
+ */
+export function startGuide(guide: Guide, index = 0, lab?: Lab): Promise<void> {
+  if (lab) labs.set(guide, lab);
+  return inTurn(() => stand(guide, index));
+}
+
+/** Stands at a stop exactly, wherever the run is. */
+export function goToStop(index: number): Promise<void> {
+  return inGuide((guide) => stand(guide, index));
+}
+
+/** Plays on to the next stop. On the way there, it jumps there. */
+export function nextStop(): Promise<void> {
+  return inGuide(async (guide, index) => {
+    const next = guide.stops[index + 1];
+    const { attempt } = useGuide.getState();
+    if (attempt?.isOver === false) return skipTry(guide, index);
+    if (!next) return;
+    if (next.run || useGuide.getState().phase === 'playing') return stand(guide, index + 1);
+    if (useGuide.getState().phase === 'astray' || attempt) await stand(guide, index);
+    await playOn(guide, index);
+  });
+}
+
+/** Stands at the last stop that the run has left. */
+export function previousStop(): Promise<void> {
+  return inGuide((guide, index) =>
+    stand(guide, useGuide.getState().phase === 'standing' ? index - 1 : index),
+  );
+}
+
+/** Returns to the first stop, and forgets guesses and tasks. */
+export function restartGuide(): Promise<void> {
+  return inGuide(async (guide) => {
+    await stand(guide, 0);
+    useGuide.setState(NO_WORK);
+  });
+}
+
+/** Closes the guide. Its run stays on screen. */
+export function leaveGuide(): void {
+  visit++;
+  if (useGuide.getState().guide) resetPace();
+  useGuide.setState(NO_GUIDE);
+}
+
+function resetPace(): void {
+  const { lab, trial, spec } = useLab.getState();
+  if (lab && spec && !trial) controller.setSpeed(lab.scenario.pace);
+}
+
+/** Takes a prediction. The run goes on to the verdict, unless the stop still has a task. */
+export async function guess(answer: number): Promise<void> {
+  const { guide, index, phase, guesses } = useGuide.getState();
+  if (phase !== 'standing' || moves > 0) return;
+  useGuide.setState({ guesses: { ...guesses, [index]: answer } });
+  if (!guide?.stops[index]?.task) await nextStop();
+}
+
+/** Ticks the task of the stop, and plays on with it. */
+export async function doTask(): Promise<void> {
+  const { index, phase, done } = useGuide.getState();
+  if (phase !== 'standing' || moves > 0) return;
+  useGuide.setState({ done: [...new Set([...done, index])] });
+  await nextStop();
+}
+
+/** A try is played within this many real seconds. */
+const TRY_SEC = 5;
+
+/** Judges the goal of the stop with these knobs, and plays that run up to the stop. A try that has met it stays. */
+export function tryGoal(knobs: Knobs): Promise<void> {
+  return inGuide(async (guide, index) => {
+    const [lab, stop, asked] = [labOf(guide), guide.stops[index], visit];
+    if (!lab || !stop?.goal) return;
+    const judged = await controller.ask('tryGoal', { lab: guideLab(lab), guide, index, knobs });
+    if (!judged || asked !== visit) return;
+    const hasRun = judged.figures.length > 0;
+    if (hasRun) {
+      const { inputs, ...setup } = stopSetup(lab, guide, index);
+      const log = createLog(inputs);
+      const at = {
+        branch: log.current,
+        us: Math.round(stop.goal.fromSec * US_PER_S),
+        events: Number.MAX_SAFE_INTEGER,
+      };
+      const spec = { ...setup, knobs: { ...setup.knobs, ...knobs }, log };
+      if (!(await controller.open({ spec, at, playing: false, name: 'The try' })) || asked !== visit) return;
+      given = inputs;
+      useGuide.setState({ phase: 'standing', run: runOf(spec) });
+    } else await stand(guide, index);
+    useGuide.setState((state) => ({
+      attempt: { knobs, judged, isOver: !hasRun },
+      ...((judged.isMet || !state.judged[index]?.isMet) && {
+        tries: { ...state.tries, [index]: knobs },
+        judged: { ...state.judged, [index]: judged },
+      }),
+    }));
+    if (!hasRun) return;
+    controller.setSpeed(
+      Number(Math.max(lab.scenario.pace, (stop.atSec - stop.goal.fromSec) / TRY_SEC).toPrecision(2)),
+    );
+    controller.whenPast(stopUs(stop), endTry);
+    controller.play();
+  });
+}
+
+function endTry(): void {
+  const { attempt, phase } = useGuide.getState();
+  if (!attempt || phase === 'astray') return;
+  controller.pause();
+  useGuide.setState({ attempt: { ...attempt, isOver: true } });
+}
+
+async function skipTry(guide: Guide, index: number): Promise<void> {
+  const stop = guide.stops[index];
+  controller.pause();
+  if (stop) await controller.runUntil(stopUs(stop));
+  endTry();
+}
+
+/** The part of a lab that is sent to the worker. */
+export function guideLab({ scenario, invariants, knobs }: Lab): GuideLab {
+  return { scenario, invariants, knobs };
+}
+
+function labOf(guide: Guide): Lab | undefined {
+  return labs.get(guide) ?? useShare.getState().home?.lab;
+}
+
+function playheadUs(): number {
+  return (controller.frames.latest ?? useLab.getState()).position.us;
+}
+
+async function stand(guide: Guide, wanted: number): Promise<void> {
+  const index = Math.max(0, Math.min(wanted, guide.stops.length - 1));
+  const [lab, stop, asked] = [labOf(guide), guide.stops[index], visit];
+  if (!lab || !stop || !(await reach(lab, guide, index, stopUs(stop)))) return;
+  const answers = (stop.run ? undefined : guide.stops[index - 1]?.question?.answers) ?? [];
+  // Also without a question: the worker then has all the code that the guide will need.
+  const held = await controller.ask('holds', { claims: answers.map(({ when }) => when) });
+  const { spec, labId } = useLab.getState();
+  if (asked !== visit || !spec) return;
+  if (stop.step) await showStep('protocol', stop.step === true ? null : stop.step);
+  if (asked !== visit) return;
+  useLab.setState({ lab, selection: null, ...(!stop.step && { step: null }) });
+  useShare.setState({ arrival: null, offer: null });
+  setOpenViews(labId, stop.look?.views ?? []);
+  useGuide.setState((state) => {
+    const kept = state.guide === guide ? state : NO_GUIDE;
+    const verdict = held?.length ? { [index - 1]: held.flatMap((is, i) => (is ? [i] : [])) } : {};
+    return {
+      ...kept,
+      guide,
+      index,
+      phase: 'standing',
+      attempt: null,
+      run: runOf(spec),
+      right: { ...kept.right, ...verdict },
+    };
+  });
+}
+
+/** Brings the run to a stop. Going back opens it anew, so that no chart gives away what will come. */
+async function reach(lab: Lab, guide: Guide, index: number, us: number): Promise<boolean> {
+  const now = useGuide.getState();
+  const { inputs, ...setup } = stopSetup(lab, guide, index);
+  const isLed = now.guide === guide && now.phase !== 'astray';
+  if (
+    isLed &&
+    !now.attempt &&
+    runStartOf(guide, index) === runStartOf(guide, now.index) &&
+    playheadUs() <= us
+  ) {
+    controller.pause();
+    if (!(await give(inputs))) return false;
+    await controller.runUntil(us);
+    controller.refresh();
+    if (playheadUs() <= us) return true;
+  }
+  const log = createLog(inputs);
+  const at = { branch: log.current, us, events: Number.MAX_SAFE_INTEGER };
+  const start = { spec: { ...setup, log }, at, playing: false, name: 'The guide' };
+  const opened = await (isLed ? controller.open(start) : controller.openInstead('go to the guide', start));
+  if (opened) given = inputs;
+  return opened;
+}
+
+/** Makes these the inputs of the run. */
+async function give(inputs: Branch['inputs']): Promise<boolean> {
+  const log = controller.place()?.spec.log;
+  if (!log) return false;
+  if (JSON.stringify(currentBranch(log).inputs) !== JSON.stringify(inputs)) {
+    const answer = await controller.ask('setLog', { log: changeBranch(log, { inputs }) });
+    if (!answer) return false;
+    useLab.setState({ log: answer.log });
+  }
+  given = inputs;
+  return true;
+}
+
+async function playOn(guide: Guide, index: number): Promise<void> {
+  const lab = labOf(guide);
+  if (!lab || !(await give(stopSetup(lab, guide, index + 1).inputs))) return;
+  if (useGuide.getState().guide !== guide) return;
+  useGuide.setState({ phase: 'playing' });
+  select(null);
+  controller.setSpeed(guide.stops[index]?.pace ?? lab.scenario.pace);
+  awaitStop(guide, index);
+  controller.play();
+}
+
+function awaitStop(guide: Guide, from: number): void {
+  const next = guide.stops[from + 1];
+  const isOnTheWay = (): boolean => {
+    const now = useGuide.getState();
+    return now.guide === guide && now.index === from && now.phase === 'playing';
+  };
+  if (!next) return;
+  controller.whenPast(stopUs(next), () => {
+    if (!isOnTheWay()) return;
+    controller.pause();
+    void inTurn(async () => {
+      if (isOnTheWay()) await stand(guide, from + 1);
+    });
+  });
+}
+
+/** Notices what the visitor does, by whatever way: keys, menus, knobs or the picture. */
+function watch(state: LabState, before: LabState): void {
+  const { guide, index, phase, run, attempt } = useGuide.getState();
+  if ((!state.spec && before.spec) || (state.trial && !before.trial)) leaveGuide();
+  else if (!guide || !state.spec || moves > 0 || phase === 'astray') return;
+  else if (runOf(state.spec) !== run) useGuide.setState({ phase: 'astray' });
+  // The worker has been replaced.
+  else if (state.opened !== before.opened) {
+    if (attempt) void goToStop(index);
+    else awaitStop(guide, index);
+  } else if (state.log !== before.log)
+    watchInputs(state, phase === 'standing' ? taskInput(guide, index) : null);
+  else if (phase === 'standing' && attempt?.isOver !== false) watchStop(state, before, guide, index);
+}
+
+function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void {
+  const inputs = state.log ? currentBranch(state.log).inputs : [];
+  const deed = deedIn(inputs, given, task, sameKnob(state, task?.target ?? ''));
+  if (deed === 'other') {
+    const hasWaited = useGuide.getState().phase === 'standing' && !state.step;
+    useGuide.setState({ phase: 'astray' });
+    resetPace();
+    // Whoever does something wants to see what follows. A run that the visitor has paused, or steps through, stays so.
+    if (hasWaited) controller.play();
+  } else if (deed === 'task' && task) {
+    if (inputs.at(-1)?.args[0] !== task.args[0]) notify(`The guide goes on with ${inputWords(task)}.`);
+    void doTask();
+  }
+}
+
+/** Each input to a standing run moves it by a microsecond. That does not leave the stop. */
+const NEAR_US = 500;
+
+function watchStop(state: LabState, before: LabState, guide: Guide, index: number): void {
+  const stop = guide.stops[index];
+  const { selection, life, position, step } = state;
+  if (!stop) return;
+  if (life === 'running' && index + 1 < guide.stops.length) {
+    void nextStop();
+    controller.pause();
+  } else if (step && mayStepOn(stop) && position.us >= stopUs(stop)) {
+    const next = guide.stops[index + 1];
+    if (next && !next.run && position.us >= stopUs(next)) void goToStop(index + 1);
+  } else if ((step && !stop.step) || Math.abs(position.us - stopUs(stop)) > NEAR_US)
+    useGuide.setState({ phase: 'astray' });
+  else if (selection !== before.selection && selection?.kind === 'node') {
+    const answer = stop.question?.answers.findIndex(({ node }) => node === selection.id) ?? -1;
+    // After the guess, a click belongs to the task.
+    if (answer < 0 || (stop.task && index in useGuide.getState().guesses)) return;
+    select(null);
+    void guess(answer);
+  }
+}
+
+useLab.subscribe(watch);

@@ -1,0 +1,98 @@
+import { useEffect, useState } from 'react';
+import type { Guide } from '../../../scenario/guide';
+import { dateWords, resultCode, workCode } from '../../../scenario/guide-result';
+import { Dialog } from '../../../ui/dialog';
+import { useLab } from '../../state/run/store';
+import { CopyButton } from './copy-button';
+import styles from './dialogs.module.css';
+import { linkTo } from './link';
+import { useNameField } from './name-field';
+import { markTo, pathTo } from './open';
+import { resultText, scoreOf, verdictsOf } from './result';
+import { useGuide } from '../../state/guide';
+import { VerdictLine } from './verdict-line';
+
+/** What was predicted and done: the visitor's own result, to be sent back, or one that somebody has sent. */
+export function ResultDialog({ guide }: { guide: Guide }) {
+  const state = useGuide();
+  const { sender } = state;
+  const from = sender
+    ? [sender.name || 'No name', ...(sender.atSec === null ? [] : [dateWords(sender.atSec)])]
+    : [];
+  return (
+    <Dialog
+      title="Result"
+      onClose={() => {
+        useGuide.setState({ showsResult: false, sender: null });
+      }}
+    >
+      <div className={styles.parts}>
+        <p className={styles.lead}>
+          {guide.title}
+          <br />
+          {from.map((words, i) => (
+            <span key={i}>
+              <bdi>{words}</bdi> ·{' '}
+            </span>
+          ))}
+          <b>{scoreOf(guide, state)}</b>
+        </p>
+        <ol className={styles.parts}>
+          {verdictsOf(guide, state).map((verdict, i) => (
+            <li key={i}>
+              {verdict.about}
+              <VerdictLine verdict={verdict} />
+            </li>
+          ))}
+        </ol>
+        {sender ? (
+          <div className={styles.buttons}>
+            <CopyButton text={resultText(guide, state, [from.join(', ')], [location.href])}>
+              Copy as text
+            </CopyButton>
+          </div>
+        ) : (
+          <HandIn guide={guide} />
+        )}
+      </div>
+    </Dialog>
+  );
+}
+
+function HandIn({ guide }: { guide: Guide }) {
+  const state = useGuide();
+  const labId = useLab((lab) => lab.labId);
+  const { name, atSec, field } = useNameField();
+  const [made, setMade] = useState<{ name: string; link: string } | null>(null);
+  const [answers, { tries }] = [workCode(guide, state), state];
+  useEffect(() => {
+    let isNewest = true;
+    void resultCode({ mark: markTo(guide), name, atSec, answers, tries }).then((code) => {
+      if (isNewest) setMade({ name, link: linkTo(`${pathTo(guide) ?? `/${labId}`}/r/${code}`) });
+    });
+    return () => {
+      isNewest = false;
+    };
+  }, [guide, labId, name, atSec, answers, tries]);
+  const link = made?.link ?? '';
+  const lacksName = name === '' && guide.id === 'own';
+  const refusal = lacksName ? 'Type your name first.' : made?.name === name ? null : 'One moment.';
+  const from = name === '' ? [] : [`Name: ${name}, ${dateWords(atSec)}`];
+  return (
+    <div className={styles.sending}>
+      {field}
+      <div className={styles.buttons}>
+        <CopyButton look="primary" refusal={refusal} text={link}>
+          Copy as link
+        </CopyButton>
+        <CopyButton refusal={refusal} text={resultText(guide, state, from, [link])}>
+          Copy as text
+        </CopyButton>
+      </div>
+      <p className={styles.hint}>
+        {lacksName && 'Type your name first. '}Send the link to your teacher, by mail or in a chat. It holds
+        your name, the date and your answers. This page sends nothing.
+      </p>
+    </div>
+  );
+}

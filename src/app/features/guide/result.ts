@@ -1,0 +1,77 @@
+/** What a visitor has predicted and done in a guide, in words. Pure. */
+import type { Guide } from '../../../scenario/guide';
+import { knobWords, verdictWords } from '../../../scenario/guide-goal';
+import type { GuideState } from '../../state/guide';
+
+type Marked = Pick<GuideState, 'guesses' | 'done' | 'tries' | 'right' | 'judged'>;
+
+export interface Verdict {
+  /** The question or the task. */
+  about: string;
+  outcome: 'good' | 'bad' | 'skipped';
+  says: string;
+}
+
+/** The verdict on the question of a stop; null until the run has given one. */
+export function verdictOf({ stops }: Guide, index: number, { guesses, right }: Marked): Verdict | null {
+  const [question, held, guess] = [stops[index]?.question, right[index], guesses[index]];
+  if (!question || !held) return null;
+  const about = question.asks;
+  const quoted = (i: number): string => `“${question.answers[i]?.text ?? ''}”`;
+  const isSaid = question.answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
+  const truth =
+    held.length > 0
+      ? `${isSaid ? 'The right answer is' : 'The run shows'} ${held.map(quoted).join(' and ')}.`
+      : 'No answer came true.';
+  if (guess === undefined) return { about, outcome: 'skipped', says: `No guess. ${truth}` };
+  if (held.includes(guess)) return { about, outcome: 'good', says: `You were right: ${quoted(guess)}.` };
+  return { about, outcome: 'bad', says: `You guessed ${quoted(guess)}. ${truth}` };
+}
+
+/** A verdict for each question, task and goal. */
+export function verdictsOf(guide: Guide, work: Marked): Verdict[] {
+  return guide.stops.flatMap(({ question, task, goal }, i) => {
+    const verdicts: Verdict[] = [];
+    if (question)
+      verdicts.push(
+        verdictOf(guide, i, work) ?? { about: question.asks, outcome: 'skipped', says: 'Skipped.' },
+      );
+    if (task && work.done.includes(i)) verdicts.push({ about: task.says, outcome: 'good', says: 'Done.' });
+    else if (task) verdicts.push({ about: task.says, outcome: 'skipped', says: 'Left to the guide.' });
+    const [judged, knobs = {}] = [work.judged[i], work.tries[i]];
+    if (goal && judged) {
+      const says = `${verdictWords(goal, judged)} Knobs: ${knobWords(knobs) || 'none'}.`;
+      verdicts.push({ about: goal.says, outcome: judged.isMet ? 'good' : 'bad', says });
+    } else if (goal) verdicts.push({ about: goal.says, outcome: 'skipped', says: 'Not tried.' });
+    return verdicts;
+  });
+}
+
+/** `1 of 2 predictions right, 1 of 1 task done`; empty for a guide that asks for nothing. */
+export function scoreOf(guide: Guide, work: Marked): string {
+  const part = (good: number, all: number, thing: string, how: string): string[] =>
+    all === 0 ? [] : [`${good} of ${all} ${thing}${all === 1 ? '' : 's'} ${how}`];
+  const { stops } = guide;
+  const right = stops.filter((_, i) => verdictOf(guide, i, work)?.outcome === 'good');
+  return [
+    ...part(right.length, stops.filter(({ question }) => question).length, 'prediction', 'right'),
+    ...part(work.done.length, stops.filter(({ task }) => task).length, 'task', 'done'),
+    ...part(
+      Object.values(work.judged).filter(({ isMet }) => isMet).length,
+      stops.filter(({ goal }) => goal).length,
+      'goal',
+      'met',
+    ),
+  ].join(', ');
+}
+
+/** The result for a mail. Its link follows the score, where the table of a class looks for it. */
+export function resultText(
+  guide: Guide,
+  work: Marked,
+  from: readonly string[] = [],
+  link: readonly string[] = [],
+): string {
+  const lines = verdictsOf(guide, work).map(({ about, says }) => `- ${about}\n  ${says}`);
+  return [guide.title, ...from, scoreOf(guide, work), ...link, ...lines].join('\n');
+}

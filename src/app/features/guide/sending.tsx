@@ -1,0 +1,64 @@
+import { FileDown, Play } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { Link } from 'wouter';
+import { nameFor } from '../../../scenario/file-names';
+import { writeGuide, type OwnGuide } from '../../../scenario/guide-file';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { closeDialogs } from '../../state/dialogs';
+import { saveBlob } from '../../../ui/save-file';
+import { LINK_CHARS } from '../share/link';
+import { CopyButton } from './copy-button';
+import styles from './dialogs.module.css';
+import { linkTo, ownPath } from './link';
+import { openOwnGuide } from './open';
+
+/** The ways to the students, and back from them. */
+export function Sending({ own }: { own: OwnGuide }) {
+  const [link, setLink] = useState<string | null>(null);
+  useEffect(() => {
+    let isNewest = true;
+    void ownPath(own).then((path) => {
+      if (isNewest) setLink(path && linkTo(path));
+    });
+    return () => {
+      isNewest = false;
+    };
+  }, [own]);
+  const save = (): void => {
+    const text = `${JSON.stringify(writeGuide(own), null, 2)}\n`;
+    saveBlob(new Blob([text], { type: 'application/json' }), `${nameFor(own.title) || own.lab}.guide.json`);
+  };
+  const tryIt = (): void => {
+    if (link !== null) window.open(link, '_blank', 'noopener');
+    else {
+      closeDialogs();
+      void openOwnGuide(own, 'Your guide', 'begin');
+    }
+  };
+  return (
+    <div className={classes(styles.sending, styles.stuck)}>
+      <div className={styles.buttons}>
+        {link !== null && (
+          <CopyButton look="primary" text={link}>
+            Copy link
+          </CopyButton>
+        )}
+        <Button onClick={save}>
+          <FileDown size={14} aria-hidden="true" /> Save as a file
+        </Button>
+        <Button onClick={tryIt}>
+          <Play size={14} aria-hidden="true" /> {link === null ? 'Try it' : 'Try it in a new tab'}
+        </Button>
+      </div>
+      <p className={styles.hint}>
+        {own.scenario && 'A guide with your own scenario can only be shared as a file. '}
+        {link !== null &&
+          link.length > LINK_CHARS &&
+          'Many programs cut a link of this length: send the file. '}
+        Send the link to your students. At the end, each copies a result and sends it to you. Paste them all
+        into <Link href="/class">Results of a class</Link> to get a table.
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+/** The short way to a task with a goal: a stop before the trouble, and one at which its harm can be seen. */
+import { US_PER_S } from '../../../kernel/time';
+import { beatsOf } from '../../../scenario/beats';
+import { playBeat } from '../beats/player';
+import { beatsFor } from '../../state/beats/store';
+import { controller } from '../../state/run/controller';
+import { useLab, type LabState } from '../../state/run/store';
+import { addBookmark } from '../timeline/bookmark-actions';
+import { inputsOf, placesOf } from './make';
+
+/** The trouble plays for at least this many real seconds. */
+const TROUBLE_SEC = 8;
+
+/** The words on the button of the lab's own trouble, while the run has no input. */
+export function ownTrouble(state: LabState): string | undefined {
+  const beats = beatsFor(state);
+  return beats && state.log && inputsOf(state.log).length === 0 ? beatsOf(beats)[0]?.button : undefined;
+}
+
+/** Adds the stops that the run lacks. @returns the time of the stop for the goal */
+export async function stopsForGoal(): Promise<number | undefined> {
+  if (ownTrouble(useLab.getState()) !== undefined) await playBeat(0);
+  controller.pause();
+  const { log, lab, position } = useLab.getState();
+  if (!log || !lab) return undefined;
+  const inputs = inputsOf(log).toSorted((a, b) => a.atUs - b.atUs);
+  const stops = placesOf(log).filter(({ bookmark }) => bookmark);
+  const [first, lastUs] = [inputs[0], inputs.at(-1)?.atUs ?? 0];
+  const last = stops.at(-1)?.us;
+  if (last !== undefined && last > lastUs) return last;
+  const us = Math.max(position.us, lastUs + Math.round(TROUBLE_SEC * lab.scenario.pace * US_PER_S));
+  if (first && first.atUs > 0 && stops.length === 0) {
+    await controller.seek(first.atUs - 1);
+    await addBookmark('The trouble begins here. Watch what follows.');
+  }
+  await controller.runUntil(us);
+  await addBookmark('That was the trouble. Can you do better?');
+  return us;
+}

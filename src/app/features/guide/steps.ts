@@ -1,0 +1,19 @@
+/** Steps between two stops of a guide. Pure. */
+import type { ToldStep } from '../../../protocol/messages';
+import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
+
+/** Tells whether the visitor can step on from a stop. A task would not be done then, and a question not be asked. */
+export function mayStepOn({ step, task, question }: Stop): boolean {
+  return step !== undefined && !task && !question;
+}
+
+/** Tells whether the card offers the next step. It does up to the next stop, or to the end of the case that the stop names. */
+export function offersStep(
+  { stops }: Guide,
+  index: number,
+  { next, follows }: Pick<ToldStep, 'next' | 'follows'>,
+): boolean {
+  const [stop, after] = [stops[index], stops[index + 1]];
+  if (!stop || !next || !mayStepOn(stop) || (stop.step !== true && stop.step !== follows)) return false;
+  return !after || after.run !== undefined || next.atUs <= stopUs(after);
+}

@@ -1,0 +1,82 @@
+/** Keeps how far the visitor has come in the last guides, so that a reload loses no answer. */
+import type { Guide } from '../../../scenario/guide';
+import { checkResult, readWork, workCode, writeResult, type Work } from '../../../scenario/guide-result';
+import { formOf } from '../../state/address';
+import { fieldsOf, followStored, recall, remember, type Form } from '../../state/storage/storage';
+import { useGuide } from '../../state/guide';
+
+const NAME = 'faultline.guides';
+const FORM: Form = { subject: 'progress in guides', version: 1, migrations: {} };
+const WALKS_KEPT = 20;
+
+function stored(): { name: string; walks: unknown[] } {
+  const { name, walks } = recall(NAME, FORM);
+  return { name: typeof name === 'string' ? name : '', walks: Array.isArray(walks) ? walks : [] };
+}
+
+/** The name under which the visitor has last made a result. */
+export function keptName(): string {
+  return stored().name;
+}
+
+export function keepName(name: string): void {
+  remember(NAME, FORM, { ...stored(), name });
+}
+
+/** A talk and a frame begin at their start. */
+function isWholePage(): boolean {
+  return formOf(location.hash).length === 0;
+}
+
+function walkIn(guide: Guide, mark: string): { index: number; work: Work } | null {
+  const { stop, result } = fieldsOf(stored().walks.find((walk) => fieldsOf(walk).mark === mark));
+  const read = checkResult(result);
+  const work = read.ok ? readWork(guide, read.value.answers, read.value.tries) : null;
+  return work && Number.isInteger(stop) ? { index: Number(stop), work } : null;
+}
+
+/** Where the visitor has left a guide: after a reload, and in an own guide also on another day. */
+export function leftIn(guide: Guide, mark: string): { index: number; work: Work; isReload: boolean } | null {
+  const walk = walkIn(guide, mark);
+  if (!walk || !isWholePage()) return null;
+  const { work } = walk;
+  const isReload = fieldsOf(history.state).guide === mark;
+  const hasWork = [work.guesses, work.done, work.tries].some((part) => Object.keys(part).length > 0);
+  return isReload || (hasWork && guide.id === 'own') ? { ...walk, isReload } : null;
+}
+
+/** Stores each step in a guide, until it is closed. */
+export function keepWalk(guide: Guide, mark: string): void {
+  if (useGuide.getState().guide !== guide) return;
+  // The next step would write over the answers that a backup has brought. Its events come from this page.
+  const endFollowing = followStored(NAME, ({ isTrusted }) => {
+    const work = isTrusted ? null : walkIn(guide, mark)?.work;
+    if (!work || !isWholePage()) return;
+    useGuide.setState(({ guesses, done, tries }) => ({
+      guesses: { ...work.guesses, ...guesses },
+      done: [...new Set([...done, ...work.done])],
+      tries: { ...work.tries, ...tries },
+    }));
+  });
+  const end = useGuide.subscribe((state, before) => {
+    if (state.guide !== guide) for (const one of [end, endFollowing]) one();
+    if (state.guide !== guide || !isWholePage()) return;
+    if ((['index', 'guesses', 'done', 'tries'] as const).every((part) => state[part] === before[part]))
+      return;
+    const result = writeResult({
+      mark,
+      name: '',
+      atSec: 0,
+      answers: workCode(guide, state),
+      tries: state.tries,
+    });
+    const { name, walks } = stored();
+    const others = walks.filter((walk) => fieldsOf(walk).mark !== mark);
+    remember(NAME, FORM, {
+      name,
+      walks: [{ mark, stop: state.index, result }, ...others].slice(0, WALKS_KEPT),
+    });
+    // The entry of the history outlasts a reload, and a new visit has none.
+    history.replaceState({ ...fieldsOf(history.state), guide: mark }, '');
+  });
+}

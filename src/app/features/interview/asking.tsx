@@ -1,0 +1,181 @@
+import { Check, Play, RotateCcw } from 'lucide-react';
+import { Link } from 'wouter';
+import type { Experiment } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { Thumb } from '../thumbnails/index';
+import { Missing } from '../../state/loading/missing';
+import { ExperimentItem } from '../panels/experiment-item';
+import { StoryNodes } from '../panels/story-nodes';
+import story from '../panels/story.module.css';
+import { useLoaded } from '../panels/use-loaded';
+import {
+  ANSWERS,
+  answersOf,
+  keepAnswers,
+  keepMarks,
+  keepRound,
+  marksOf,
+  type Mark,
+  type Round,
+  type Step,
+} from '../progress/answers';
+import { isUnstored } from '../../state/storage/storage';
+import { Heading } from './heading';
+import { turnTo } from './turn';
+import styles from './interview.module.css';
+import { loadAsked, proofsOf, runPath, titleOf, withoutLab, type Question } from './questions';
+import { isRepeat, isSame, outcomesOf, withMark, withShown } from './round';
+
+export interface RoundProps {
+  /** The name under which the round is stored. */
+  id: string;
+  round: Round;
+  /** The lab of the question runs beside it. */
+  isInLab: boolean;
+}
+
+/** The question on screen: first the visitor's own answer, then a good one, the runs that show it, and the mark. */
+export function Asking({ id, round, isInLab }: RoundProps) {
+  const { at, steps } = round;
+  const step = steps[at];
+  if (!step) return null;
+  const { lab, words, isShown = false } = step;
+  const goTo = (to: number) => (): void => {
+    turnTo(id, { ...round, at: to });
+  };
+  const mark = (is: Mark['is']) => (): void => {
+    keepMarks(lab, marksOf(lab).set(words, { is, atMs: Date.now() }));
+    turnTo(id, withMark(round, is));
+  };
+  return (
+    <>
+      <Place round={round} step={step} isInLab={isInLab} />
+      <Heading isInLab={isInLab}>{words}</Heading>
+      <OwnAnswer {...step} />
+      <Button
+        look={isShown ? 'ghost' : 'primary'}
+        className={styles.compare}
+        aria-expanded={isShown}
+        onClick={() => {
+          keepRound(id, withShown(round, !isShown));
+        }}
+      >
+        {isShown ? 'Hide the good answer' : 'Compare with a good answer'}
+      </Button>
+      <GoodAnswer step={step} isInLab={isInLab} />
+      {isShown && (
+        <div className={styles.marks} role="group" aria-label="Did you know it?">
+          <Button data-mark="knew" aria-pressed={step.mark === 'knew'} onClick={mark('knew')}>
+            <Check size={16} aria-hidden="true" /> I knew it
+          </Button>
+          <Button data-mark="again" aria-pressed={step.mark === 'again'} onClick={mark('again')}>
+            <RotateCcw size={16} aria-hidden="true" /> Ask again
+          </Button>
+        </div>
+      )}
+      <nav className={styles.ways} aria-label="Questions">
+        {at > 0 && (
+          <Button look="ghost" onClick={goTo(at - 1)}>
+            Back
+          </Button>
+        )}
+        {at < steps.length - 1 && (
+          <Button look="ghost" onClick={goTo(at + 1)}>
+            Next question
+          </Button>
+        )}
+        <Button look="ghost" onClick={goTo(steps.length)}>
+          End the round
+        </Button>
+      </nav>
+    </>
+  );
+}
+
+/** Which question this is, and how the others went. */
+function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: Step }) {
+  const { topic, at, steps } = round;
+  const { lab } = step;
+  const outcomes = outcomesOf(round);
+  const count = isRepeat(round, at)
+    ? `Once more: ${at + 1 - outcomes.length} of ${steps.length - outcomes.length}`
+    : `Question ${at + 1} of ${outcomes.length}`;
+  return (
+    <>
+      <div className={styles.place}>
+        {!isInLab && <Thumb labId={lab} />}
+        <p>
+          <b>{count}</b> {topic !== lab && `${titleOf(topic)} · ${titleOf(lab)}`}
+        </p>
+      </div>
+      <div className={styles.track} aria-hidden="true">
+        {outcomes.map((one, index) => (
+          <i key={index} data-mark={isSame(one, step) ? 'now' : one.mark} />
+        ))}
+      </div>
+    </>
+  );
+}
+
+function OwnAnswer({ lab, words }: Step) {
+  return (
+    <label className={styles.own}>
+      {isUnstored(ANSWERS + lab)
+        ? 'Your answer. This browser cannot store it: it is lost when you leave.'
+        : 'Your answer: type it, or say it aloud. What you type is not sent anywhere.'}
+      <textarea
+        rows={4}
+        value={answersOf(lab).get(words) ?? ''}
+        onChange={({ target: { value } }) => {
+          keepAnswers(lab, answersOf(lab).set(words, value));
+        }}
+      />
+    </label>
+  );
+}
+
+/** It is loaded while the visitor thinks. */
+function GoodAnswer({ step, isInLab }: { step: Step; isInLab: boolean }) {
+  const loaded = useLoaded(step.lab, loadAsked);
+  if (step.isShown !== true) return null;
+  if (loaded.state === 'failed') return <Missing what="The answer" {...loaded} />;
+  if (loaded.state === 'loading') return <p>Loading…</p>;
+  const { questions, experiments } = loaded.value;
+  const question = questions.find((one) => isSame(one, step));
+  if (!question) return <p>The lab no longer has this question. Go on to the next one.</p>;
+  const proofs = experiments.filter(({ id }) => proofsOf(question.answer).includes(id));
+  return (
+    <section aria-label="A good answer" className={styles.good}>
+      <strong>A good answer</strong>
+      {isInLab ? <InLab {...question} proofs={proofs} /> : <OnPage {...question} proofs={proofs} />}
+    </section>
+  );
+}
+
+type AnswerProps = Question & { proofs: readonly Experiment[] };
+
+function InLab({ answer, proofs }: AnswerProps) {
+  return (
+    <div>
+      <StoryNodes nodes={answer} />
+      <div className={story.experiments}>
+        {proofs.map((experiment) => (
+          <ExperimentItem key={experiment.id} experiment={experiment} />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function OnPage({ lab, answer, proofs }: AnswerProps) {
+  return (
+    <div>
+      <StoryNodes nodes={withoutLab(answer, lab)} />
+      {proofs.map(({ id, title }) => (
+        <Link key={id} href={runPath(lab, id)} className={styles.run}>
+          <Play size={13} fill="currentColor" aria-hidden="true" /> See it run: {title}
+        </Link>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+/** The questions of the labs' stories, and the topics of which a round can be made. */
+import { labEntries, loadLab } from '../../../labs/index';
+import { COURSE, ROUTES } from '../../../labs/routes';
+import type { StoryNode } from '../../../scenario/story';
+import { loadStory } from '../panels/stories';
+
+export interface Question {
+  lab: string;
+  words: string;
+  /** Its place in the lab, whose easiest question comes first. */
+  rank: number;
+  answer: readonly StoryNode[];
+}
+
+export const TOPICS = [
+  ...ROUTES,
+  {
+    id: 'systems',
+    title: 'Design a whole system',
+    labs: labEntries.filter(({ family }) => family === 'systems').map(({ id }) => id),
+  },
+  { id: 'all', title: 'All labs', labs: COURSE },
+];
+
+/** The title of a topic, or of a lab. */
+export function titleOf(id: string): string {
+  return [...TOPICS, ...labEntries].find((one) => one.id === id)?.title ?? id;
+}
+
+/** All nodes of a text, with those inside them. */
+function flat(nodes: readonly StoryNode[]): StoryNode[] {
+  return nodes.flatMap((node) =>
+    typeof node === 'object' && 'inner' in node ? [node, ...flat(node.inner)] : node,
+  );
+}
+
+export async function loadQuestions(lab: string): Promise<Question[]> {
+  const asked = (await loadStory(lab))?.sections.flatMap(({ questions }) => questions) ?? [];
+  return asked.map(({ question, answer }, rank) => {
+    const words = flat(question).filter((node) => typeof node === 'string');
+    return { lab, words: words.join(''), rank, answer };
+  });
+}
+
+/** The questions of a topic, lab by lab. */
+export async function loadTopic(id: string): Promise<Question[]> {
+  const labs = TOPICS.find((topic) => topic.id === id)?.labs ?? [];
+  return (await Promise.all(labs.map(loadQuestions))).flat();
+}
+
+/** The questions of a lab, and the experiments to which their answers lead. */
+export async function loadAsked(id: string) {
+  const [questions, lab] = await Promise.all([loadQuestions(id), loadLab(id)]);
+  return { questions, experiments: lab?.experiments ?? [] };
+}
+
+function experimentOf(node: StoryNode): string | null {
+  if (typeof node === 'string') return null;
+  return node.tag === 'a' && node.to.kind === 'experiment' ? node.to.id : null;
+}
+
+/** Ids of the experiments that an answer links to in its sentences. */
+export function proofsOf(answer: readonly StoryNode[]): string[] {
+  return flat(answer).flatMap((node) => experimentOf(node) ?? []);
+}
+
+/** The path that opens a lab with its interview, and runs an experiment. */
+export function runPath(lab: string, experiment: string): string {
+  return `/${lab}/interview/run/${experiment}`;
+}
+
+/** An answer for a page without its lab: an experiment leads into the lab, and what points at the picture is text. */
+export function withoutLab(nodes: readonly StoryNode[], lab: string): StoryNode[] {
+  return nodes.flatMap((node): StoryNode[] => {
+    if (typeof node === 'string' || !('inner' in node)) return [node];
+    const inner = withoutLab(node.inner, lab);
+    const link = (id: string): StoryNode => ({
+      tag: 'a',
+      to: { kind: 'lab', href: `#${runPath(lab, id)}` },
+      inner,
+    });
+    if (node.tag === 'experiment') return [{ tag: 'p', inner: [link(node.id)] }];
+    if (node.tag !== 'a' || 'href' in node.to) return [{ ...node, inner }];
+    return node.to.kind === 'experiment' ? [link(node.to.id)] : inner;
+  });
+}

@@ -1,0 +1,66 @@
+import { Check, Minus, RotateCcw } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import { Button } from '../../../ui/button';
+import type { RoundProps } from './asking';
+import { Heading } from './heading';
+import { turnTo } from './turn';
+import styles from './interview.module.css';
+import { titleOf } from './questions';
+import { outcomesOf, roundWith } from './round';
+
+const GROUPS = [
+  { mark: 'again', title: 'Ask again', Icon: RotateCcw },
+  { mark: undefined, title: 'Not marked', Icon: Minus },
+  { mark: 'knew', title: 'You knew', Icon: Check },
+] as const;
+
+/** The end of a round. Children are the ways to another round. */
+export function Summary({ id, round, isInLab, children }: RoundProps & { children: ReactNode }) {
+  const outcomes = outcomesOf(round);
+  const open = outcomes.filter(({ mark }) => mark !== 'knew');
+  return (
+    <>
+      <Heading isInLab={isInLab}>
+        {titleOf(round.topic)}: you knew {outcomes.length - open.length} of {outcomes.length}
+      </Heading>
+      <div className={styles.track} aria-hidden="true">
+        {outcomes.map(({ mark }, index) => (
+          <i key={index} data-mark={mark} />
+        ))}
+      </div>
+      <div className={styles.marks}>
+        {open.length > 0 && (
+          <Button
+            look="primary"
+            onClick={() => {
+              turnTo(id, roundWith(round.topic, open));
+            }}
+          >
+            {open.length === 1 ? 'Ask the open question' : `Ask the ${open.length} open questions`}
+          </Button>
+        )}
+        {children}
+      </div>
+      {GROUPS.map(({ mark, title, Icon }) => {
+        const steps = outcomes.filter((step) => step.mark === mark);
+        if (steps.length === 0) return null;
+        return (
+          <section key={title} aria-label={title}>
+            <strong>
+              {title}: {steps.length}
+            </strong>
+            {steps.map(({ lab, words }) => (
+              <div key={lab + words} className={styles.outcome}>
+                <Icon size={16} data-mark={mark} aria-hidden="true" />
+                <span>
+                  {words} {!isInLab && <Link href={`/${lab}`}>{titleOf(lab)}</Link>}
+                </span>
+              </div>
+            ))}
+          </section>
+        );
+      })}
+    </>
+  );
+}

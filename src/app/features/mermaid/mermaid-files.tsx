@@ -1,0 +1,46 @@
+/** Opens and saves own systems as Mermaid flowcharts. */
+import { createRoot } from 'react-dom/client';
+import { fromMermaid } from '../../../builder/mermaid/from-mermaid';
+import { toMermaid } from '../../../builder/mermaid/to-mermaid';
+import type { Scenario } from '../../../scenario/types';
+import { kinds } from '../../state/kinds';
+import { saveBlob } from '../../../ui/save-file';
+import { notify } from '../../state/run/store';
+import { afterRun } from '../../state/run/after-run';
+import { Guesses } from './guesses';
+import { openSystem } from '../../state/own-system';
+import { fileStem } from '../../../scenario/file-names';
+import { OWN_LAB } from '../../../scenario/types';
+
+let closeGuesses: (() => void) | undefined;
+
+/**
+ * Opens a dropped or pasted flowchart. If anything had to be guessed, the table comes first.
+ * @returns why it was not opened, or null
+ */
+export function openMermaid(text: string): string | null {
+  const read = fromMermaid(kinds, text);
+  if (!read.ok) return read.problem;
+  closeGuesses?.();
+  const { scenario, notes, hasGuesses } = read.value;
+  if (hasGuesses) {
+    // A file can be dropped on any page, so the dialog belongs to none.
+    const root = createRoot(document.createElement('div'));
+    const close = (): void => {
+      closeGuesses = undefined;
+      root.unmount();
+    };
+    closeGuesses = close;
+    root.render(<Guesses text={text} guessed={read.value} onBack={close} onDrawn={close} />);
+  } else {
+    openSystem(scenario, { isEditing: true });
+    afterRun(() => notify(['Each box names its part, so nothing was guessed.', ...notes].join(' ')));
+  }
+  return null;
+}
+
+export function saveMermaid(scenario: Scenario): void {
+  const name = `${fileStem(OWN_LAB, scenario)}.mmd`;
+  saveBlob(new Blob([toMermaid(kinds, scenario)], { type: 'text/plain' }), name);
+  notify(`Saved ${name}. It has the parts and links, and no settings.`);
+}

@@ -1,0 +1,30 @@
+/** The code for flowcharts is loaded when somebody uses one. */
+import type { Scenario } from '../../../scenario/types';
+import { withCode } from '../../state/loading/on-demand';
+import { notify } from '../../state/run/store';
+
+const WHAT = 'The code for Mermaid';
+const load = () => import('./mermaid-files');
+
+export function openFlowchart(name: string, text: string): Promise<void> {
+  return withCode(
+    WHAT,
+    load,
+    ({ openMermaid }) => {
+      const problem = openMermaid(text);
+      if (problem !== null) notify(`${name} was not opened: ${problem}`, 'bad');
+    },
+    `${name} was not opened.`,
+  );
+}
+
+export function saveFlowchart(scenario: Scenario): Promise<void> {
+  return withCode(
+    WHAT,
+    load,
+    ({ saveMermaid }) => {
+      saveMermaid(scenario);
+    },
+    'The flowchart was not saved.',
+  );
+}

@@ -1,0 +1,61 @@
+import { Zap } from 'lucide-react';
+import { useMemo } from 'react';
+import { breaksOf, nameOf, type Break } from '../../../scenario/first-break';
+import type { Lab } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { useAimAt } from '../../diagram/canvas/aimed';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { awaitMoment, titleOf } from './breaks';
+import styles from './speaking-line.module.css';
+
+/**
+ * Breaks the next thing that is worth it: the first of the lab's breaks that this run has not had.
+ * @param isFirst the invitation speaks of the first one, whatever the run has had later
+ */
+export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
+  // Until the run is open, a click would break nothing.
+  const lab = useLab((state) => state.opened && state.lab);
+  const clips = useLab((state) => state.clips);
+  const breaks = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
+  const done = new Set(clips.map(({ input }) => nameOf(input)));
+  // The role moves on, so each fault of the first break's node is meant for whoever has the role.
+  const roleOf = (one?: Break) => (one?.target === breaks[0]?.target ? lab?.firstBreakRole : undefined);
+  const isDone = (one: Break): boolean =>
+    one === breaks[0] || roleOf(one) === undefined
+      ? done.has(nameOf(one))
+      : clips.some(({ input }) => input.action === one.action);
+  const next = isFirst ? breaks[0] : breaks.find((one) => !isDone(one));
+  const role = roleOf(next);
+  const target = useLab(({ faces }) =>
+    role === undefined
+      ? next?.target
+      : Object.values(faces).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
+  );
+  const own = useLab(({ opened }) => {
+    const actions = opened?.nodes.find(({ id }) => next?.action === 'do' && id === next.target)?.actions;
+    return actions?.find(({ name }) => name === next?.args[0])?.title;
+  });
+  // After a healing, an outline would look like another fault.
+  useAimAt(isFirst ? (target ?? null) : null);
+  if (!next) return null;
+  return (
+    <Button
+      className={styles.break}
+      data-main-button
+      refusal={target === undefined ? `There is no ${role ?? 'target'} yet.` : null}
+      onClick={() => {
+        if (target !== undefined)
+          void doBreak({ ...next, target }, next === breaks[0] ? lab?.firstBreakWhen : undefined);
+      }}
+    >
+      <Zap size={18} aria-hidden="true" />{' '}
+      {own ?? titleOf(role === undefined ? next : { ...next, target: `the ${role}` })}
+    </Button>
+  );
+}
+
+async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
+  await awaitMoment(when);
+  await controller.act(next);
+}

@@ -1,0 +1,28 @@
+/** The lab's breaks: their titles, and how one is done. */
+import type { Break } from '../../../scenario/first-break';
+import type { Lab } from '../../../scenario/types';
+import { controller } from '../../state/run/controller';
+
+/** The longest simulated time for which a break waits for its moment. */
+const WAITS_US = 3_000_000;
+
+/** Runs on to the moment at which a break shows most. */
+export async function awaitMoment(when: Lab['firstBreakWhen']): Promise<void> {
+  if (when) await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
+}
+
+export function titleOf({ action, target, args }: Break): string {
+  const by = typeof args[0] === 'number' ? ` ×${args[0]}` : '';
+  const titles: Readonly<Record<string, string>> = {
+    isolate: `Cut off ${target}`,
+    spike: `Spike${by}`,
+    slow: `Slow ${target}${by}`,
+    loss: 'Lose some messages',
+    latency: 'Delay messages',
+    duplicate: 'Send some twice',
+    reorder: 'Reorder messages',
+    partition: 'Split the network',
+    cut: `Cut ${target.replace('<->', ' ↔ ').replace('->', ' → ')}`,
+  };
+  return titles[action] ?? `${action.charAt(0).toUpperCase()}${action.slice(1)} ${target}`;
+}

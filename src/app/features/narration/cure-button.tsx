@@ -1,0 +1,33 @@
+import { HeartPulse } from 'lucide-react';
+import { Button } from '../../../ui/button';
+import { healEverything } from '../../state/actions/actions';
+import { openFaults } from '../../state/run/open-clips';
+import { select, useLab, type LabState } from '../../state/run/store';
+import styles from './speaking-line.module.css';
+
+/** Ends all open faults. Unlike *Undo*, it leaves the past as it was. */
+export function CureButton({ isMain = true }: { isMain?: boolean }) {
+  const title = useLab(cureOf);
+  return (
+    <Button
+      className={isMain ? styles.break : styles.stays}
+      data-main-button={isMain || undefined}
+      onClick={cure}
+    >
+      <HeartPulse size={18} aria-hidden="true" /> {title}
+    </Button>
+  );
+}
+
+function cure(): void {
+  healEverything().run();
+  select(null);
+}
+
+function cureOf(state: LabState): string {
+  const [first, second] = openFaults(state);
+  if (!first || second) return 'Heal all';
+  const { action, target } = first.input;
+  if (action === 'cut' || action === 'partition') return 'Heal the cut';
+  return Object.hasOwn(state.faces, target) ? `Heal ${target}` : 'Heal the link';
+}

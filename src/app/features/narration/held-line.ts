@@ -1,0 +1,34 @@
+/** The line on the screen: what the run says now, held long enough to be read. */
+import { create } from 'zustand';
+import { beatOn, beatTold, useBeats } from '../../state/beats/store';
+import { useLab } from '../../state/run/store';
+import { hold, type Held } from './hold';
+
+/** Words that had to wait are looked at again this often. */
+const EVERY_MS = 250;
+
+export const useHeldLine = create<{ held: Held | null }>(() => ({ held: null }));
+
+/** Keeps the line in step with the run. @returns what ends it */
+export function followLine(): () => void {
+  const look = (): void => {
+    const state = useLab.getState();
+    const { life } = state;
+    const told = beatTold(state) ?? state.told;
+    const { held } = useHeldLine.getState();
+    const next = hold(held, told, performance.now(), life !== 'running');
+    if (next !== held) useHeldLine.setState({ held: next });
+  };
+  look();
+  const timer = setInterval(look, EVERY_MS);
+  const end = useLab.subscribe((state, before) => {
+    if (state.told !== before.told || state.life !== before.life || beatOn(state) !== beatOn(before)) look();
+    else if (state.position !== before.position && beatOn(state)) look();
+  });
+  const endBeats = useBeats.subscribe(look);
+  return () => {
+    clearInterval(timer);
+    end();
+    endBeats();
+  };
+}

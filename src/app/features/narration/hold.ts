@@ -1,0 +1,81 @@
+/** Holds a line long enough to be read: the run changes it up to four times a second. */
+import type { Told } from '../../../protocol/messages';
+
+/** Other words wait until the old ones have stood so long. */
+const READ_MS = 2_500;
+/** That nothing follows is believed only when it has been so for a while: losses come and go. */
+const CALMED_MS = 3_000;
+/** A line is read aloud when it has stood so long. */
+const ALOUD_MS = 1_000;
+
+/** News that does not wait. */
+const URGENT: readonly Told['rule'][] = ['promise', 'outage', 'healing', 'beat'];
+const LOSSES: readonly Told['rule'][] = ['loses', 'waits', 'outage'];
+const CALM: readonly Told['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
+const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', 'promise'];
+
+/** The line on the screen. */
+export interface Held {
+  /** Null before the first deed. */
+  told: Told | null;
+  /** When these words came. */
+  sinceMs: number;
+}
+
+/**
+ * The line to show now.
+ * @param held the one that is shown; null at first
+ * @param told what the run says now
+ * @param atOnce the run stands, or has jumped: the line of that moment is shown whatever stood before
+ */
+export function hold(held: Held | null, told: Told | null, nowMs: number, atOnce: boolean): Held {
+  const fresh: Held = { told, sinceMs: nowMs };
+  if (!held?.told || !told) return held && held.told === told ? held : fresh;
+  if (textOf(held.told) === textOf(told) && held.told.aboutInput === told.aboutInput) return held;
+  // Numbers change in place, together with those on the cards.
+  if (wordsOf(held.told) === wordsOf(told)) return { told, sinceMs: held.sinceMs };
+  const isNews =
+    told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule) || held.told.rule === 'beat';
+  return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.told, told)
+    ? fresh
+    : (countedOn(held, held.told, told) ?? fresh);
+}
+
+/** Old words with the new number of failed requests; null when the words do not fit that number. */
+function countedOn(held: Held, old: Told, next: Told): Held | null {
+  const [from, to] = [old, next].map(({ parts, rule }) =>
+    FAILURES.includes(rule) ? parts.find(({ link }) => link && 'asked' in link) : undefined,
+  );
+  if (!from || !to || from.text === to.text) return held;
+  // The number is that of other clients, or of another stretch of time, or its verb is in the singular.
+  if (JSON.stringify(from.link) !== JSON.stringify(to.link) || /^1\b(?!,)/.test(from.text)) return null;
+  return { ...held, told: { ...old, parts: old.parts.map((part) => (part === from ? to : part)) } };
+}
+
+/** Milliseconds that a line stands before another takes its place. */
+function standsFor(old: Told, next: Told): number {
+  // That all is well, or that no client has noticed, is wrong as soon as one has.
+  if (old.rule === 'well' && next.rule === 'still') return 0;
+  if (CALM.includes(old.rule) && LOSSES.includes(next.rule)) return 0;
+  // A system recovers fast: old words would say that the healing has not worked.
+  if (old.rule === 'still') return ALOUD_MS;
+  // The cards count failed requests from the first one on.
+  if (!FAILURES.includes(old.rule) && next.rule === 'loses') return 0;
+  return LOSSES.includes(old.rule) && next.rule === 'none' ? CALMED_MS : READ_MS;
+}
+
+/** The text of a line that has stood long enough to be read aloud; null before. It is the same as long as only numbers change. */
+export function aloud(held: Held, nowMs: number): { words: string; text: string } | null {
+  if (!held.told || nowMs - held.sinceMs < ALOUD_MS) return null;
+  return { words: wordsOf(held.told), text: textOf(held.told) };
+}
+
+export function textOf({ parts }: Pick<Told, 'parts'>): string {
+  return parts.map(({ text }) => text).join('');
+}
+
+/** The rule that spoke, and the names in what it said: the same as long as only numbers and shares change. */
+function wordsOf({ parts, rule, aboutInput }: Told): string {
+  const names = parts.flatMap(({ link }) => (link && 'node' in link ? [link.node] : []));
+  return [rule, aboutInput, ...names].join(' ');
+}

@@ -1,0 +1,47 @@
+import { useEffect, useState } from 'react';
+import type { ToldPart } from '../../../protocol/messages';
+import { codeFailure } from './code-failure';
+import styles from './speaking-line.module.css';
+import { Words } from './words';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+
+/** While the run plays, the words stand this long. */
+const READ_MS = 3_000;
+/** A playhead that is dragged asks nothing. */
+const REST_MS = 150;
+
+/** The line of an own system before anything is broken. If requests or own code fail all the same, it says why. */
+export function OwnInvitation() {
+  const title = useLab(({ lab }) => lab?.scenario.title);
+  const spec = useLab((state) => state.spec);
+  const standsAtUs = useLab(({ life, position }) => (life === 'running' ? null : position.us));
+  const verdict = useLab(codeFailure);
+  const [failing, setFailing] = useState<readonly ToldPart[] | null>(null);
+  useEffect(() => {
+    let isOpen = true;
+    const look = (): void =>
+      void controller.look('failing', {}).then((parts) => {
+        if (!isOpen) return;
+        setFailing(parts);
+        if (standsAtUs === null) timer = setTimeout(look, READ_MS);
+      });
+    let timer = setTimeout(look, standsAtUs === null ? 0 : REST_MS);
+    return () => {
+      isOpen = false;
+      clearTimeout(timer);
+    };
+  }, [spec, standsAtUs]);
+  if (verdict)
+    return (
+      <>
+        <b>It fails without a fault:</b> {verdict}
+      </>
+    );
+  if (failing) return <Words parts={failing} isBad />;
+  return (
+    <>
+      {title}. <span className={styles.try}>Click a part to break it.</span>
+    </>
+  );
+}

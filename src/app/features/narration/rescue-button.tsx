@@ -1,0 +1,29 @@
+import { LifeBuoy } from 'lucide-react';
+import type { Told } from '../../../protocol/messages';
+import { Button } from '../../../ui/button';
+import { openBreaking } from '../../state/dialogs';
+import { useLab } from '../../state/run/store';
+import { WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import styles from './speaking-line.module.css';
+
+const OUTAGES: readonly Told['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
+
+/** Asks for the point of no return, while requests fail or a promise is broken. */
+export function RescueButton({ told, isSmall }: { told: Told; isSmall: boolean }) {
+  const isBroken = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
+  const wide = useMedia(WIDE);
+  if (!isBroken && !OUTAGES.includes(told.rule)) return null;
+  return (
+    <Button
+      className={styles.small}
+      aria-label="Too late? The point of no return"
+      title="The point of no return: what would have saved it, and until when"
+      onClick={() => {
+        openBreaking('rescue');
+      }}
+    >
+      {isSmall || !wide ? <LifeBuoy size={18} aria-hidden="true" /> : 'Too late?'}
+    </Button>
+  );
+}

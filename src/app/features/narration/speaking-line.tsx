@@ -1,0 +1,154 @@
+import { Undo2 } from 'lucide-react';
+import { useEffect, type ReactNode } from 'react';
+import type { Told } from '../../../protocol/messages';
+import { labEntries } from '../../../labs/index';
+import { OWN_LAB } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { BeatButton } from '../beats/beat-button';
+import { BeatSteps } from '../beats/beat-steps';
+import { useBeatPlace, useInvitation } from '../../state/beats/store';
+import { isOnScreen } from '../../state/resilience/on-screen';
+import { useOpenedRun } from '../../state/resilience/opened';
+import { ActionButtons } from '../../diagram/canvas/action-buttons';
+import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { ShowMe } from '../guide/show-me';
+import { part } from '../../state/loading/part';
+import { useHistory } from '../../state/run/history';
+import { undo } from '../../state/run/log-changes';
+import { healRefusal } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import { askWhy } from '../../state/why/ask-why';
+import { BreakButton } from './break-button';
+import { CureButton } from './cure-button';
+import { followLine, useHeldLine } from './held-line';
+import { lossesIn } from '../../state/pointed';
+import { RescueButton } from './rescue-button';
+import styles from './speaking-line.module.css';
+import { StepByStepButton, StepThroughButton } from './step-buttons';
+import { StepLine } from './step-line';
+import { Words } from './words';
+
+const OwnInvitation = part('The line', async () => (await import('./invitation')).OwnInvitation, {
+  waiting: null,
+});
+
+/** One to two sentences: what this is and what to break first, and then what followed from what was done last. */
+export function SpeakingLine() {
+  useEffect(followLine, []);
+  const told = useHeldLine(({ held }) => held?.told ?? null);
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const selection = useLab((state) => state.selection);
+  const step = useLab((state) => state.step);
+  // The moment of a link has a line of its own.
+  const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
+  return (
+    <section className={styles.line} aria-label="What happens">
+      {step ? <StepLine step={step} /> : told ? <Telling told={told} /> : !isReplaying && <Invitation />}
+      {!isAtThing && selection && selection.kind !== 'message' && (
+        <div className={styles.actions}>
+          <b className={styles.whose}>
+            {selection.kind === 'node' ? selection.id : `${selection.from} ↔ ${selection.to}`}
+          </b>
+          <ActionButtons about={selection} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Invitation() {
+  const lab = useLab((state) => state.lab);
+  const summary = useLab((state) => labEntries.find(({ id }) => id === state.labId)?.summary ?? '');
+  const hasArrived = useShare((share) => share.hasArrived);
+  const isOwn = useShare(({ home }) => home?.id === OWN_LAB || home?.lab !== lab);
+  const isLoading = useLab(({ missing }) => !hasArrived && !missing);
+  const invitation = useInvitation();
+  const { isOffered } = useBeatPlace();
+  const opened = useOpenedRun((state) => state.opened);
+  const isPrepared = useLab((state) => opened !== null && isOnScreen(state));
+  // Another fault would make it another run than the one that was asked for.
+  if (isPrepared) return <p className={styles.words}>This is just before it goes wrong.</p>;
+  if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
+  return (
+    <>
+      <p className={styles.words}>
+        {invitation ? (
+          <>
+            {invitation.is} <span className={styles.try}>{invitation.try}</span>
+          </>
+        ) : lab && isOwn ? (
+          <OwnInvitation />
+        ) : (
+          summary
+        )}
+      </p>
+      <Buttons>
+        <ShowMe />
+        <StepByStepButton />
+        {isOffered ? <BeatButton /> : <BreakButton isFirst />}
+      </Buttons>
+    </>
+  );
+}
+
+function Telling({ told }: { told: Told }) {
+  const last = useHistory(({ past }) => past.at(-1)?.words);
+  const isHealed = useLab((state) => healRefusal(state) !== null);
+  // The line of a beat names the beat, so the deed is that of the run's own line.
+  const ofRun = useLab((state) => (told.rule === 'beat' ? state.told : told));
+  const isSelecting = useLab(({ selection }) => selection !== null);
+  const { isOffered, staged } = useBeatPlace();
+  // A beat asks about its own harm. A beat without a trouble has nothing to ask about.
+  const why = staged ? staged.now.inputs.length > 0 && (() => void askWhy(null)) : ofRun && whyOf(ofRun);
+  return (
+    <>
+      <p className={styles.words}>
+        <Words parts={told.parts} isBad={told.tone === 'bad'} />
+      </p>
+      <Buttons>
+        {isOffered && !isHealed && !staged && <CureButton isMain={false} />}
+        {last !== undefined && (
+          <Button
+            onClick={() => void undo()}
+            title={`Undo ${last}`}
+            aria-label="Undo"
+            className={classes(isOffered && styles.small)}
+          >
+            <Undo2 size={16} aria-hidden="true" /> {!isOffered && 'Undo'}
+          </Button>
+        )}
+        {why && (
+          <Button className={styles.why} onClick={why}>
+            Why?
+          </Button>
+        )}
+        {ofRun && <RescueButton told={ofRun} isSmall={isOffered || isSelecting} />}
+        {ofRun && <StepThroughButton input={ofRun.aboutInput} />}
+        {isOffered ? <BeatButton /> : isHealed ? <BreakButton /> : <CureButton />}
+      </Buttons>
+    </>
+  );
+}
+
+/** The buttons of the line, below the steps of the beats. */
+function Buttons({ children }: { children: ReactNode }) {
+  return (
+    <div className={styles.side}>
+      <BeatSteps />
+      <div className={styles.buttons}>{children}</div>
+    </div>
+  );
+}
+
+/** The question that belongs to the line: about its event, else about one of its lost requests, else about its first node. */
+function whyOf({ parts, tone }: Told): (() => void) | null {
+  const links = parts.flatMap(({ link }) => (link ? [link] : []));
+  const event = links.find((link) => 'event' in link);
+  if (event) return () => void askWhy({ about: 'event', event: event.event });
+  const requests = links.find((link) => 'asked' in link);
+  if (requests && tone !== 'good') return () => void askWhy(lossesIn(requests));
+  const node = links.find((link) => 'node' in link);
+  return node ? () => void askWhy({ about: 'node', node: node.node }) : null;
+}

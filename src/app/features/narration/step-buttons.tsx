@@ -1,0 +1,45 @@
+/** The two ways into stepping: after a fault, and before any. */
+import { StepForward } from 'lucide-react';
+import { Button } from '../../../ui/button';
+import { controller } from '../../state/run/controller';
+import { hasProtocol, stepThrough, takeStep } from '../../state/run/steps';
+import { select, useLab } from '../../state/run/store';
+import styles from './speaking-line.module.css';
+
+/** Goes back to where the system notices the newest fault, or its end, and pauses there. */
+export function StepThroughButton({ input }: { input: string }) {
+  const atUs = useLab((state) => {
+    const deed = state.log?.branches
+      .find(({ id }) => id === state.log?.current)
+      ?.inputs.find(({ id }) => id === input);
+    if (!deed || !hasProtocol(state)) return null;
+    const endUs = state.clips.find((clip) => clip.input.id === input)?.endsAtUs ?? Infinity;
+    return endUs <= state.position.us ? endUs : deed.atUs;
+  });
+  if (atUs === null) return null;
+  return (
+    <Button
+      className={styles.stays}
+      onClick={() => {
+        select(null);
+        void stepThrough(atUs);
+      }}
+    >
+      <StepForward size={16} aria-hidden="true" /> Step through it
+    </Button>
+  );
+}
+
+/** Goes to the first step of a protocol. At the start of the run it is seen whole, and no other case is in the way. */
+export function StepByStepButton() {
+  // A breaker has no steps while nothing is broken, so a lab's own `hasProtocol` does not count.
+  if (!useLab(({ opened }) => opened?.hasProtocol)) return null;
+  return (
+    <Button
+      title="From the start of the run, one step at a time"
+      onClick={() => void controller.seek(0).then(() => takeStep('step'))}
+    >
+      <StepForward size={16} aria-hidden="true" /> Step by step
+    </Button>
+  );
+}

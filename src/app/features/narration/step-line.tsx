@@ -1,0 +1,65 @@
+import { Play, StepForward } from 'lucide-react';
+import { Button } from '../../../ui/button';
+import { formatSpan } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { takeStep } from '../../state/run/steps';
+import type { Step } from '../../state/run/store';
+import { askWhy } from '../../state/why/ask-why';
+import line from './speaking-line.module.css';
+import styles from './step-line.module.css';
+import { Words } from './words';
+
+/** In the place of the line: what a step did, what comes next, and the button that takes the next step. */
+export function StepLine({ step }: { step: Step }) {
+  return (
+    <>
+      <StepWords step={step} />
+      <div className={line.buttons}>
+        {step.event > 0 && (
+          <Button className={line.why} onClick={() => void askWhy({ about: 'event', event: step.event })}>
+            Why?
+          </Button>
+        )}
+        <Button
+          onClick={() => {
+            controller.play();
+          }}
+        >
+          <Play size={16} aria-hidden="true" /> Play on
+        </Button>
+        <StepButton step={step} className={line.break} />
+      </div>
+    </>
+  );
+}
+
+/** A shorter wait is not worth its words. */
+const LEAST_WAIT_US = 1_000;
+
+export function StepWords({ step: { parts, next, at } }: { step: Step }) {
+  const waitUs = next ? next.atUs - at.us : 0;
+  return (
+    <div className={styles.step} aria-live="polite">
+      <p className={styles.did}>
+        <Words parts={parts} />
+      </p>
+      {next && (
+        <p className={styles.next}>
+          <b>Next</b> <Words parts={next.parts} />
+          {next.letter || waitUs < LEAST_WAIT_US ? '.' : `, in ${formatSpan(waitUs)}.`}
+        </p>
+      )}
+      {!next && <p className={styles.next}>Nothing more will change, until you do something.</p>}
+    </div>
+  );
+}
+
+/** Takes the step that the line announces. */
+export function StepButton({ step: { next, size }, className }: { step: Step; className?: string }) {
+  if (!next) return null;
+  return (
+    <Button className={className} onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}>
+      <StepForward size={16} aria-hidden="true" /> {next.letter ? 'Deliver it' : 'Let time pass'}
+    </Button>
+  );
+}

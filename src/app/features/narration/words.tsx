@@ -1,0 +1,49 @@
+import type { ToldPart } from '../../../protocol/messages';
+import { classes } from '../../../ui/classes';
+import { select, useLab } from '../../state/run/store';
+import { askWhy } from '../../state/why/ask-why';
+import { withKeyNames } from './key-names';
+import { lossesIn, pointing } from '../../state/pointed';
+import styles from './speaking-line.module.css';
+
+/** Sentences whose names are links. @param isBad lost requests are named in the colour of harm */
+export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; isBad?: boolean }) {
+  return parts.map((part, i) => <Part key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
+}
+
+/** A punctuation mark stays in the line of the name before it. */
+const MARK = /^[.,:;]/;
+
+function Part({ part, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
+  const { link, mark } = part;
+  const keys = useLab(({ lab }) => lab?.names?.keys);
+  const text = withKeyNames(part.text, keys);
+  if (mark)
+    return (
+      <span className={styles.whole}>
+        <b className={styles.number} data-mark={mark}>
+          {text}
+        </b>
+        {next?.text.match(MARK)}
+      </span>
+    );
+  if (!link) return text.replace(MARK, '');
+  const isLoss = 'asked' in link;
+  const go = (): void => {
+    if ('node' in link) select({ kind: 'node', id: link.node });
+    else void askWhy(isLoss ? lossesIn(link) : { about: 'event', event: link.event });
+  };
+  return (
+    <span className={styles.whole}>
+      <button
+        type="button"
+        className={classes(styles.ref, isLoss && isBad && styles.bad)}
+        onClick={go}
+        {...pointing(link)}
+      >
+        {text}
+      </button>
+      {next?.text.match(MARK)}
+    </span>
+  );
+}

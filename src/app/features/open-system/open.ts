@@ -1,0 +1,39 @@
+/** The ways from a lab to an own system. */
+import { afterJoins } from '../../../builder/after-joins';
+import { loadLab } from '../../../labs/index';
+import { currentBranch } from '../../../run/history/log';
+import { hasNodesOf } from '../../../scenario/fitted';
+import type { Moment } from '../../../scenario/moment';
+import { LIMITS } from '../../../scenario/schema';
+import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { controller } from '../../state/run/controller';
+import { knobsNow, useLab } from '../../state/run/store';
+import { labTitle } from '../share/title';
+import { openSystem } from '../../state/own-system';
+
+export function copyTitle(title: string): string {
+  return `Copy of ${title}`.slice(0, LIMITS.titleLength);
+}
+
+/** Opens the lab on screen in the builder, with its knobs as they are now. */
+export async function editCopy(): Promise<void> {
+  const state = useLab.getState();
+  const scenario = await controller.ask('scenario', { knobs: knobsNow(state) });
+  const title = copyTitle(labTitle(state.labId));
+  if (scenario) openSystem({ ...scenario, title, copyOf: state.labId }, { isEditing: true });
+}
+
+/** A scenario that has all the nodes of the lab in which it was opened is a copy of that lab. */
+export async function withOriginal(scenario: Scenario, labId: string): Promise<Scenario> {
+  const lab = await loadLab(labId);
+  return lab && hasNodesOf(lab.scenario, scenario) ? { copyOf: labId, ...scenario } : scenario;
+}
+
+/** Opens a moment that holds its scenario. Earlier versions saved it under the lab that it was dropped on. */
+export async function openOwnMoment(moment: Moment, name: string, isLinked = false): Promise<void> {
+  if (!moment.scenario) return;
+  const scenario = await withOriginal(moment.scenario, moment.lab);
+  const brought = { moment: { ...moment, lab: OWN_LAB, scenario }, name };
+  const drawn = afterJoins(scenario, currentBranch(moment.log).inputs);
+  openSystem(drawn, { from: { scenario, brought }, isLinked });
+}

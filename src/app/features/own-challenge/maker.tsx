@@ -1,0 +1,261 @@
+import { useEffect, useMemo, useState } from 'react';
+import { Link } from 'wouter';
+import { designOf } from '../../../challenges/design';
+import { checkChallenge, writeChallenge } from '../../../challenges/file';
+import { draftOf, fitted, isRepeatable, targetsOf, type Made } from '../../../challenges/make';
+import { challengePath } from '../../../challenges/result';
+import { SEEDS, type Challenge } from '../../../challenges/types';
+import { reasonsOf, verdictWords } from '../../../challenges/words';
+import { afterJoins, joinEdits } from '../../../builder/after-joins';
+import { cardsOf } from '../../../builder/cards';
+import { PALETTE } from '../../../builder/palette';
+import { currentBranch } from '../../../run/history/log';
+import { nameFor } from '../../../scenario/file-names';
+import type { Scenario } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { Dialog } from '../../../ui/dialog';
+import { kinds } from '../../state/kinds';
+import { closeDialogs } from '../../state/dialogs';
+import { saveBlob } from '../../../ui/save-file';
+import { CopyButton } from '../guide/copy-button';
+import styles from '../guide/dialogs.module.css';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { LINK_CHARS } from '../share/link';
+import { useVerdict } from '../../state/run/judge-challenge';
+import { useLink } from '../share/use-link';
+
+/** The first targets come from so many runs. */
+const FIRST_SEEDS = 4;
+
+async function runOnScreen(): Promise<Made | null> {
+  const { spec, log, position } = useLab.getState();
+  const scenario = spec && (await controller.ask('scenario', { knobs: spec.knobs }));
+  if (!scenario || !log) return null;
+  const { inputs } = currentBranch(log);
+  const edits = joinEdits(scenario, inputs);
+  return {
+    scenario: afterJoins(scenario, inputs),
+    inputs: inputs.filter((one) => !one.muted && !edits.includes(one)),
+    atUs: position.us,
+  };
+}
+
+/** The dialog that makes a challenge of the run on screen. */
+export function ChallengeMaker() {
+  const [made, setMade] = useState<Made | null>(null);
+  useEffect(() => {
+    void runOnScreen().then(setMade);
+  }, []);
+  const draft = useMemo(() => made && draftOf(kinds, made), [made]);
+  const hasClients = made && cardsOf(made.scenario).some(({ part }) => part?.rank === 0);
+  const { verdict, isDone, failure } = useVerdict(
+    hasClients ? draft : null,
+    made?.scenario ?? null,
+    FIRST_SEEDS,
+  );
+  const first = useMemo(() => draft && verdict && isDone && fitted(draft, verdict), [draft, verdict, isDone]);
+  const problem =
+    hasClients === false
+      ? 'A challenge needs the Clients of the builder, and this system has none. Start from a system that you have drawn.'
+      : (failure ?? verdict?.problems[0]);
+  return (
+    <Dialog title="Make a challenge of this" onClose={closeDialogs}>
+      {made && first && !problem ? (
+        <Form made={made} first={first} />
+      ) : (
+        <p role="status">{problem ?? 'Measuring your system…'}</p>
+      )}
+    </Dialog>
+  );
+}
+
+const toggled = (all: readonly string[], one: string): string[] =>
+  all.includes(one) ? all.filter((other) => other !== one) : [...all, one];
+
+function Tick({
+  children,
+  ...box
+}: {
+  children: string;
+  checked: boolean;
+  disabled?: boolean;
+  onChange: () => void;
+}) {
+  return (
+    <label className={styles.check}>
+      <input type="checkbox" {...box} /> {children}
+    </label>
+  );
+}
+
+function Form({ made, first }: { made: Made; first: Challenge }) {
+  const [words, setWords] = useState({ title: first.title, brief: first.brief, hints: '', next: '' });
+  const [limits, setLimits] = useState({
+    answered: String(first.targets[0]?.atLeast),
+    ms: String(first.targets[1]?.atMost),
+    budget: String(first.budget),
+  });
+  const [wished, setWished] = useState<string[]>([]);
+  const [offers, setOffers] = useState(first.offers);
+  const [showsReference, setShowsReference] = useState(true);
+  const task = useMemo(
+    (): Challenge => ({
+      ...draftOf(kinds, made, wished),
+      rules: first.rules,
+      offers,
+      budget: Number(limits.budget),
+      targets: targetsOf(Number(limits.answered), Number(limits.ms)),
+    }),
+    [made, first, wished, offers, limits],
+  );
+  const whole = useMemo(
+    () => ({
+      ...task,
+      ...words,
+      hints: words.hints.split('\n').filter((line) => line.trim()),
+      reference: showsReference ? task.reference : undefined,
+    }),
+    [task, words, showsReference],
+  );
+  const text = (name: keyof typeof words, label: string, Field: 'input' | 'textarea') => (
+    <label>
+      {label}
+      <Field
+        value={words[name]}
+        onChange={({ target }) => {
+          setWords({ ...words, [name]: target.value });
+        }}
+      />
+    </label>
+  );
+  const number = (name: keyof typeof limits, label: string) => (
+    <label className={styles.check}>
+      <input
+        type="number"
+        min={0}
+        step="any"
+        value={limits[name]}
+        onChange={({ target }) => {
+          setLimits({ ...limits, [name]: target.value });
+        }}
+      />{' '}
+      {label}
+    </label>
+  );
+  return (
+    <div className={styles.parts}>
+      {text('title', 'Title', 'input')}
+      {text('brief', 'Task', 'textarea')}
+      <p>
+        <b>Trial of {task.untilSec} s:</b> {task.trials[0]?.title}. Links take 20 ms from clients, and 1 ms
+        inside.
+        {!made.inputs.every(isRepeatable) && ' What you did to single messages is left out.'}
+      </p>
+      {number('answered', '% answered, at least')}
+      {number('ms', 'ms for 95 % of the answers, at most')}
+      {number('budget', '€ a month, at most')}
+      <div className={styles.buttons} role="group" aria-label="Given parts">
+        <b>Given:</b>
+        {cardsOf(made.scenario).map(({ name }) => (
+          <Tick
+            key={name}
+            checked={name in task.given}
+            disabled={name in task.given && !wished.includes(name)}
+            onChange={() => {
+              setWished(toggled(wished, name));
+            }}
+          >
+            {name}
+          </Tick>
+        ))}
+      </div>
+      <details>
+        <summary>Parts on offer, hints and the reference</summary>
+        <div className={styles.parts}>
+          <div className={styles.pair} role="group" aria-label="Parts on offer">
+            {PALETTE.filter(({ family, rank, id }) => family && rank > 0 && id !== 'partner').map(
+              ({ id, title }) => (
+                <Tick
+                  key={id}
+                  checked={offers.includes(id)}
+                  onChange={() => {
+                    setOffers(toggled(offers, id));
+                  }}
+                >
+                  {title}
+                </Tick>
+              ),
+            )}
+          </div>
+          {text('hints', 'Hints, one on each line', 'textarea')}
+          {text('next', 'A question for afterwards', 'input')}
+          <Tick
+            checked={showsReference}
+            onChange={() => {
+              setShowsReference(!showsReference);
+            }}
+          >
+            Include my system as the reference. Students can find it, so leave it out of an exam.
+          </Tick>
+        </div>
+      </details>
+      <Sending task={task} whole={whole} design={made.scenario} />
+    </div>
+  );
+}
+
+/** @param task the challenge without its words, which change no verdict */
+function Sending({ task, whole, design }: { task: Challenge; whole: Challenge; design: Scenario }) {
+  const checked = useMemo(() => checkChallenge(writeChallenge(whole)), [whole]);
+  const link = useLink(useMemo(() => (checked.ok ? challengePath(checked.value) : null), [checked]));
+  const { verdict, isDone, failure } = useVerdict(task, design, SEEDS);
+  const start = useMemo(() => designOf(kinds, task), [task]);
+  const isTrivial =
+    useVerdict(task, start.ok ? start.value : null, FIRST_SEEDS).verdict?.held === FIRST_SEEDS;
+  const refusal = checked.ok ? (link ? null : 'One moment.') : checked.problem;
+  const says =
+    verdict && isDone
+      ? [
+          'Your own system was checked.',
+          verdictWords(verdict),
+          ...(verdict.passes ? [] : reasonsOf(task, verdict)),
+        ].join(' ')
+      : 'Checking your own system…';
+  const save = (): void => {
+    const text = `${JSON.stringify(writeChallenge(whole), null, 2)}\n`;
+    saveBlob(
+      new Blob([text], { type: 'application/json' }),
+      `${nameFor(whole.title) || 'own'}.challenge.json`,
+    );
+  };
+  return (
+    <div className={classes(styles.sending, styles.stuck)}>
+      <p role="status" className={classes((!checked.ok || (isDone && !verdict?.passes)) && styles.problem)}>
+        {checked.ok ? (failure ?? says) : checked.problem}
+      </p>
+      {isTrivial && (
+        <p role="alert" className={styles.problem}>
+          The given parts meet these targets as they are, so students have nothing to do. Tighten the targets,
+          or give fewer parts.
+        </p>
+      )}
+      <div className={styles.buttons}>
+        <CopyButton look="primary" refusal={refusal} text={link ?? ''}>
+          Copy link
+        </CopyButton>
+        <Button refusal={refusal} onClick={save}>
+          Save as a file
+        </Button>
+        <Button refusal={refusal} onClick={() => window.open(link ?? '', '_blank', 'noopener')}>
+          Try it in a new tab
+        </Button>
+      </div>
+      <p className={styles.hint}>
+        {(link?.length ?? 0) > LINK_CHARS && 'Many programs cut a link of this length: send the file. '}
+        Each student sends you a link back. Paste them all into <Link href="/class">Results of a class</Link>.
+      </p>
+    </div>
+  );
+}

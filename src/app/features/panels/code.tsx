@@ -1,0 +1,113 @@
+import { Check, Copy, WrapText } from 'lucide-react';
+import { useId, useState } from 'react';
+import type { CodeFile, CodeLine } from '../../../scenario/story';
+import { IconButton } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { Missing } from '../../state/loading/missing';
+import { NONE, useLab } from '../../state/run/store';
+import { useCopy } from '../share/use-copy';
+import styles from './code.module.css';
+import panels from './panels.module.css';
+import { useLoaded } from './use-loaded';
+
+const sources = import.meta.glob<readonly CodeFile[]>('../../../labs/*/lab.ts', {
+  query: '?code',
+  import: 'default',
+});
+
+async function loadCode(labId: string): Promise<readonly CodeFile[]> {
+  return (await sources[`../../../labs/${labId}/lab.ts`]?.()) ?? NONE;
+}
+
+/** Shows the source code of the pattern. The simulation runs the same code. */
+export function Code() {
+  const labId = useLab((state) => state.labId);
+  const code = useLoaded(labId, loadCode);
+  const [chosen, setChosen] = useState('');
+  const id = useId();
+  if (code.state === 'loading') return <p className={panels.loading}>Loading…</p>;
+  if (code.state === 'failed') {
+    return <Missing what="The source" error={code.error} again={code.again} />;
+  }
+  const files = code.value;
+  const shown = files.find(({ file }) => file === chosen) ?? files[0];
+  if (!shown) return <p className={panels.loading}>This lab names no source files.</p>;
+  return (
+    <div className={styles.code}>
+      <div className={styles.head}>
+        <label htmlFor={id} className="visually-hidden">
+          Source file
+        </label>
+        <select
+          id={id}
+          className={styles.select}
+          value={shown.file}
+          onChange={(event) => {
+            setChosen(event.target.value);
+          }}
+        >
+          {files.map(({ title, file }) => (
+            <option key={file} value={file}>
+              {title}
+            </option>
+          ))}
+        </select>
+      </div>
+      <Source key={shown.file} {...shown} />
+    </div>
+  );
+}
+
+function Source({ file, lines }: CodeFile) {
+  const [wrapped, setWrapped] = useState(false);
+  const { copy, copied, byHand } = useCopy();
+  return (
+    <>
+      <div className={styles.bar}>
+        <span className={styles.path}>src/{file}</span>
+        <IconButton
+          label={wrapped ? 'Do not wrap long lines' : 'Wrap long lines'}
+          look="ghost"
+          size="small"
+          aria-pressed={wrapped}
+          icon={<WrapText size={14} />}
+          onClick={() => {
+            setWrapped(!wrapped);
+          }}
+        />
+        <IconButton
+          label={copied === null ? 'Copy the file' : 'Copied'}
+          look="ghost"
+          size="small"
+          icon={copied === null ? <Copy size={14} /> : <Check size={14} />}
+          onClick={() => {
+            copy(lines.map(textOf).join('\n'));
+          }}
+        />
+      </div>
+      {byHand && <div className={styles.bar}>{byHand}</div>}
+      <div className={styles.scroll} role="region" aria-label={`Source of ${file}`} tabIndex={0}>
+        <pre className={classes(styles.source, wrapped && styles.wrapped)}>
+          {lines.map((pieces, index) => (
+            <code key={index}>
+              {pieces.map((piece, at) =>
+                typeof piece === 'string' ? (
+                  piece
+                ) : (
+                  <span key={at} style={{ color: `var(--code-${piece[1]})` }}>
+                    {piece[0]}
+                  </span>
+                ),
+              )}
+              {'\n'}
+            </code>
+          ))}
+        </pre>
+      </div>
+    </>
+  );
+}
+
+function textOf(line: CodeLine): string {
+  return line.map((piece) => (typeof piece === 'string' ? piece : piece[0])).join('');
+}

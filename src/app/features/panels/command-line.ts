@@ -1,0 +1,20 @@
+import type { RunSummary } from '../../../protocol/messages';
+import { recordingName } from '../../../scenario/recording';
+import { quoted } from '../../../scenario/words';
+
+/** The command that starts the simulator. The installed package has its own command. */
+const COMMAND = import.meta.env.MODE === 'package' ? 'npx faultline' : 'node src/tools/sim.mjs';
+
+/** The command for a run with its own scenario, after it has been saved as a recording. */
+export function recordingCommand({ lab, untilUs }: Pick<RunSummary, 'lab' | 'untilUs'>): string {
+  return `${COMMAND} run ${recordingName({ lab, us: untilUs })}`;
+}
+
+/** The command that repeats exactly this run. */
+export function commandLine({ lab, seed, untilUs, knobs, inputs }: RunSummary): string {
+  const words = [COMMAND, 'run', lab, `--seed ${seed}`, `--until ${untilUs}us`];
+  for (const [knob, value] of Object.entries(knobs))
+    words.push(`--set ${quoted(`${knob}=${String(value)}`)}`);
+  for (const input of inputs) words.push(`--input ${quoted(input)}`);
+  return words.join(' ');
+}

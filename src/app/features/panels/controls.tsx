@@ -1,0 +1,115 @@
+import { useMemo } from 'react';
+import { OWN_LAB, type LabKnob } from '../../../scenario/types';
+import { mainKnobs } from '../../../scenario/main-knobs';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { useGuide } from '../../state/guide';
+import { part } from '../../state/loading/part';
+import { startWith } from '../../state/run/baseline';
+import { knobsNow, partsOf, useLab } from '../../state/run/store';
+import { Knob } from './knob';
+import { useKnobList } from './knob-list';
+import { knobSpec, LATENCY_KNOB } from '../../state/run/knob-spec';
+import styles from './panels.module.css';
+
+const GoalKnobs = part('The knobs', async () => (await import('../guide/goal-knobs')).GoalKnobs);
+
+/** While a guide waits for a try at its goal, the knobs are those of the try. */
+export function Controls() {
+  const hasGoal = useGuide(
+    ({ guide, index, phase }) => phase === 'standing' && guide?.stops[index]?.goal !== undefined,
+  );
+  return hasGoal ? (
+    <div className={styles.body}>
+      <GoalKnobs />
+    </div>
+  ) : (
+    <LabKnobs />
+  );
+}
+
+/** The knobs that matter most; all others are one click away. */
+function LabKnobs() {
+  const lab = useLab((state) => state.lab);
+  const opened = useLab((state) => state.opened);
+  const changed = useLab((state) => Object.keys(knobsNow(state)).length > 0);
+  const isWhole = useKnobList((list) => list.isWhole);
+  const main = useMemo(() => (lab ? mainKnobs(lab) : []), [lab]);
+  if (!lab || !opened) return <p className={styles.loading}>Loading…</p>;
+  const rest = lab.knobs.length + 1 - main.length;
+  return (
+    <div className={styles.body}>
+      {isWhole ? (
+        <AllKnobs knobs={lab.knobs} />
+      ) : (
+        <section className={classes(styles.section, styles.knobs)}>
+          {main.map((knob) => (
+            <Knob key={knob.target} knob={withPart(knob)} />
+          ))}
+        </section>
+      )}
+      {rest > 0 && (
+        <Button
+          aria-expanded={isWhole}
+          onClick={() => {
+            useKnobList.setState({ isWhole: !isWhole, search: '' });
+          }}
+        >
+          {isWhole ? 'Only the main knobs' : `All ${lab.knobs.length + 1} knobs`}
+        </Button>
+      )}
+      {changed && <Button onClick={() => void startWith({})}>Back to the lab’s own settings</Button>}
+    </div>
+  );
+}
+
+/** The main knobs have no headings. Where the heading is the name of a part, the title takes it. */
+function withPart(knob: LabKnob): LabKnob {
+  const title = knobSpec(useLab.getState(), knob)?.title;
+  const [name] = partsOf(knob.target);
+  const isOwn = useLab.getState().labId === OWN_LAB && knob.section === name;
+  return isOwn && title !== undefined ? { ...knob, title: `${name}: ${title}` } : knob;
+}
+
+function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {
+  const search = useKnobList((list) => list.search);
+  const sections = new Map<string, LabKnob[]>();
+  for (const knob of [...knobs, { target: LATENCY_KNOB, section: 'Links' }]) {
+    if (!matches(knob, search)) continue;
+    const name = knob.section ?? '';
+    sections.set(name, [...(sections.get(name) ?? []), knob]);
+  }
+  return (
+    <>
+      <input
+        type="search"
+        className={styles.search}
+        placeholder="Search knobs"
+        aria-label="Search knobs"
+        value={search}
+        onChange={(event) => {
+          useKnobList.setState({ search: event.target.value });
+        }}
+      />
+      {[...sections].map(([name, members]) => (
+        <section key={name} className={classes(styles.section, styles.knobs)}>
+          {name !== '' && <h3>{name}</h3>}
+          {members.map((knob) => (
+            <Knob key={knob.target} knob={knob} />
+          ))}
+        </section>
+      ))}
+      {sections.size === 0 && <p className={styles.empty}>No knob matches “{search}”.</p>}
+    </>
+  );
+}
+
+/** Every word of the search is in the title, the help, the heading or the name of the knob. */
+function matches(knob: LabKnob, search: string): boolean {
+  const spec = knobSpec(useLab.getState(), knob);
+  const text = [knob.target, knob.title, knob.section, spec?.title, spec?.help].join(' ').toLowerCase();
+  return search
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word));
+}

@@ -1,0 +1,96 @@
+/** The loaded rows of the log: those that are shown, and those that wait while the user reads. Pure. */
+import type { TraceRow } from '../../../protocol/messages';
+
+/** The number of rows per request. */
+export const PAGE = 80;
+/** The number of rows that are kept while the user has not scrolled. */
+const LIVE_KEPT = 240;
+
+export interface LogRows {
+  /** The visible rows, newest first and without a gap. */
+  shown: readonly TraceRow[];
+  /** Newer rows that wait until the user returns to the top. */
+  waiting: readonly TraceRow[];
+  /** Rows are missing between the waiting and the visible ones, because too many came at once. */
+  gap: boolean;
+  /** The rows of all events up to this number have been requested. */
+  upTo: number;
+  /** The trace has no older rows. */
+  ended: boolean;
+}
+
+export const NO_ROWS: LogRows = { shown: [], waiting: [], gap: false, upTo: -1, ended: true };
+
+/** The first rows of an empty log. */
+export function firstRows(rows: readonly TraceRow[], upTo: number): LogRows {
+  return { shown: rows, waiting: [], gap: false, upTo: newest(rows, upTo), ended: rows.length < PAGE };
+}
+
+/**
+ * Adds rows of events after `upTo`.
+ * @param reading whether the new rows must wait, because the user reads
+ */
+export function withNewer(log: LogRows, rows: readonly TraceRow[], upTo: number, reading: boolean): LogRows {
+  const overflow = rows.length >= PAGE;
+  const waiting = overflow ? rows : [...rows, ...log.waiting];
+  const held = { ...log, waiting, gap: log.gap || overflow, upTo: newest(rows, upTo) };
+  return reading ? held : withWaiting(held);
+}
+
+/** Shows the waiting rows when the user has returned to the top. */
+export function withWaiting(log: LogRows): LogRows {
+  const { waiting, gap } = log;
+  if (waiting.length === 0) return log;
+  if (gap) return { ...log, shown: waiting, waiting: [], gap: false, ended: false };
+  const shown = [...waiting, ...log.shown];
+  const cut = shown.length > LIVE_KEPT;
+  return {
+    ...log,
+    shown: cut ? shown.slice(0, LIVE_KEPT) : shown,
+    waiting: [],
+    ended: log.ended && !cut,
+  };
+}
+
+/** Removes the waiting rows. The run has gone back, so they belong to the future. */
+export function withoutWaiting(log: LogRows): LogRows {
+  return { ...log, waiting: [], gap: false, upTo: newest(log.shown, -1) };
+}
+
+/** Adds older rows. */
+export function withOlder(log: LogRows, rows: readonly TraceRow[]): LogRows {
+  return { ...log, shown: [...log.shown, ...rows], ended: rows.length < PAGE };
+}
+
+/** Tells whether the loaded rows include the position of a run after this number of events. */
+export function reaches(log: LogRows, events: number): boolean {
+  const oldest = log.shown[log.shown.length - 1];
+  return events <= log.upTo && (log.ended || (oldest !== undefined && oldest.event <= events));
+}
+
+/** The number of waiting rows in words; empty for none. */
+export function waitingWords({ waiting, gap }: LogRows): string {
+  if (waiting.length === 0) return '';
+  return gap ? `${PAGE}+ newer` : `${waiting.length} newer`;
+}
+
+/**
+ * The rows with keys that do not change when other rows are added or removed. A key is the number of the event and
+ * the position within it.
+ */
+export function withKeys(rows: readonly TraceRow[]): { row: TraceRow; key: string }[] {
+  const seen = new Map<number, number>();
+  return rows
+    .toReversed()
+    .map((row) => {
+      const place = seen.get(row.event) ?? 0;
+      seen.set(row.event, place + 1);
+      return { row, key: `${row.event}.${place}` };
+    })
+    .reverse();
+}
+
+/** The number of the newest known event. */
+export function newest(rows: readonly TraceRow[], upTo: number): number {
+  return Math.max(upTo, rows[0]?.event ?? upTo);
+}

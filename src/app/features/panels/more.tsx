@@ -1,0 +1,232 @@
+import {
+  BookOpen,
+  ChartLine,
+  Code,
+  Command,
+  Keyboard,
+  Moon,
+  MessagesSquare,
+  Pencil,
+  ScrollText,
+  Search,
+  SearchCheck,
+  SlidersHorizontal,
+  Sun,
+  Waypoints,
+  Zap,
+} from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Button } from '../../../ui/button';
+import { Chip } from '../../../ui/chip';
+import { openBreaking, openHelp, openPalette, openTrouble } from '../../state/dialogs';
+import { shortcutOf } from '../../state/actions/keys';
+import { headlineWords } from '../../diagram/canvas/card-words';
+import { CompareDoor } from '../compare/compare-menu';
+import { formatNumber, formatSpeed, formatWithUnit } from '../../../ui/format';
+import { themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { isInLab } from '../share/title';
+import { editCopy } from '../open-system/edit-copy';
+import { showPanel, WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import { SPEED_STOPS } from '../timeline/speed';
+import type { ToolId } from '../../state/tools';
+import { showBeside } from '../../state/open-views';
+import { Door } from './door';
+import styles from './more.module.css';
+import { useInspection } from '../../state/run/use-inspection';
+
+/** Values of the selected node that are shown before all of them are asked for. */
+const VALUES = 5;
+
+/** The selected node in short, and the way to every further tool. */
+export function More() {
+  const selection = useLab((state) => state.selection);
+  const marks = useLab((state) => state.marks.length);
+  const outcomes = useLab((state) => state.lab?.outcomes?.length) ?? 0;
+  const isLab = useLab(isInLab);
+  const wide = useMedia(WIDE);
+  const spaceTime = useLab((state) => state.lab?.views.includes('space-time') === true);
+  return (
+    <div className={styles.more}>
+      {selection?.kind === 'node' ? (
+        <Selected id={selection.id} />
+      ) : (
+        <p className={styles.none}>Select a node in the picture: its values appear here.</p>
+      )}
+      <nav className={styles.doors} aria-label="Further tools">
+        {!wide && <NarrowDoors hasStory={isLab} />}
+        <Door
+          title="Break it for me"
+          icon={<Zap size={18} />}
+          onClick={() => {
+            openBreaking('report');
+          }}
+        >
+          find the weakest part
+        </Door>
+        <ToolDoor id="inspect" title="Inspect" icon={<Search size={18} />}>
+          all values, settings and actions
+        </ToolDoor>
+        {isLab && (
+          <ToolDoor id="code" title="Code" icon={<Code size={18} />}>
+            the algorithms that run here
+          </ToolDoor>
+        )}
+        <ToolDoor id="log" title="Log" icon={<ScrollText size={18} />}>
+          every event{marks > 0 && `; ${formatNumber(marks)} marked as important`}
+        </ToolDoor>
+        {spaceTime && (
+          <Door
+            title="Space-time"
+            icon={<Waypoints size={18} />}
+            onClick={() => {
+              showBeside('space-time');
+            }}
+          >
+            every message as a line
+          </Door>
+        )}
+        <CompareDoor />
+        <Door
+          title="Find a failure"
+          icon={<SearchCheck size={18} />}
+          onClick={() => {
+            openTrouble(null);
+          }}
+        >
+          {outcomes > 0
+            ? `${outcomes} ${outcomes === 1 ? 'outcome' : 'outcomes'} worth finding`
+            : 'search for a broken promise'}
+        </Door>
+        {isLab && (
+          <ToolDoor id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
+            answer a question, then run it
+          </ToolDoor>
+        )}
+        {isLab && (
+          <Door title="Edit a copy" icon={<Pencil size={18} />} onClick={editCopy}>
+            add and remove parts in the builder
+          </Door>
+        )}
+      </nav>
+      <Speed />
+      <PageButtons />
+    </div>
+  );
+}
+
+/** Tools that have buttons of their own on a wide screen. */
+function NarrowDoors({ hasStory }: { hasStory: boolean }) {
+  return (
+    <>
+      {hasStory && (
+        <ToolDoor id="story" title="Story" icon={<BookOpen size={18} />}>
+          what this system is, and what to try
+        </ToolDoor>
+      )}
+      <ToolDoor id="controls" title="Knobs" icon={<SlidersHorizontal size={18} />}>
+        change the system while it runs
+      </ToolDoor>
+      <ToolDoor id="charts" title="Charts" icon={<ChartLine size={18} />}>
+        every figure over time
+      </ToolDoor>
+    </>
+  );
+}
+
+interface ToolDoorProps {
+  id: ToolId;
+  title: string;
+  icon: ReactNode;
+  children: ReactNode;
+}
+
+function ToolDoor({ id, ...door }: ToolDoorProps) {
+  return (
+    <Door
+      {...door}
+      onClick={() => {
+        showPanel(id);
+      }}
+    />
+  );
+}
+
+function Selected({ id }: { id: string }) {
+  const details = useInspection(id);
+  const title = useLab((state) => state.opened?.nodes.find((node) => node.id === id)?.title);
+  const chip = useLab((state) => (state.faces[id]?.life === 'down' ? null : state.faces[id]?.chip));
+  if (!details) return <h3 className={styles.name}>{id}</h3>;
+  const { face, counters } = details;
+  const values = [
+    ...(face.life === 'up' ? [[face.headline.help, headlineWords(face)] as const] : []),
+    ...face.meters.map(({ label, text, unit }) => [label, formatWithUnit(text, unit)] as const),
+    ...counters.map(({ name, value }) => [name, formatNumber(value)] as const),
+  ];
+  return (
+    <section aria-label={id}>
+      <h3 className={styles.name}>
+        {id}
+        {chip && <Chip tone={chip.tone}>{chip.text}</Chip>}
+        <small>{title}</small>
+      </h3>
+      <dl className={styles.values}>
+        {values.slice(0, VALUES).map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+const STOPS = SPEED_STOPS.filter((stop) => [0.02, 0.1, 1, 10, 50].includes(stop));
+
+function Speed() {
+  const speed = useLab((state) => state.speed);
+  return (
+    <section className={styles.section}>
+      <h3>Speed</h3>
+      <div className={styles.speeds} role="group" aria-label="Simulated time per real time">
+        {STOPS.map((stop) => (
+          <button
+            key={stop}
+            type="button"
+            aria-pressed={stop === speed}
+            onClick={() => {
+              controller.setSpeed(stop);
+            }}
+          >
+            {formatSpeed(stop)}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function PageButtons() {
+  usePrefs((prefs) => prefs.theme);
+  const isTouch = useMedia('(pointer: coarse)');
+  const dark = themeInForce() === 'dark';
+  return (
+    <div className={styles.page}>
+      <Button look="ghost" onClick={openPalette} shortcut={shortcutOf('palette')}>
+        <Command size={15} aria-hidden="true" /> Commands
+      </Button>
+      {!isTouch && (
+        <Button look="ghost" onClick={openHelp} shortcut="?">
+          <Keyboard size={15} aria-hidden="true" /> Keys
+        </Button>
+      )}
+      <Button look="ghost" onClick={toggleTheme}>
+        {dark ? <Sun size={15} aria-hidden="true" /> : <Moon size={15} aria-hidden="true" />}
+        {dark ? 'Light theme' : 'Dark theme'}
+      </Button>
+    </div>
+  );
+}

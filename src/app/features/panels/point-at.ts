@@ -1,0 +1,78 @@
+/** The action of a live link in a story: it shows its target and highlights it for a moment. */
+import { flash } from '../../../ui/flash';
+import { isThere } from '../../state/run/nodes';
+import { select, notify, useLab } from '../../state/run/store';
+import { showCanvas, showPanel } from '../../state/sheet';
+import { mainKnobs } from '../../../scenario/main-knobs';
+import { useKnobList } from './knob-list';
+import { LATENCY_KNOB } from '../../state/run/knob-spec';
+
+const FRAMES_WAITED = 40;
+
+/** Calls back with an element as soon as it exists. If it does not appear, the user gets a message. */
+function whenThere(
+  selector: string,
+  found: (element: HTMLElement) => void,
+  missing: string,
+  left = FRAMES_WAITED,
+): void {
+  const element = document.querySelector<HTMLElement>(selector);
+  if (element) found(element);
+  else if (left === 0) notify(missing);
+  else {
+    requestAnimationFrame(() => {
+      // The time in which a panel loads its code does not count.
+      whenThere(selector, found, missing, document.querySelector('[data-loading]') ? left : left - 1);
+    });
+  }
+}
+
+function bringToView(element: HTMLElement): void {
+  element.scrollIntoView({ block: 'center', inline: 'nearest' });
+  flash(element);
+}
+
+/** Selects a node and highlights it on the canvas. */
+export function pointAtNode(id: string): void {
+  if (!isThere(useLab.getState(), id)) {
+    notify(`${id} is not there now.`);
+    return;
+  }
+  showCanvas();
+  select({ kind: 'node', id });
+  whenThere(
+    `:is(.react-flow__node, [data-node])[data-id="${CSS.escape(id)}"]`,
+    flash,
+    `The topology with ${id} is not shown now.`,
+  );
+}
+
+/** Scrolls to a chart and highlights it. */
+export function pointAtChart(id: string): void {
+  showPanel('charts');
+  whenThere(`[data-chart="${CSS.escape(id)}"]`, bringToView, 'That chart is not shown now.');
+}
+
+/** Shows a knob among the controls of the lab, or otherwise among the settings of its node. */
+export function pointAtKnob(target: string): void {
+  const { lab } = useLab.getState();
+  const among = lab?.knobs.some((knob) => knob.target === target) === true;
+  if (among || target === LATENCY_KNOB) {
+    if (!lab || !mainKnobs(lab).some((knob) => knob.target === target))
+      useKnobList.setState({ isWhole: true, search: '' });
+    showPanel('controls');
+  } else {
+    select({ kind: 'node', id: target.slice(0, target.lastIndexOf('.')) });
+    showPanel('inspect');
+  }
+  whenThere(
+    `[data-knob="${CSS.escape(target)}"]`,
+    (knob) => {
+      const fold = knob.closest('details');
+      if (fold) fold.open = true;
+      bringToView(knob);
+      knob.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true });
+    },
+    `${target} has no effect as the other settings stand.`,
+  );
+}

@@ -1,0 +1,99 @@
+import { Check, Copy } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { releasedRevision } from '../../../labs/index';
+import type { Position, RunSummary } from '../../../protocol/messages';
+import { fileStem } from '../../../scenario/file-names';
+import { OWN_LAB } from '../../../scenario/types';
+import { IconButton } from '../../../ui/button';
+import { formatMoment, formatNumber } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import { useCopy } from '../share/use-copy';
+import styles from './panels.module.css';
+import { commandLine, recordingCommand } from './command-line';
+
+/**
+ * The data that determine the run, and the command that repeats it without a page. Available while the run is paused.
+ */
+export function RunFacts() {
+  const [known, setKnown] = useState<{ summary: RunSummary; position: Position } | null>(null);
+  const paused = useLab((state) => state.life === 'paused');
+  const scenario = useLab((state) => state.spec?.scenario);
+  const stem = useLab(({ labId, lab }) => fileStem(labId, lab?.scenario));
+  const nextUs = useLab((state) => state.nextUs);
+  const home = useShare((state) => state.home);
+  // This object changes with every frame, so the facts are updated even when only the past has changed.
+  const position = useLab((state) => state.position);
+  useEffect(() => {
+    if (!paused) return;
+    let ended = false;
+    void controller.look('summary', {}).then((summary) => {
+      if (!ended) setKnown(summary && { summary, position });
+    });
+    return () => {
+      ended = true;
+    };
+  }, [paused, position]);
+  if (!paused || !known) return <p className={styles.empty}>Pause to see this run’s hash and its command.</p>;
+  const { summary } = known;
+  const revision = scenario && releasedRevision(scenario);
+  const isOwn = home?.id === OWN_LAB || (scenario !== home?.lab.scenario && !revision);
+  const command = isOwn
+    ? recordingCommand({ ...summary, lab: stem })
+    : commandLine(revision ? { ...summary, lab: `${summary.lab}@${revision}` } : summary);
+  const rows: [string, string][] = [
+    ['seed', String(summary.seed)],
+    ['until', formatMoment(summary.untilUs)],
+    ['events', formatNumber(summary.events)],
+    ['trace hash', summary.traceHash],
+  ];
+  return (
+    <section className={styles.section} aria-busy={known.position !== position}>
+      <h3>This run</h3>
+      <div>
+        {rows.map(([name, value]) => (
+          <p key={name} className={styles.row}>
+            <span>{name}</span>
+            <span>{value}</span>
+          </p>
+        ))}
+      </div>
+      <p className={styles.empty}>{aboutCommand(isOwn, nextUs === summary.untilUs)}</p>
+      <Command text={command} />
+    </section>
+  );
+}
+
+function Command({ text }: { text: string }) {
+  const { copy, copied, byHand } = useCopy(text);
+  return (
+    <>
+      <div className={styles.command}>
+        <code>{text}</code>
+        <IconButton
+          label={copied === null ? 'Copy the command' : 'Copied'}
+          size="small"
+          icon={copied === null ? <Copy size={14} /> : <Check size={14} />}
+          onClick={() => {
+            copy(text);
+          }}
+        />
+      </div>
+      {byHand}
+    </>
+  );
+}
+
+/**
+ * Describes the result of the command.
+ * @param isOwn whether the scenario belongs to no lab
+ * @param isBetween whether more events follow at the same time
+ */
+function aboutCommand(isOwn: boolean, isBetween: boolean): string {
+  if (isOwn)
+    return 'This run has a scenario of its own. Save it as a recording; the command line runs the file:';
+  if (isBetween)
+    return 'More events have this same time. The command line runs all of them, so its hash differs:';
+  return 'The same run on the command line gives the same hash:';
+}

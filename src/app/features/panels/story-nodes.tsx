@@ -1,0 +1,162 @@
+import { Check, Play, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import type { StoryNode, StoryTarget } from '../../../scenario/story';
+import { GlyphMark } from '../../../ui/glyph';
+import { MessageMark } from '../../../ui/message-mark';
+import { startExperiment } from '../../state/run/experiments';
+import { NONE, useLab } from '../../state/run/store';
+import { ExperimentItem } from './experiment-item';
+import { pictureOf } from './glyph-words';
+import { pointAtChart, pointAtKnob, pointAtNode } from './point-at';
+import styles from './story.module.css';
+
+/** A part of a story with live links, and with pictures beside the words that have one. */
+export function StoryNodes({ nodes }: { nodes: readonly StoryNode[] }) {
+  return nodes.map((node, index) => <Node key={index} node={node} />);
+}
+
+function Node({ node }: { node: StoryNode }) {
+  if (typeof node === 'string') return node;
+  if (node.tag === 'experiments') return <Experiments titled={node.titled} />;
+  if (node.tag === 'table') return <Table {...node} />;
+  const inner = <StoryNodes nodes={node.inner} />;
+  switch (node.tag) {
+    case 'br':
+    case 'hr':
+      return <node.tag />;
+    case 'a':
+      return <StoryLink to={node.to}>{inner}</StoryLink>;
+    case 'experiment':
+      return <OneExperiment id={node.id}>{inner}</OneExperiment>;
+    case 'em':
+      return <Word nodes={node.inner} />;
+    default:
+      return <node.tag>{inner}</node.tag>;
+  }
+}
+
+function Table({ head, rows }: Omit<Extract<StoryNode, { tag: 'table' }>, 'tag'>) {
+  return (
+    <div className={styles.table} role="region" aria-label="Table" tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            {head.map((cell, index) =>
+              cell.length === 0 ? (
+                <td key={index} />
+              ) : (
+                <th key={index} scope="col">
+                  <StoryNodes nodes={cell} />
+                </th>
+              ),
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, index) => (
+            <tr key={index}>
+              {row.map((cell, at) => (
+                <td key={at}>
+                  <StoryNodes nodes={cell} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function OneExperiment({ id, children }: { id: string; children: ReactNode }) {
+  const experiment = useLab((state) => state.lab?.experiments.find((one) => one.id === id));
+  return experiment ? <ExperimentItem experiment={experiment} /> : <p>{children}</p>;
+}
+
+/** All experiments of the lab. */
+export function Experiments({ titled = false }: { titled?: boolean }) {
+  const experiments = useLab((state) => state.lab?.experiments) ?? NONE;
+  if (experiments.length === 0) return null;
+  return (
+    <section className={styles.experiments} aria-label="Experiments">
+      {titled && <h3>Experiments</h3>}
+      {experiments.map((experiment) => (
+        <ExperimentItem key={experiment.id} experiment={experiment} />
+      ))}
+    </section>
+  );
+}
+
+function StoryLink({ to, children }: { to: StoryTarget; children: ReactNode }) {
+  switch (to.kind) {
+    case 'outside':
+      return (
+        <a href={to.href} target="_blank" rel="noopener noreferrer">
+          {children}
+        </a>
+      );
+    case 'lab':
+      return <Link href={to.href.slice(1)}>{children}</Link>;
+    case 'experiment':
+      return <RunExperiment id={to.id}>{children}</RunExperiment>;
+    case 'node':
+      return <Pointer point={pointAtNode} id={to.id} words={children} />;
+    case 'chart':
+      return <Pointer point={pointAtChart} id={to.id} words={children} />;
+    case 'knob':
+      return <Pointer point={pointAtKnob} id={to.id} words={children} />;
+  }
+}
+
+/** A link in a story that highlights its target. */
+function Pointer({ point, id, words }: { point: (id: string) => void; id: string; words: ReactNode }) {
+  return (
+    <button
+      type="button"
+      className={styles.pointer}
+      onClick={() => {
+        point(id);
+      }}
+    >
+      {words}
+    </button>
+  );
+}
+
+/** A link in a story that runs an experiment and shows its verdict. */
+function RunExperiment({ id, children }: { id: string; children: ReactNode }) {
+  const experiment = useLab((state) => state.lab?.experiments.find((one) => one.id === id));
+  const verdict = useLab((state) => (state.trial?.experiment.id === id ? state.trial.verdict : null));
+  if (!experiment) return <span>{children}</span>;
+  const Icon = verdict === null ? Play : verdict.held ? Check : X;
+  return (
+    <button
+      type="button"
+      className={styles.run}
+      title={experiment.expect}
+      onClick={() => void startExperiment(experiment)}
+    >
+      <Icon size={12} fill={verdict === null ? 'currentColor' : 'none'} aria-hidden="true" />
+      {children}
+    </button>
+  );
+}
+
+/** An emphasised word, with its picture where it has one. */
+function Word({ nodes }: { nodes: readonly StoryNode[] }) {
+  const [words] = nodes;
+  const picture = typeof words === 'string' && nodes.length === 1 ? pictureOf(words) : null;
+  const inner = <StoryNodes nodes={nodes} />;
+  if (picture === null) return <em>{inner}</em>;
+  return (
+    <span className={styles.word}>
+      {'glyph' in picture ? (
+        <GlyphMark glyph={picture.glyph} />
+      ) : (
+        <MessageMark mark={picture.mark} size={14} />
+      )}
+      {inner}
+    </span>
+  );
+}

@@ -1,0 +1,104 @@
+import { useRef } from 'react';
+import type { Story as StoryData, StorySection } from '../../../scenario/story';
+import { Button } from '../../../ui/button';
+import { Missing } from '../../state/loading/missing';
+import { useLab } from '../../state/run/store';
+import { showPanel } from '../../state/sheet';
+import panels from './panels.module.css';
+import { loadStory } from './stories';
+import { Experiments, StoryNodes } from './story-nodes';
+import styles from './story.module.css';
+import { useLoaded } from './use-loaded';
+
+/** A list of sections is shown from this number on. Fewer sections are visible at once. */
+const SECTIONS_TO_LIST = 3;
+
+/** The story of the lab: it explains the pattern, links to the running system, and offers experiments. */
+export function Story() {
+  const labId = useLab((state) => state.labId);
+  const story = useLoaded(labId, loadStory);
+  if (story.state === 'loading') return <p className={panels.loading}>Loading…</p>;
+  if (story.state === 'failed') {
+    return <Missing what="The story" error={story.error} again={story.again} />;
+  }
+  return story.value ? <Told story={story.value} /> : <Untold />;
+}
+
+function Untold() {
+  return (
+    <div className={styles.story}>
+      <p>This lab has no story yet.</p>
+      <Experiments titled />
+    </div>
+  );
+}
+
+function Told({ story }: { story: StoryData }) {
+  const article = useRef<HTMLElement>(null);
+  const labTitle = useLab((state) => state.lab?.scenario.title);
+  const goTo = (index: number): void => {
+    const heading = article.current?.querySelector<HTMLElement>(`[data-section="${index}"]`);
+    heading?.scrollIntoView({ block: 'start' });
+    heading?.focus({ preventScroll: true });
+  };
+  return (
+    <article ref={article} className={styles.story}>
+      <h2>{story.title.length === 0 ? labTitle : <StoryNodes nodes={story.title} />}</h2>
+      {story.sections.length >= SECTIONS_TO_LIST && <Contents sections={story.sections} goTo={goTo} />}
+      <StoryNodes nodes={story.intro} />
+      {story.sections.map((section, index) => (
+        <section key={section.name}>
+          <h3 tabIndex={-1} data-section={index}>
+            <StoryNodes nodes={section.title} />
+          </h3>
+          <StoryNodes nodes={section.body} />
+          <Questions questions={section.questions} />
+          {section.questions.length > 0 && (
+            <Button
+              onClick={() => {
+                showPanel('interview');
+              }}
+            >
+              Answer them as in an interview
+            </Button>
+          )}
+        </section>
+      ))}
+    </article>
+  );
+}
+
+function Contents({ sections, goTo }: { sections: readonly StorySection[]; goTo: (index: number) => void }) {
+  return (
+    <details className={styles.contents}>
+      <summary>Contents</summary>
+      <ol>
+        {sections.map(({ name }, index) => (
+          <li key={name}>
+            <button
+              type="button"
+              onClick={(event) => {
+                const fold = event.currentTarget.closest('details');
+                if (fold) fold.open = false;
+                goTo(index);
+              }}
+            >
+              {name}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}
+
+function Questions({ questions }: Pick<StorySection, 'questions'>) {
+  return questions.map(({ question, answer }, index) => (
+    <details key={index} className={styles.question}>
+      <summary>
+        <StoryNodes nodes={question} />
+      </summary>
+      <StoryNodes nodes={answer} />
+    </details>
+  ));
+}

@@ -1,0 +1,89 @@
+import { ChevronLeft, Pin, PinOff, X } from 'lucide-react';
+import type { ComponentType } from 'react';
+import { IconButton } from '../../../ui/button';
+import { Guard } from '../../state/loading/guard';
+import { part } from '../../state/loading/part';
+import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
+import { TOOL_TITLES, type ToolId } from '../../state/tools';
+import { WhySection } from '../why/why-section';
+import styles from './tool-panel.module.css';
+
+const AllCharts = part('The charts', async () => (await import('../../charts/panel/all-charts')).AllCharts);
+const Code = part('The code', async () => (await import('./code')).Code);
+const Controls = part('The knobs', async () => (await import('./controls')).Controls);
+const Inspect = part('The inspector', async () => (await import('./inspect')).Inspect);
+const Interview = part('The interview', async () => (await import('../interview/interview')).Interview);
+const Log = part('The log', async () => (await import('./log')).Log);
+const More = part('This panel', async () => (await import('./more')).More);
+const Story = part('The story', async () => (await import('./story')).Story);
+
+const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
+  story: Story,
+  controls: Controls,
+  charts: AllCharts,
+  more: More,
+  inspect: Inspect,
+  code: Code,
+  log: Log,
+  interview: Interview,
+};
+
+/** These are reached through *More*. */
+const FURTHER: readonly ToolId[] = ['inspect', 'code', 'log', 'interview'];
+
+/** A tool without its frame; above it the chain of causes that is lit. */
+export function ToolContent({ id }: { id: ToolId }) {
+  const Content = CONTENTS[id];
+  return (
+    <Guard what={`The panel “${TOOL_TITLES[id]}”`}>
+      <WhySection />
+      <Content />
+    </Guard>
+  );
+}
+
+/** An open tool at the right of the picture. */
+export function ToolPanel({ id }: { id: ToolId }) {
+  const title = TOOL_TITLES[id];
+  const pinned = usePrefs((prefs) => prefs.pinned.includes(id));
+  return (
+    <section className={styles.tool} aria-label={title}>
+      <header className={styles.head}>
+        {FURTHER.includes(id) && (
+          <IconButton
+            label="Back to More"
+            look="ghost"
+            icon={<ChevronLeft size={18} />}
+            onClick={() => {
+              closeTool(id);
+              openTool('more');
+            }}
+          />
+        )}
+        <h2>{title}</h2>
+        <IconButton
+          label={pinned ? `Unpin ${title}` : `Keep ${title} open beside others`}
+          look="ghost"
+          aria-pressed={pinned}
+          icon={pinned ? <PinOff size={16} /> : <Pin size={16} />}
+          onClick={() => {
+            usePrefs.setState((prefs) => ({
+              pinned: pinned ? prefs.pinned.filter((tool) => tool !== id) : [...prefs.pinned, id],
+            }));
+          }}
+        />
+        <IconButton
+          label={`Close ${title}`}
+          look="ghost"
+          icon={<X size={16} />}
+          onClick={() => {
+            closeTool(id);
+          }}
+        />
+      </header>
+      <div className={styles.body}>
+        <ToolContent id={id} />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,118 @@
+/** What the browser keeps of interviews: typed answers and marks by lab and by the words of the question, and rounds. */
+import * as v from 'valibot';
+import { FORMER_QUESTIONS } from '../../../labs/former-questions';
+import { between, idText, listOf, textOf, wholeBetween } from '../../../scenario/checking';
+import { askToKeep } from '../../state/storage/persistence';
+import { recall, remember, type Fields } from '../../state/storage/storage';
+import { FORM, tellChange } from './store';
+
+/** The beginnings of the names in the storage. The id of a lab follows, or for a round `ROUTE_ROUND`. */
+export const ANSWERS = 'faultline.answers.';
+export const MARKS = 'faultline.marks.';
+export const ROUNDS = 'faultline.round.';
+/** The round over several labs. Beside it, each lab has a round of its own questions. */
+export const ROUTE_ROUND = 'route';
+
+export const timeSchema = between(0, 1e14);
+const verdictSchema = v.picklist(['knew', 'again'], 'must be "knew" or "again"');
+export const markSchema = v.strictObject({ is: verdictSchema, atMs: timeSchema });
+const stepSchema = v.strictObject({
+  lab: idText,
+  words: textOf(1_000),
+  mark: v.optional(verdictSchema),
+  isShown: v.optional(v.boolean()),
+});
+export const roundSchema = v.pipe(
+  v.strictObject({
+    topic: idText,
+    steps: listOf(stepSchema, 2_000, 'questions'),
+    /** The index of the step on screen. Behind the last one comes the summary. */
+    at: wholeBetween(0, 2_000),
+    /** The summary has been left for the choice of a new round. */
+    isClosed: v.optional(v.boolean()),
+    atMs: timeSchema,
+  }),
+  v.check(({ at, steps }) => at <= steps.length, 'must stand at one of its steps'),
+);
+
+export type Mark = v.InferOutput<typeof markSchema>;
+export type Step = v.InferOutput<typeof stepSchema>;
+export type Round = v.InferOutput<typeof roundSchema>;
+
+/** Stands between two answers to one question. */
+const BETWEEN = '\n\n---\n\n';
+
+/** Two answers to one question as one text. An answer is left out only if the other has it, or goes on from it. */
+export function joinAnswers(own: string, other: string): string {
+  const has = (text: string, answer: string): boolean =>
+    text
+      .split(BETWEEN)
+      .some((part) => part.startsWith(answer) && !/^[\p{L}\p{N}]/u.test(part.slice(answer.length)));
+  const lackedBy = (text: string, from: string): string[] =>
+    from.split(BETWEEN).filter((answer) => answer.trim() !== '' && !has(text, answer));
+  const added = lackedBy(own, other);
+  if (added.length === 0) return own;
+  return lackedBy(other, own).length === 0 ? other : [own, ...added].join(BETWEEN);
+}
+
+const laterOf = (own: Mark, other: Mark): Mark => (other.atMs > own.atMs ? other : own);
+
+/** The words that a question has today. */
+function wordsToday(lab: string, words: string): string {
+  const former = FORMER_QUESTIONS[lab] ?? {};
+  return (Object.hasOwn(former, words) ? former[words] : undefined) ?? words;
+}
+
+/** The valid values of several sources, by today's words of their questions. */
+function gathered<T>(
+  lab: string,
+  sources: readonly Fields[],
+  schema: v.GenericSchema<T>,
+  join: (own: T, other: T) => T,
+): Map<string, T> {
+  const found = new Map<string, T>();
+  for (const [written, value] of sources.flatMap((fields) => Object.entries(fields))) {
+    if (!v.is(schema, value)) continue;
+    const words = wordsToday(lab, written);
+    const known = found.get(words);
+    found.set(words, known === undefined ? value : join(known, value));
+  }
+  return found;
+}
+
+/** @param more answers from elsewhere, which are merged with the stored ones */
+export function answersOf(lab: string, more: Fields = {}): Map<string, string> {
+  return gathered(lab, [recall(ANSWERS + lab, FORM), more], v.string(), joinAnswers);
+}
+
+/** @param more marks from elsewhere; the later mark of a question counts */
+export function marksOf(lab: string, more: Fields = {}): Map<string, Mark> {
+  return gathered(lab, [recall(MARKS + lab, FORM), more], markSchema, laterOf);
+}
+
+function keep(name: string, fields: Fields): void {
+  remember(name, FORM, fields);
+  tellChange();
+}
+
+export function keepAnswers(lab: string, answers: ReadonlyMap<string, string>): void {
+  askToKeep();
+  keep(ANSWERS + lab, Object.fromEntries([...answers].filter(([, text]) => text !== '')));
+}
+
+export function keepMarks(lab: string, marks: ReadonlyMap<string, Mark>): void {
+  askToKeep();
+  keep(MARKS + lab, Object.fromEntries(marks));
+}
+
+/** The stored round; null when there is none that can be read. */
+export function roundOf(id: string): Round | null {
+  const round = recall(ROUNDS + id, FORM);
+  if (!v.is(roundSchema, round)) return null;
+  const { steps, ...rest } = v.parse(roundSchema, round);
+  return { ...rest, steps: steps.map((step) => ({ ...step, words: wordsToday(step.lab, step.words) })) };
+}
+
+export function keepRound(id: string, round: Round, atMs = Date.now()): void {
+  keep(ROUNDS + id, { ...round, atMs });
+}

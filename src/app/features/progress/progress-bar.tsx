@@ -1,0 +1,61 @@
+import { useState } from 'react';
+import { COURSE } from '../../../labs/routes';
+import { Button } from '../../../ui/button';
+import { saveAllWork } from '../backup/actions';
+import { WorkSentence } from '../backup/work-note';
+import { pickScenarioFile } from '../commands/pick-file';
+import { withCode } from '../../state/loading/on-demand';
+import styles from './progress-bar.module.css';
+import { doneLabs, useProgress } from './store';
+
+function reset(): void {
+  void withCode(
+    'The code for your progress',
+    () => import('./file'),
+    (code) => {
+      code.resetProgress();
+    },
+    'Your progress could not be deleted.',
+  );
+}
+
+/** How many labs are done, and the buttons that save and load all work, and reset the progress. */
+export function ProgressBar() {
+  useProgress();
+  const [isAsking, setAsking] = useState(false);
+  const done = doneLabs().filter((id) => COURSE.includes(id)).length;
+  // The buttons keep their places and so the focus. A double click on Reset ends on the one that keeps everything.
+  const toggle = (): void => {
+    setAsking(!isAsking);
+  };
+  return (
+    <section className={styles.bar} aria-label="Your progress">
+      <p role="status">
+        {isAsking ? (
+          <b>Delete all ticks, interview marks and typed answers in this browser?</b>
+        ) : (
+          <>
+            <b>
+              {done} of {COURSE.length} labs done.
+            </b>{' '}
+            A lab is ticked when you have seen its third step. <WorkSentence />
+          </>
+        )}
+      </p>
+      <div>
+        <Button onClick={saveAllWork}>Save all work</Button>
+        <Button
+          className={isAsking ? styles.deletes : undefined}
+          onClick={() => {
+            if (isAsking) reset();
+            else pickScenarioFile();
+            setAsking(false);
+          }}
+        >
+          {isAsking ? 'Yes, delete it' : 'Load saved work'}
+        </Button>
+        <Button onClick={toggle}>{isAsking ? 'Keep it' : 'Reset progress…'}</Button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,66 @@
+/**
+ * The labs that are done, and the lab that was open last. Every change reads the storage first and no copy is held,
+ * so two tabs lose nothing.
+ */
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import {
+  formText,
+  isNewer,
+  keepText,
+  readText,
+  recall,
+  remember,
+  type Form,
+} from '../../state/storage/storage';
+
+export const DONE = 'faultline.done';
+export const PLACE = 'faultline.place';
+export const FORM: Form = { subject: 'progress', version: 1, migrations: {} };
+
+export interface Place {
+  lab: string;
+  /** When it was opened, in milliseconds since 1970. */
+  atMs: number;
+}
+
+const useChanges = create(() => 0);
+
+export function tellChange(): void {
+  useChanges.setState((changes) => changes + 1);
+}
+
+/** Draws a component again when this tab or another changes the progress. */
+export function useProgress(): void {
+  useChanges();
+  useEffect(() => {
+    // The same listener is added only once, and all components share it.
+    window.addEventListener('storage', tellChange);
+  }, []);
+}
+
+export function doneLabs(): string[] {
+  const { labs } = recall(DONE, FORM);
+  return Array.isArray(labs) ? labs.filter((id) => typeof id === 'string') : [];
+}
+
+/** The name of an exercise among the labs that are done. */
+export const exerciseTick = (id: string): string => `code-${id}`;
+
+export function tick(ids: readonly string[]): void {
+  const done = doneLabs();
+  if (ids.every((id) => done.includes(id))) return;
+  remember(DONE, FORM, { labs: [...new Set([...done, ...ids])] });
+  tellChange();
+}
+
+export function lastPlace(): Place | null {
+  const { lab, atMs } = recall(PLACE, FORM);
+  return typeof lab === 'string' && typeof atMs === 'number' ? { lab, atMs } : null;
+}
+
+/** Whoever only opens a lab has changed nothing, and is not told when the storage fails. */
+export function keepPlace(place: Place): void {
+  if (!isNewer(readText(PLACE), FORM)) keepText(PLACE, formText({ ...place }, FORM));
+  tellChange();
+}

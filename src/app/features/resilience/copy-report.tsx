@@ -1,0 +1,54 @@
+import { Copy } from 'lucide-react';
+import { useState } from 'react';
+import type { Report } from '../../../run/resilience/findings';
+import { reportText } from '../../../run/resilience/report-text';
+import { mendsText } from '../../../run/mending/words';
+import { OWN_LAB } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { systemLink } from '../share/system-link';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { LINK_CHARS } from '../share/link';
+import { useCopy } from '../share/use-copy';
+import styles from './breaking.module.css';
+import { useLastMends } from './last-mends';
+import type { Subject } from '../../state/resilience/opened';
+
+/** A link to the system as it was tried; null when it would be too long. */
+async function linkLine({ plan: { scenario, knobs }, isDrawing }: Subject): Promise<string | null> {
+  const turned = isDrawing ? null : await controller.ask('scenario', { knobs });
+  const { labId } = useLab.getState();
+  const origin = isDrawing || labId === OWN_LAB ? {} : { copyOf: labId };
+  const link = await systemLink({ ...(turned ?? scenario), ...origin }, location.href);
+  const settings = Object.entries(turned ? {} : knobs).map(([knob, value]) => `${knob}=${String(value)}`);
+  const tried = settings.length > 0 ? ` (tried with ${settings.join(', ')})` : '';
+  return link.length <= LINK_CHARS ? `The system${tried}: ${link}` : null;
+}
+
+/** Copies the findings as text. */
+export function CopyReport({ subject, report }: { subject: Subject; report: Report }) {
+  const { copy, copied, byHand } = useCopy();
+  const [hasLink, setHasLink] = useState(false);
+  const text = async (): Promise<string> => {
+    const link = await linkLine(subject);
+    setHasLink(link !== null);
+    const last = useLastMends.getState();
+    const mends = last.report === report && last.mending ? mendsText(last.mending) : [];
+    return [subject.plan.scenario.title, reportText(report), mends, link ?? []].flat().join('\n\n');
+  };
+  const said = hasLink ? 'Copied, with a link to the system.' : 'Copied. The system is too large for a link.';
+  return (
+    <div className={styles.copy}>
+      <Button
+        size="small"
+        onClick={() => {
+          copy(text());
+        }}
+      >
+        <Copy size={14} aria-hidden="true" /> Copy the findings
+      </Button>
+      <span aria-live="polite">{copied !== null && said}</span>
+      {byHand}
+    </div>
+  );
+}

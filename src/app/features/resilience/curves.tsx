@@ -1,0 +1,156 @@
+import { Play } from 'lucide-react';
+import { useState, type KeyboardEvent, type MouseEvent } from 'react';
+import type { Futures, Rescue } from '../../../run/resilience/jobs';
+import { saves, type Curve, type NoReturn } from '../../../run/resilience/no-return';
+import {
+  isNeverLate,
+  momentWords,
+  pointWords,
+  sentenceCase,
+  whenWords,
+} from '../../../run/resilience/no-return-words';
+import { Button } from '../../../ui/button';
+import { cssPercent } from '../../../ui/format';
+import styles from './breaking.module.css';
+
+interface Props {
+  found: NoReturn;
+  onPlay: (rescue: Rescue, point: Futures) => void;
+}
+
+const NOTHING = 'Doing nothing';
+const KEY_STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  Home: -Infinity,
+  End: Infinity,
+};
+
+/** The place of a moment on the time axis, from 0 to 1. */
+function placeOf({ trouble: { fromUs, toUs } }: NoReturn, us: number): number {
+  return (us - fromUs) / Math.max(1, toUs - fromUs);
+}
+
+/** For each act, and for none, the share of the futures that end well over the moment of the act. */
+export function Curves({ found, onPlay }: Props) {
+  const { trouble, luck, curves, futures } = found;
+  const { fromUs, toUs } = trouble;
+  const ends = luck.filter((_, i) => i === 0 || i === luck.length - 1);
+  return (
+    <section>
+      <h3 className={styles.heading}>
+        Chance of a good end {curves.length > 0 && <span>click a moment to play it</span>}
+      </h3>
+      {curves.map((curve) => (
+        <Lane key={curve.rescue.title} found={found} curve={curve} onPlay={onPlay} />
+      ))}
+      <div className={styles.lane}>
+        <span className={styles.what}>{NOTHING}</span>
+        <div
+          className={styles.plot}
+          role="img"
+          aria-label={ends.map((point) => pointWords(NOTHING, point, futures)).join('. ')}
+        >
+          <Plot found={found} points={luck} />
+        </div>
+      </div>
+      <div className={styles.axis} aria-hidden="true">
+        {[0, 1, 2, 3, 4].map((i) => (
+          <span key={i}>{momentWords(fromUs + ((toUs - fromUs) * i) / 4)}</span>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+/** The last moment that saves this very run, or the first where there is no last one. */
+function offeredIn(found: NoReturn, curve: Curve): number {
+  const good = curve.points.map((point) => saves(point) && point.isOwnWell);
+  return Math.max(
+    0,
+    curve.saving && !isNeverLate(found, curve) ? good.lastIndexOf(true) : good.indexOf(true),
+  );
+}
+
+function Lane({ found, curve, onPlay }: Props & { curve: Curve }) {
+  const { rescue, points } = curve;
+  const offered = offeredIn(found, curve);
+  const [index, setIndex] = useState(offered);
+  const point = points[index];
+  if (!point) return null;
+  const nearest = ({ currentTarget, clientX }: MouseEvent): number => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    const distances = points.map(({ atUs }) => Math.abs(left + placeOf(found, atUs) * width - clientX));
+    return distances.indexOf(Math.min(...distances));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const step = KEY_STEPS[event.key];
+    if (step !== undefined) setIndex(Math.max(0, Math.min(points.length - 1, index + step)));
+    else if (event.key === 'Enter') onPlay(rescue, point);
+    else return;
+    event.preventDefault();
+  };
+  const words = pointWords(rescue.title, point, found.futures);
+  return (
+    <div className={styles.lane}>
+      <span className={styles.what}>
+        {sentenceCase(rescue.title)} <em data-saves={curve.saving !== null}>{whenWords(found, curve)}</em>
+      </span>
+      <Button
+        size="small"
+        title={words}
+        onClick={() => {
+          onPlay(rescue, point);
+        }}
+      >
+        <Play size={12} aria-hidden="true" /> Play at {momentWords(point.atUs)}
+      </Button>
+      <div
+        className={styles.plot}
+        role="slider"
+        tabIndex={0}
+        title={words}
+        aria-label={`Moment of ${rescue.title}`}
+        aria-valuemin={0}
+        aria-valuemax={points.length - 1}
+        aria-valuenow={index}
+        aria-valuetext={words}
+        onKeyDown={onKeyDown}
+        onMouseMove={(event) => {
+          setIndex(nearest(event));
+        }}
+        onMouseLeave={() => {
+          setIndex(offered);
+        }}
+        onClick={(event) => {
+          onPlay(rescue, points[nearest(event)] ?? point);
+        }}
+      >
+        <Plot found={found} points={points} chosen={point} />
+      </div>
+    </div>
+  );
+}
+
+function Plot({ found, points, chosen }: { found: NoReturn; points: readonly Futures[]; chosen?: Futures }) {
+  const xs = points.map(({ atUs }) => placeOf(found, atUs));
+  const line = points.map(({ atUs, well }) => `${placeOf(found, atUs)},${1 - well}`).join(' ');
+  return (
+    <>
+      <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+        <polygon points={`${Math.min(...xs)},1 ${line} ${Math.max(...xs)},1`} />
+        <polyline points={line} />
+      </svg>
+      {points.map((point) => (
+        <i
+          key={point.atUs}
+          data-saves={saves(point)}
+          data-chosen={point === chosen}
+          style={{ left: cssPercent(placeOf(found, point.atUs)), top: cssPercent(1 - point.well) }}
+        />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,59 @@
+/** *Apply* and *Watch* of a mend. */
+import { navigate } from 'wouter/use-hash-location';
+import type { Report } from '../../../run/resilience/findings';
+import { percents } from '../../../run/resilience/report-words';
+import { createLog } from '../../../run/history/log';
+import type { Mend } from '../../../run/mending/types';
+import { noteStep } from '../../state/undo';
+import { openBreaking, useDialogs } from '../../state/dialogs';
+import { afterRun } from '../../state/run/after-run';
+import { changeScenario, openSystem, runSystem, useOwn } from '../../state/own-system';
+import { notify } from '../../state/run/store';
+import { sayOfRun } from '../../state/resilience/on-screen';
+import { inputsOf, startOf } from './subject';
+import type { Subject } from '../../state/resilience/opened';
+
+/** Shows the changed drawing in the builder, where it is a step that can be undone. A lab gives a copy. */
+export function applyMend(
+  { visit: { back, challenge }, lab, plan }: Subject,
+  { says, scenario }: Mend,
+): void {
+  useDialogs.setState({ open: null, resume: false });
+  if (back && challenge) {
+    challenge.take(scenario);
+    navigate(back.path);
+  } else {
+    if (lab) openSystem({ ...plan.scenario, copyOf: lab.id }, { isEditing: true });
+    const { system, isEditing } = useOwn.getState();
+    const changed = { ...system.scenario, nodes: scenario.nodes, links: scenario.links };
+    noteStep(system.id, system.scenario, changed);
+    changeScenario(changed);
+    // The run on screen is of another system now, so it cannot go on.
+    if (!isEditing) useOwn.setState({ isEditing: true, left: null });
+  }
+  const run = (): void => {
+    openBreaking('report');
+  };
+  const again = challenge ? undefined : { title: 'Break it again', run };
+  afterRun(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', again, 'mend'));
+}
+
+/** Plays the changed system in the worst run of the row, with the first system as a ghost. */
+export function watchMend(subject: Subject, { failures }: Report, mend: Mend): void {
+  const { plan, visit, lab } = subject;
+  const { says, cures, run, scenario, before } = mend;
+  const first = failures.find(({ title }) => title === cures)?.run ?? run;
+  const { knobs, seed } = { ...plan, ...run };
+  const spec = { scenario: plan.scenario, knobs, seed, invariants: [], log: createLog(inputsOf(first)) };
+  const text = `${says}. When ${cures}, ${percents(run.share)} are harmed in this run, and ${percents(first === run ? before : first.share)} without the mend.`;
+  const onOpen = (): void => {
+    const apply = (): void => {
+      applyMend(subject, mend);
+    };
+    sayOfRun('report', text, { subject, apply, ghost: { spec, fromUs: run.fromUs, toUs: run.toUs } });
+  };
+  const from = { ...visit, ...startOf({ ...run, wrongAtUs: first.wrongAtUs }), scenario, onOpen };
+  useDialogs.setState({ open: null, resume: false });
+  if (!lab) runSystem(from);
+  else openSystem(plan.scenario, { from: { ...from, back: { title: 'Back to the lab', path: lab.path } } });
+}

@@ -1,0 +1,50 @@
+import { Play } from 'lucide-react';
+import { Button } from '../../../ui/button';
+import { DismissButton } from '../../../ui/dismiss-button';
+import { openBreaking } from '../../state/dialogs';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { Line } from '../share/moment-bar';
+import { isOnScreen } from '../../state/resilience/on-screen';
+import { useOpenedRun } from '../../state/resilience/opened';
+
+/** Says which row or rescue is on screen, with its number, and leads back to the others. */
+export function OpenedLine() {
+  const opened = useOpenedRun((state) => state.opened);
+  const isShown = useLab(isOnScreen);
+  const isPaused = useLab(({ life }) => life === 'paused');
+  if (!opened || !isShown) return null;
+  return (
+    <Line text={opened.text}>
+      {isPaused && (
+        <Button
+          size="small"
+          look="primary"
+          onClick={() => {
+            controller.play();
+          }}
+        >
+          <Play size={12} aria-hidden="true" /> Watch it
+        </Button>
+      )}
+      {opened.mend && (
+        <Button size="small" onClick={opened.mend.apply}>
+          Apply
+        </Button>
+      )}
+      <Button
+        size="small"
+        onClick={() => {
+          openBreaking(opened.from);
+        }}
+      >
+        {opened.from === 'report' ? 'Back to the report' : 'Try another moment'}
+      </Button>
+      <DismissButton
+        onClick={() => {
+          useOpenedRun.setState({ opened: null });
+        }}
+      />
+    </Line>
+  );
+}

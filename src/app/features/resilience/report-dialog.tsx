@@ -1,0 +1,117 @@
+import { useEffect, useMemo, useState } from 'react';
+import { create } from 'zustand';
+import type { Report, Sample } from '../../../run/resilience/findings';
+import { LIMIT_MS, makeReport } from '../../../run/resilience/report';
+import { methodWords, sampleWords } from '../../../run/resilience/report-words';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { closeDialogs, useDialogs } from '../../state/dialogs';
+import { notify } from '../../state/run/store';
+import styles from './breaking.module.css';
+import { CopyReport } from './copy-report';
+import { MendRows } from './mend-rows';
+import { ReportRows } from './report-rows';
+import { openSample, subjectNow } from './subject';
+import type { Subject } from '../../state/resilience/opened';
+import { useWork, type Work } from './use-work';
+import { Working } from './working';
+
+/** The last report, and its plan as text. It is shown again while the system is the same. */
+const useLast = create<{ plan?: string; report?: Report }>(() => ({}));
+
+/** *Break it for me*: the report on the system on screen. */
+export function ReportDialog() {
+  const [subject, setSubject] = useState<Subject>();
+  const [limitMs, setLimitMs] = useState<number>();
+  useEffect(() => {
+    subjectNow().then(setSubject, () => {
+      closeDialogs();
+      notify('The report could not be loaded. Try again, or reload the page.', 'bad');
+    });
+  }, []);
+  return (
+    <Dialog title="Break it for me" onClose={closeDialogs} isWide>
+      {subject && <Reporting key={limitMs} subject={subject} limitMs={limitMs} onLimit={setLimitMs} />}
+    </Dialog>
+  );
+}
+
+interface Props {
+  subject: Subject;
+  limitMs: number | undefined;
+  onLimit: (ms: number) => void;
+}
+
+function Reporting({ subject, limitMs, onLimit }: Props) {
+  const { plan } = subject;
+  const text = useMemo(() => JSON.stringify(plan), [plan]);
+  const work = useMemo(
+    (): Work<Report> => ({ plan, lead: (ask, onProgress) => makeReport(plan, ask, { limitMs, onProgress }) }),
+    [plan, limitMs],
+  );
+  const known = useLast((last) => (last.plan === text && limitMs === undefined ? last.report : undefined));
+  const { standing, toggle } = useWork(work, known);
+  const report = standing.is === 'done' ? standing.result : null;
+  useEffect(() => {
+    if (report) useLast.setState({ plan: text, report });
+  }, [text, report]);
+  const open = (title: string, run: Sample): void => {
+    useDialogs.setState({ open: null, resume: false });
+    if (report) void openSample(subject, run, `${title}: ${sampleWords(run, report.limitMs)}`);
+  };
+  return (
+    <div className={styles.body}>
+      <Working
+        standing={standing}
+        toggle={toggle}
+        does="Each part is taken away and made slow. Then the load is raised."
+        says={({ says }) => says}
+      />
+      {report && (
+        <>
+          {report.adds.length > 0 && <p className={styles.adds}>{report.adds.join(' ')}</p>}
+          <ReportRows report={report} onOpen={open} />
+          <MendRows subject={subject} report={report} />
+          <div className={styles.method}>
+            <Limit ms={report.limitMs} onLimit={onLimit} />
+            <p>{methodWords(report)}</p>
+            <CopyReport subject={subject} report={report} />
+          </div>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Limit({ ms, onLimit }: { ms: number; onLimit: Props['onLimit'] }) {
+  const [typed, setTyped] = useState(String(ms));
+  return (
+    <form
+      className={styles.limit}
+      onSubmit={(event) => {
+        event.preventDefault();
+        onLimit(Number(typed));
+      }}
+    >
+      <label>
+        A request is harmed if it fails or takes over{' '}
+        <input
+          type="number"
+          required
+          min={LIMIT_MS.least}
+          max={LIMIT_MS.most}
+          value={typed}
+          onChange={({ target }) => {
+            setTyped(target.value);
+          }}
+        />
+        &nbsp;ms.
+      </label>
+      {typed !== String(ms) && (
+        <Button size="small" type="submit">
+          Run again
+        </Button>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,113 @@
+import { Play } from 'lucide-react';
+import { useState } from 'react';
+import type { Range, Report, Sample } from '../../../run/resilience/findings';
+import {
+  calmWords,
+  failureNote,
+  loadRows,
+  percents,
+  rateWords,
+  SLOWNESS_HEADING,
+} from '../../../run/resilience/report-words';
+import { Button } from '../../../ui/button';
+import { cssPercent } from '../../../ui/format';
+import styles from './breaking.module.css';
+
+/** The failures that are shown before all are asked for. */
+const WORST = 6;
+
+/** The findings of a report. Each row opens its run. */
+export function ReportRows({
+  report,
+  onOpen,
+}: {
+  report: Report;
+  onOpen: (title: string, run: Sample) => void;
+}) {
+  const [isWhole, setWhole] = useState(false);
+  const { failures, slowness, load, growth } = report;
+  const calm = calmWords(report);
+  const worst = failures.filter(({ harms, also }, i) => i === 0 || harms || also !== null).slice(0, WORST);
+  const hasMore = worst.length < failures.length || slowness.length > 1;
+  const opens = (title: string, run: Sample) => () => {
+    onOpen(title, run);
+  };
+  return (
+    <>
+      {calm !== null && <p className={styles.warning}>{calm}</p>}
+      <section>
+        <h3 className={styles.heading}>
+          Worst single failures <span>requests harmed</span>
+        </h3>
+        {(isWhole ? failures : worst).map((one) => (
+          <Row
+            key={one.title}
+            title={one.title}
+            note={failureNote(one)}
+            harmed={one.harmed}
+            isMild={!one.harms}
+            onClick={opens(one.title, one.run)}
+          />
+        ))}
+        {hasMore && (
+          <Button
+            look="ghost"
+            size="small"
+            className={styles.more}
+            aria-expanded={isWhole}
+            onClick={() => {
+              setWhole(!isWhole);
+            }}
+          >
+            {isWhole ? 'Show only the worst' : `Show all ${failures.length}`}
+          </Button>
+        )}
+      </section>
+      {slowness.length > 0 && (
+        <section>
+          <h3 className={styles.heading}>{SLOWNESS_HEADING}</h3>
+          {slowness.slice(0, isWhole ? undefined : 1).map(({ title, run }) => (
+            <Row key={title} title={title} harmed={[run.share, run.share]} onClick={opens(title, run)} />
+          ))}
+        </section>
+      )}
+      {load && (
+        <section>
+          <h3 className={styles.heading}>More load</h3>
+          {loadRows(report).map(({ title, note, run }) => (
+            <Row key={title} title={title} note={note} onClick={opens(rateWords(run), run)} />
+          ))}
+          {growth.length > 0 && <p className={styles.rest}>{growth.join(' ')}</p>}
+        </section>
+      )}
+    </>
+  );
+}
+
+interface RowProps {
+  title: string;
+  note?: string;
+  harmed?: Range;
+  isMild?: boolean;
+  onClick: () => void;
+}
+
+function Row({ title, note = '', harmed, isMild, onClick }: RowProps) {
+  return (
+    <button type="button" className={styles.row} data-mild={isMild} title="Watch this run" onClick={onClick}>
+      <span className={styles.what}>
+        {title} {note !== '' && <small>{note}</small>}
+      </span>
+      {harmed && (
+        <>
+          <span className={styles.bar} aria-hidden="true">
+            <i style={{ width: cssPercent(harmed[1]) }} />
+            <i style={{ width: cssPercent(harmed[0]) }} />
+          </span>
+          <b>{percents(harmed)}</b>
+        </>
+      )}
+      <Play size={14} aria-hidden="true" />
+    </button>
+  );
+}

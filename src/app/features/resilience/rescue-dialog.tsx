@@ -1,0 +1,47 @@
+import { useState } from 'react';
+import { futuresWords, noReturnWords } from '../../../run/resilience/no-return-words';
+import { Dialog } from '../../../ui/dialog';
+import { closeDialogs, useDialogs } from '../../state/dialogs';
+import styles from './breaking.module.css';
+import { Curves } from './curves';
+import { playRescue, questionNow, type Question } from './rescue';
+import { useWork } from './use-work';
+import { Working } from './working';
+
+/** Until when the run on screen could have been saved, and by what. */
+export function RescueDialog() {
+  const [question] = useState(questionNow);
+  return (
+    <Dialog title="The point of no return" onClose={closeDialogs} isWide>
+      {question && <Rescuing question={question} />}
+    </Dialog>
+  );
+}
+
+function Rescuing({ question }: { question: Question }) {
+  const { standing, toggle } = useWork(question, question.known);
+  const found = standing.is === 'done' ? standing.result : null;
+  return (
+    <div className={styles.body}>
+      <Working
+        standing={standing}
+        toggle={toggle}
+        does="The run is rewound to many moments, and each repair is tried there."
+        says={(result) => noReturnWords(result).says}
+      />
+      {found && (
+        <>
+          <p className={styles.adds}>{noReturnWords(found).adds}</p>
+          <Curves
+            found={found}
+            onPlay={(rescue, point) => {
+              useDialogs.setState({ open: null, resume: false });
+              void playRescue(question, found, rescue, point);
+            }}
+          />
+          <p className={styles.method}>{futuresWords(found)}</p>
+        </>
+      )}
+    </div>
+  );
+}

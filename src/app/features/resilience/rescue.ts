@@ -1,0 +1,72 @@
+/** The trouble that is asked about, and the branch in which it is rescued. */
+import { US_PER_S } from '../../../kernel/time';
+import type { Futures, Rescue } from '../../../run/resilience/jobs';
+import { findNoReturn, type NoReturn } from '../../../run/resilience/no-return';
+import { momentWords, pointWords } from '../../../run/resilience/no-return-words';
+import { rescued } from '../../../run/resilience/rescues';
+import { currentBranch, freshInputId, withFork } from '../../../run/history/log';
+import { controller } from '../../state/run/controller';
+import { remember } from '../../state/run/history';
+import { useLab } from '../../state/run/store';
+import { isOnScreen, sayOfRun } from '../../state/resilience/on-screen';
+import { useOpenedRun } from '../../state/resilience/opened';
+import type { Work } from './use-work';
+
+export interface Question extends Work<NoReturn> {
+  branch: string;
+  known?: NoReturn;
+}
+
+/** The question whose rescue was played last. */
+let played: Question | null = null;
+
+/** The newest broken promise, unless requests fail after a later input. On a rescue, the question behind it. */
+export function questionNow(): Question | null {
+  const state = useLab.getState();
+  if (useOpenedRun.getState().opened?.from === 'rescue' && isOnScreen(state)) return played;
+  const place = controller.place();
+  if (!place) return null;
+  const { log, ...spec } = place.spec;
+  const nowUs = place.position.us;
+  const inputs = currentBranch(log).inputs.filter(({ muted, atUs }) => !muted && atUs <= nowUs);
+  const broken = state.invariants
+    .filter(({ brokenAtUs }) => brokenAtUs >= 0)
+    .sort((a, b) => a.brokenAtUs - b.brokenAtUs)
+    .at(-1);
+  const isFailing = state.told?.rule === 'outage' || state.told?.rule === 'loses';
+  const promise =
+    !broken || (isFailing && inputs.some(({ atUs }) => atUs > broken.brokenAtUs)) ? null : broken.id;
+  const plan = { ...spec, inputs };
+  return {
+    plan,
+    branch: log.current,
+    lead: (ask, onProgress) => findNoReturn(plan, { nowUs, promise }, ask, { onProgress }),
+  };
+}
+
+/** Plays a rescue from a second before it. The run that went wrong stays as a branch. */
+export async function playRescue(
+  question: Question,
+  found: NoReturn,
+  rescue: Rescue,
+  point: Futures,
+): Promise<void> {
+  const before = controller.place()?.spec.log;
+  const inputs = before && rescued(question.plan.inputs, rescue, point.atUs, freshInputId(before));
+  if (!inputs) return;
+  const parent = before.branches.find(({ id }) => id === question.branch) ?? currentBranch(before);
+  const title = `${rescue.title.slice(0, 40)} at ${momentWords(point.atUs)}`;
+  const fromUs = Math.max(0, point.atUs - US_PER_S);
+  const log = withFork({ ...before, current: parent.id }, title, inputs, Math.min(fromUs, parent.headUs));
+  const answer = await controller.travel('setLog', { log }, false);
+  if (!answer) return;
+  useLab.setState({ log: answer.log });
+  remember({ words: title, log: answer.before });
+  await controller.seek(fromUs);
+  played = { ...question, known: found };
+  sayOfRun(
+    'rescue',
+    `${pointWords(rescue.title, point, found.futures)}. This branch ends ${point.isOwnWell ? 'well' : 'badly'}.`,
+  );
+  controller.play();
+}

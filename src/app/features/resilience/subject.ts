@@ -1,0 +1,83 @@
+/** The system that a report is about, and the way to the run of a row. */
+import { US_PER_S } from '../../../kernel/time';
+import type { RunSpec } from '../../../protocol/messages';
+import type { Sample } from '../../../run/resilience/findings';
+import { createLog } from '../../../run/history/log';
+import { labAround } from '../../../run/history/made-with';
+import { OWN_LAB } from '../../../scenario/types';
+import { parseInput } from '../../../scenario/words';
+import { prefersStillness } from '../../diagram/canvas/stillness';
+import { runSystem, useOwn } from '../../state/own-system';
+import { controller } from '../../state/run/controller';
+import { knobsNow, partsOf, useLab, type LabState } from '../../state/run/store';
+import { pathOf } from '../../state/address';
+import { mendOnScreen, sayOfRun } from '../../state/resilience/on-screen';
+import type { Subject } from '../../state/resilience/opened';
+
+/** Also the settings that are no knobs of the lab. */
+function settingsOf(state: LabState): RunSpec['knobs'] {
+  const { us } = state.position;
+  const knobs = { ...knobsNow(state) };
+  for (const { input, endsAtUs } of state.clips) {
+    const [value] = input.args;
+    const holds = !input.muted && input.atUs <= us + 1 && (endsAtUs ?? Infinity) > us + 1;
+    if (input.action === 'set' && holds && value !== undefined) knobs[input.target] = value;
+  }
+  return knobs;
+}
+
+/** The seed is that of the scenario, as on the command line. */
+export async function subjectNow(): Promise<Subject> {
+  const state = useLab.getState();
+  const { system, from, isEditing } = useOwn.getState();
+  const isOwn = pathOf(location.hash).split('/')[1] === OWN_LAB;
+  const visit = isOwn && !isEditing ? { back: from.back, challenge: from.challenge } : {};
+  // While a mend is watched, the report stays that of the system without it.
+  const mend = isOwn && !isEditing ? mendOnScreen(state) : undefined;
+  if (mend) return { ...mend.subject, isDrawing: true, visit };
+  // Parts that joined a run are absent at its start, but present in the drawing.
+  const hasChanged =
+    from.scenario !== undefined || state.clips.some(({ input }) => ['join', 'leave'].includes(input.action));
+  const spec = isOwn && (isEditing || (hasChanged && !from.back)) ? null : state.spec;
+  const { scenario, invariants } = spec ?? (await labAround(system.scenario));
+  const names = ['links', ...scenario.nodes.flatMap(({ id, group = id }) => [id, group])];
+  const settings = Object.entries(isOwn && isEditing ? {} : settingsOf(state));
+  const knobs = Object.fromEntries(settings.filter(([target]) => names.includes(partsOf(target)[0])));
+  const plan = { scenario, invariants, knobs, seed: scenario.seed, inputs: [] };
+  const lab = isOwn ? null : { id: state.labId, path: location.hash.slice(1) };
+  return { plan, isDrawing: !spec, visit, lab };
+}
+
+export function inputsOf({ inputs }: Sample) {
+  return inputs.flatMap((words, i) => {
+    const read = parseInput(words, `i${i + 1}`);
+    return read.ok ? read.value : [];
+  });
+}
+
+/** A run plays from a second before it goes wrong. With reduced motion it waits there. */
+export function startOf(sample: Sample) {
+  const atUs = Math.max(0, sample.wrongAtUs - US_PER_S);
+  return { seed: sample.seed, inputs: inputsOf(sample), atUs, playing: !prefersStillness() };
+}
+
+/** Plays the run of a row. */
+export async function openSample(
+  { plan, isDrawing, visit }: Subject,
+  sample: Sample,
+  text: string,
+): Promise<void> {
+  const { scenario, knobs, invariants } = plan;
+  const { seed, inputs, atUs, playing } = startOf(sample);
+  const onOpen = (): void => {
+    sayOfRun('report', text);
+  };
+  if (isDrawing) {
+    runSystem({ ...visit, seed, knobs, inputs, atUs, playing, onOpen });
+    return;
+  }
+  const log = createLog(inputs);
+  const at = { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
+  const start = { spec: { scenario, knobs, invariants, seed, log }, at, playing };
+  if (await controller.openInstead('open a run of the report', start)) onOpen();
+}

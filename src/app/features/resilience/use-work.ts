@@ -1,0 +1,75 @@
+/** Runs a report, or a search for rescues, in workers of its own while its dialog is open. */
+import { useEffect, useState } from 'react';
+import {
+  sharedAmong,
+  type Ask,
+  type BreakingPlan,
+  type Job,
+  type JobResult,
+} from '../../../run/resilience/jobs';
+import type { WorkerClient } from '../../state/run/client';
+import { mostWorkers, poolSize, SLICE_MS, WorkerPool } from '../../state/run/worker-pool';
+
+/** More workers take longer to start than they save. */
+const MOST_WORKERS = 8;
+/** A worker has one plan open at a time. */
+const PLAN = 1;
+
+export interface Work<T> {
+  plan: BreakingPlan;
+  /** A sentence in place of a result says why there is none. */
+  lead: (ask: Ask, onProgress: (done: number, doing: string) => void) => Promise<T | string>;
+}
+
+export type Standing<T> =
+  | { is: 'working'; done: number; doing: string }
+  | { is: 'stopped' | 'refused'; says: string }
+  | { is: 'done'; result: T };
+
+const BEGUN = { is: 'working', done: 0, doing: 'Running the system as it is' } as const;
+
+async function doJob(client: WorkerClient, job: Job): Promise<JobResult> {
+  let result = await client.request('breakingJob', PLAN, { job, budgetMs: SLICE_MS });
+  while (result === null)
+    result = await client.request('breakingJob', PLAN, { job: null, budgetMs: SLICE_MS });
+  return result;
+}
+
+/** @returns a function that ends the work */
+function begin<T>({ plan, lead }: Work<T>, tell: (standing: Standing<T>) => void): () => void {
+  const say = (standing: Standing<T>): void => {
+    if (!pool.ended) tell(standing);
+    if (standing.is !== 'working') pool.end();
+  };
+  const fail = (problem: unknown): void => {
+    say({
+      is: 'stopped',
+      says: `The runs stopped: ${problem instanceof Error ? problem.message : String(problem)}`,
+    });
+  };
+  // The run on screen is paused, so its core is free too.
+  const pool = new WorkerPool(Math.min(MOST_WORKERS, mostWorkers(plan.scenario), poolSize() + 1), fail);
+  const work = async (): Promise<void> => {
+    await Promise.all(pool.clients.map((client) => client.request('openBreaking', PLAN, { plan })));
+    const ask = sharedAmong(pool.clients.map((client) => (job) => doJob(client, job)));
+    const result = await lead(ask, (done, doing) => {
+      say({ is: 'working', done, doing });
+    });
+    say(typeof result === 'string' ? { is: 'refused', says: result } : { is: 'done', result });
+  };
+  work().catch(fail);
+  return () => {
+    pool.end();
+  };
+}
+
+/** @param known the result of the same work, which then is not done again */
+export function useWork<T>(work: Work<T>, known?: T): { standing: Standing<T>; toggle: () => void } {
+  const [standing, setStanding] = useState<Standing<T>>(known ? { is: 'done', result: known } : BEGUN);
+  const isWorking = standing.is === 'working';
+  useEffect(() => (isWorking ? begin(work, setStanding) : undefined), [work, isWorking]);
+  const toggle = (): void => {
+    setStanding(isWorking ? { is: 'stopped', says: 'Stopped.' } : BEGUN);
+  };
+  return { standing, toggle };
+}

@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest';
+import { bestPath } from '../../pages/gallery/searching';
+
+it.each([
+  ['write your own', '/code'],
+  ['Gossip Glomers', '/code'],
+  ['maelstrom', '/code'],
+  ['implement raft', '/code/raft'],
+  ['exercise 4', '/code/broadcast'],
+  ['raft', '/raft'],
+  ['gossip', '/gossip'],
+])('Enter after “%s” opens %s', (text, path) => {
+  expect(bestPath(text)).toBe(path);
+});

@@ -1,0 +1,31 @@
+/** Finds the exercises for own code, beside the labs. Pure. */
+import { TITLES } from '../../../exercises/titles';
+import { isFiller, wordsIn } from './terms';
+
+const COURSE =
+  'write your own code coding node exercises programming implement javascript typescript maelstrom glomers';
+
+const PAGES = [
+  { title: 'Write your own', path: '/code', words: wordsIn(`${COURSE} gossip`) },
+  ...TITLES.map(({ id, title }, index) => ({
+    title: `Exercise ${index + 1}: ${title}`,
+    path: `/code/${id}`,
+    words: wordsIn(`${id} ${title} ${index + 1}`),
+  })),
+];
+
+/** The course when the text names only it; else the exercises that have all its other words. */
+export function searchExercises(text: string): { title: string; path: string }[] {
+  const typed = wordsIn(text).filter((word) => !isFiller(word));
+  const isIn = (words: readonly string[], word: string): boolean =>
+    words.some((one) => one === word || (word.length > 3 && one.startsWith(word)));
+  const others = typed.filter((word) => !isIn(wordsIn(COURSE), word));
+  if (others.length === 0) return typed.length > 0 ? PAGES.slice(0, 1) : [];
+  return PAGES.filter(({ words }) => others.every((word) => isIn(words, word)));
+}
+
+/** The page that Enter opens in place of a lab: when no lab matches, or when the text asks for the course. */
+export function bestExercise(text: string, labs: number): { title: string; path: string } | undefined {
+  const isAsked = /\b(own|exerci|implement|javascript|typescript|maelstrom|glomers)/i.test(text);
+  return isAsked || labs === 0 ? searchExercises(text).at(0) : undefined;
+}

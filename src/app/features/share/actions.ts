@@ -1,0 +1,118 @@
+/** The user's actions for sharing: the dialog, its link, and files. */
+import { currentBranch } from '../../../run/history/log';
+import { fileStem } from '../../../scenario/file-names';
+import { CODE_LINK_CHARS } from '../../../scenario/moment-link';
+import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import type { Command } from '../../state/actions/action';
+import { closeDialogs, openKeptRuns, openShareDialog } from '../../state/dialogs';
+import { recordingName, recordingText } from '../../../scenario/recording';
+import { saveBlob } from '../../../ui/save-file';
+import { controller } from '../../state/run/controller';
+import { knobsNow, notify, useLab } from '../../state/run/store';
+import { copyText } from './clipboard';
+import { LINK_CHARS, linkOf } from './link';
+import { useShare, type Shared } from '../../state/share';
+import { takeMoment } from './take';
+
+/** Pauses the run, stores the current moment, and shows the dialog for sharing it. */
+export async function shareMoment(): Promise<void> {
+  const resume = useLab.getState().life === 'running';
+  controller.pause();
+  const shared = await withLinkCopied(linkToMoment());
+  if (!shared) return;
+  useShare.setState({ shared });
+  openShareDialog(resume);
+}
+
+async function linkToMoment(): Promise<Omit<Shared, 'copied'> | null> {
+  const taken = await takeMoment();
+  if (taken?.ok === false) notify(`This moment cannot be shared. ${taken.problem}`, 'bad');
+  if (!taken?.ok) return null;
+  const moment = taken.value;
+  return { moment, ...linkIfItFits(await linkOf(moment, location.href), moment.program && CODE_LINK_CHARS) };
+}
+
+export type Linked = Omit<Shared, 'moment'>;
+
+/** Copies a link that is still being made. Call it in the click, like `copyText`. */
+export async function withLinkCopied<T extends Pick<Linked, 'link'>>(
+  making: Promise<T | null>,
+): Promise<(T & Pick<Linked, 'copied'>) | null> {
+  const copied = await copyText(making.then((made) => made?.link ?? null));
+  const made = await making;
+  return made && { ...made, copied };
+}
+
+/** A link, unless it is too long to be sent. */
+export function linkIfItFits(link: string, most = LINK_CHARS): Omit<Linked, 'copied'> {
+  if (link.length <= most) return { link, reason: '' };
+  const [length, limit] = [link.length, most].map((count) => count.toLocaleString('en'));
+  return {
+    link: null,
+    reason: `The link would have ${length ?? ''} characters, and many programs cut links over ${limit ?? ''}. Share a file instead.`,
+  };
+}
+
+/** Saves the run with all its branches and its current position. */
+export async function saveRecording(): Promise<void> {
+  const taken = useShare.getState().shared?.moment ?? (await takenOrSaid());
+  if (!taken) return;
+  const name = recordingName(taken);
+  saveBlob(jsonFile(recordingText(taken)), name);
+  notify(`Saved ${name}.`);
+}
+
+function jsonFile(text: string): Blob {
+  return new Blob([text], { type: 'application/json' });
+}
+
+async function takenOrSaid() {
+  const taken = await takeMoment();
+  if (taken?.ok === false) notify(`This run cannot be saved. ${taken.problem}`, 'bad');
+  return taken?.ok === true ? taken.value : null;
+}
+
+/** Saves the scenario with the current knobs. */
+export async function saveScenario(): Promise<void> {
+  const state = useLab.getState();
+  const scenario = await controller.ask('scenario', { knobs: knobsNow(state) });
+  if (!scenario) return;
+  const { labId, lab, log } = state;
+  const drawn =
+    labId === OWN_LAB && log
+      ? (await import('../../../builder/after-joins')).afterJoins(scenario, currentBranch(log).inputs)
+      : scenario;
+  saveAsFile({ ...drawn, title: lab?.scenario.title ?? scenario.title }, labId);
+}
+
+export function saveAsFile(scenario: Scenario, labId = OWN_LAB): void {
+  const name = `${fileStem(labId, scenario)}.scenario.json`;
+  saveBlob(jsonFile(`${JSON.stringify(scenario, null, 2)}\n`), name);
+  notify(`Saved ${name}.`);
+}
+
+/** Closes the dialog and forgets the shared moment. */
+export function closeShare(): void {
+  useShare.setState({ shared: null });
+  closeDialogs();
+}
+
+/** Commands of sharing, for the palette. */
+export function shareCommands(): Command[] {
+  const make = (id: string, title: string, run: () => void, keywords: readonly string[]): Command => ({
+    id,
+    group: 'Share',
+    title,
+    run,
+    keywords,
+  });
+  return [
+    make('share', 'Share this moment…', () => void shareMoment(), ['link', 'copy', 'url', 'send']),
+    make('save recording', 'Save this run as a recording', () => void saveRecording(), [
+      'export',
+      'download',
+    ]),
+    make('kept runs', 'Your kept runs…', openKeptRuns, ['drafts', 'history', 'restore', 'recover', 'lost']),
+    make('save scenario', 'Save the scenario as a file', () => void saveScenario(), ['export', 'json']),
+  ];
+}

@@ -1,0 +1,56 @@
+import { Copy } from 'lucide-react';
+import { useRef, useState } from 'react';
+import { Button } from '../../../ui/button';
+import { copyText } from './clipboard';
+import styles from './share-dialog.module.css';
+
+const COPIED = 'Copied.';
+
+interface CopyFieldProps {
+  name: string;
+  what: string;
+  text: string;
+  copied?: boolean;
+  /** The lines that are in sight, for a text of several. */
+  rows?: number;
+  children: string;
+}
+
+/** A text with a button that copies it. */
+export function CopyField({ name, what, text, copied = false, rows, children }: CopyFieldProps) {
+  const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
+  const Field = rows === undefined ? 'input' : 'textarea';
+  const [last, setLast] = useState({ text, said: copied ? COPIED : '' });
+  const setSaid = (said: string): void => {
+    setLast({ text, said });
+  };
+  const copy = async (): Promise<void> => {
+    if (await copyText(text)) setSaid(COPIED);
+    else {
+      field.current?.select();
+      setSaid(`The browser does not allow copying here. The ${what} is selected: copy it with the keyboard.`);
+    }
+  };
+  return (
+    <>
+      <div className={styles.link}>
+        <Field
+          rows={rows}
+          ref={field}
+          aria-label={name}
+          readOnly
+          value={text}
+          onFocus={() => {
+            field.current?.select();
+          }}
+        />
+        <Button look="primary" onClick={() => void copy()}>
+          <Copy size={14} aria-hidden="true" /> Copy {what}
+        </Button>
+      </div>
+      <p className={styles.said} role="status">
+        {last.text === text && <b>{last.said}</b>} {children}
+      </p>
+    </>
+  );
+}

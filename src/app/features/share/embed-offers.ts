@@ -1,0 +1,51 @@
+/** What a link in a post can do to a lab, in the words of the command line. Pure. */
+import { breaksOf, firstBreak, type Break } from '../../../scenario/first-break';
+import type { Lab } from '../../../scenario/types';
+import { formatInput } from '../../../scenario/words';
+import { titleOf } from '../narration/breaks';
+import type { LabState } from '../../state/run/store';
+
+export interface Offer {
+  title: string;
+  does: string;
+}
+
+/** The role moves on, so each fault of the first break's node is meant for whoever has the role. */
+function withRole(lab: Lab, one: Break): Break {
+  const hasRole = lab.firstBreakRole !== undefined && one.target === firstBreak(lab)?.target;
+  return hasRole ? { ...one, target: 'the leader' } : one;
+}
+
+export function wordsOfBreak(lab: Lab, one: Break): string {
+  const input = { ...withRole(lab, one), id: '', atUs: 0, untilUs: null, muted: false };
+  return formatInput(input).replace(/^\S+ /, '');
+}
+
+export function offersOf({ lab, opened, faces }: Pick<LabState, 'lab' | 'opened' | 'faces'>): Offer[] {
+  if (!lab || !opened) return [];
+  const offer = (one: Break, does = wordsOfBreak(lab, one)): Offer => {
+    const actions = opened.nodes.find(({ id }) => one.action === 'do' && id === one.target)?.actions;
+    return {
+      title: actions?.find(({ name }) => name === one.args[0])?.title ?? titleOf(withRole(lab, one)),
+      does,
+    };
+  };
+  const hasLeader = lab.firstBreakRole !== undefined || Object.values(faces).some(({ leads }) => leads);
+  const roles = [
+    { title: 'Crash the leader', does: 'crash the leader' },
+    { title: 'Cut off the leader', does: 'isolate the leader' },
+    { title: 'Crash a follower', does: 'crash a follower' },
+  ];
+  const all = [
+    ...(hasLeader ? roles : []),
+    // The first break may wait for its moment.
+    ...breaksOf(lab).map((one, i) => offer(one, i === 0 && lab.firstBreakWhen ? 'break' : undefined)),
+    { title: 'Heal everything', does: 'heal' },
+    ...opened.nodes.flatMap(({ id, present }) =>
+      present ? { title: `Crash ${id}`, does: `crash ${id}` } : [],
+    ),
+  ];
+  return all.filter(
+    (one, i) => all.findIndex(({ title, does }) => title === one.title || does === one.does) === i,
+  );
+}

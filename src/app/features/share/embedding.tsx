@@ -1,0 +1,135 @@
+import { useEffect, useState } from 'react';
+import { guideIds } from '../../../labs/guides';
+import { systemLink } from './system-link';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { CopyField } from './copy-field';
+import { useShare } from '../../state/share';
+import { frameCode, linkCode } from './embed-code';
+import styles from './embedding.module.css';
+import { offersOf } from './embed-offers';
+
+const OWN = '';
+
+/** The part of the dialog for sharing that gives the code for a page. @param link to the present moment */
+export function Embedding({ link, title }: { link: string; title: string }) {
+  const labId = useLab((state) => state.labId);
+  const lab = `${link.replace(/#.*$/s, '')}#/${labId}`;
+  // The address of an own system holds the system.
+  const own = useShare(({ shared }) => shared?.moment.scenario);
+  const [ownStart, setOwnStart] = useState(link);
+  useEffect(() => {
+    if (own) void systemLink(own, link).then(setOwnStart);
+  }, [own, link]);
+  const starts = [
+    ['At this moment, paused', link],
+    ['From the start, playing', own ? ownStart : lab],
+    ...guideIds(labId).map((id) => [`With the ${id} and its questions`, `${lab}/guide/${id}`]),
+  ];
+  const [address, setAddress] = useState(link);
+  return (
+    <div className={styles.steps}>
+      <h3>1. Paste the frame into the HTML of your page</h3>
+      <label>
+        It opens
+        <select
+          value={address}
+          onChange={({ target }) => {
+            setAddress(target.value);
+          }}
+        >
+          {starts.map(([name, value]) => (
+            <option key={name} value={value}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      <CopyField name="Code of the frame" what="frame" text={frameCode(address, title)} rows={3}>
+        The frame takes the width of your text, from 320 px on. Its script gives it the height that it needs,
+        and makes links work.
+      </CopyField>
+      <h3>2. If you like, put a link into your text that acts on the frame</h3>
+      <LinkCode address={address} />
+    </div>
+  );
+}
+
+function LinkCode({ address }: { address: string }) {
+  const [offers] = useState(() => offersOf(useLab.getState()));
+  const [chosen, setChosen] = useState(offers[0]?.does ?? OWN);
+  const [own, setOwn] = useState('');
+  const problem = useProblem(chosen === OWN ? own : '');
+  const title = offers.find(({ does }) => does === chosen)?.title ?? own;
+  const text = title.charAt(0).toLowerCase() + title.slice(1);
+  return (
+    <>
+      <label>
+        A click does
+        <select
+          value={chosen}
+          onChange={({ target }) => {
+            if (target.value === OWN && own === '') setOwn(chosen);
+            setChosen(target.value);
+          }}
+        >
+          {offers.map(({ title: name, does }) => (
+            <option key={does} value={does}>
+              {name}
+            </option>
+          ))}
+          <option value={OWN}>Something else, or a knob…</option>
+        </select>
+      </label>
+      {chosen === OWN && <OwnWords words={own} onChange={setOwn} />}
+      {problem !== null || title.trim() === '' ? (
+        <p role="alert" className={styles.problem}>
+          {problem ?? 'Type what the link does.'}
+        </p>
+      ) : (
+        <CopyField
+          name="Code of the link"
+          what="text link"
+          text={linkCode(address, chosen || own, text)}
+          rows={2}
+        >
+          {`It reads “${text}”; you can change these words. A click also starts a paused frame. A page can have any number of links and frames.`}
+        </CopyField>
+      )}
+    </>
+  );
+}
+
+function OwnWords({ words, onChange }: { words: string; onChange: (words: string) => void }) {
+  const knobs = useLab(({ lab }) => lab?.knobs.map(({ target }) => target).join(', '));
+  return (
+    <>
+      <label>
+        In words
+        <input
+          value={words}
+          spellCheck={false}
+          onChange={({ target }) => {
+            onChange(target.value);
+          }}
+        />
+      </label>
+      <p className={styles.hint}>
+        As on the command line: <code>slow NODE 5x</code>, <code>cut NODE&lt;-&gt;NODE</code>,{' '}
+        <code>KNOB=VALUE</code>. The knobs: {knobs}.
+      </p>
+    </>
+  );
+}
+
+/** What the run has against an input; null for nothing. That nobody leads at this moment is no problem. */
+function useProblem(text: string): string | null {
+  const [known, setKnown] = useState<{ text: string; problem: string | null }>();
+  useEffect(() => {
+    if (['', 'break'].includes(text.trim())) return;
+    void controller.look('typedAct', { text }).then((read) => {
+      setKnown({ text, problem: !read || read.ok || read.isVacant ? null : read.problem });
+    });
+  }, [text]);
+  return known?.text === text ? known.problem : null;
+}

@@ -1,0 +1,179 @@
+/** Stores the runs of a lab as drafts while they continue. Each run has its own draft, from its first change on. */
+import type { Frame, RunSpec } from '../../../protocol/messages';
+import { createLog } from '../../../run/history/log';
+import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../../scenario/moment';
+import { OWN_LAB } from '../../../scenario/types';
+import { beatOn, isCalm } from '../../state/beats/store';
+import { isLed, useGuide } from '../../state/guide';
+import { controller } from '../../state/run/controller';
+import { placeOf } from '../../state/run/place';
+import { runOf } from '../../state/run/same-run';
+import { notify, useLab, type LabState } from '../../state/run/store';
+import { tellNotKept } from '../../state/storage/storage';
+import { freshId, keptOf, workIn, workOf, type Kept } from '../../state/storage/drafts';
+import { leaveDraft, takeLeft } from './left';
+import { draftWith, shelve } from './shelf';
+import { useShare } from '../../state/share';
+import { momentAt } from './take';
+
+const EVERY_MS = 2_000;
+
+/** The record of a run that is being kept. */
+interface Followed {
+  id: string;
+  /** The work in the run when it was opened. */
+  start: string;
+  /** Tells whether the user has changed the run since then. */
+  changed: boolean;
+  /** The times at which the draft was last stored in the database, and last stored because the user left the page. */
+  shelvedMs: number;
+  leftMs: number;
+  /** The text that was stored last. */
+  text: string;
+  /** Tells whether the database has been searched for a draft of this run. */
+  found: boolean;
+  /** Tells whether storing has failed and the user knows it. */
+  refused: boolean;
+}
+
+/** A run to be stored, with its position. */
+interface Taken {
+  run: Followed;
+  moment: WrittenMoment;
+}
+
+const followed = new WeakMap<object, Followed>();
+
+/** Drafts are stored in the database one after the other. */
+let queue: Promise<void> = Promise.resolve();
+
+/** Resolves when all requested drafts are stored. */
+export function allKept(): Promise<void> {
+  return queue;
+}
+
+/** The id of the draft of the current run; null when it has none. */
+export function draftOnScreen(): string | null {
+  const { spec } = useLab.getState();
+  const run = spec && followed.get(runOf(spec));
+  return run?.found ? run.id : null;
+}
+
+/** Stores the current run, after all drafts that were requested before. */
+export function keepNow(): Promise<void> {
+  keepRun(takeRun(useLab.getState(), controller.frames.latest));
+  return allKept();
+}
+
+/**
+ * Starts storing drafts.
+ * @returns a function that ends it
+ */
+export function keepDrafts(): () => void {
+  const keep = (): void => {
+    keepRun(takeRun(useLab.getState(), controller.frames.latest));
+  };
+  const leave = (): void => {
+    leaveRun(takeRun(useLab.getState(), controller.frames.latest));
+  };
+  const hide = (): void => {
+    if (document.visibilityState === 'hidden') leave();
+  };
+  const timer = setInterval(keep, EVERY_MS);
+  const unsubscribe = useLab.subscribe((state, before) => {
+    // Another run has replaced it.
+    if (state.spec !== before.spec) keepRun(takeRun(before, null));
+  });
+  window.addEventListener('pagehide', leave);
+  document.addEventListener('visibilitychange', hide);
+  return () => {
+    unsubscribe();
+    keep();
+    clearInterval(timer);
+    window.removeEventListener('pagehide', leave);
+    document.removeEventListener('visibilitychange', hide);
+  };
+}
+
+/** The run with its position; null when it contains no work of the user. */
+function takeRun(state: LabState, latest: Frame | null): Taken | null {
+  const { home } = useShare.getState();
+  const place = placeOf(state, latest);
+  const here = place && momentAt(place, null);
+  if (!home || !here || !state.spec) return null;
+  // The run of a guide can be had again from the guide.
+  if (isLed(useGuide.getState()) && useGuide.getState().run === runOf(state.spec)) return null;
+  // So can the opening of a lab and its beats.
+  if ((isCalm(state) || beatOn(state)) && isPlain(here, home.lab.scenario.seed)) return null;
+  const moment = writeMoment(here);
+  const work = workIn(moment);
+  const run = followed.get(runOf(state.spec)) ?? follow(state.spec, here);
+  run.changed ||= work !== run.start;
+  const { seed } = home.lab.scenario;
+  // An own system is kept by itself.
+  const scenario = home.id === OWN_LAB ? here.scenario : null;
+  const nothing = workOf({ ...here, scenario, knobs: {}, seed, log: createLog() });
+  // An unchanged experiment needs no draft, because the user can start it again.
+  return work === nothing || (place.trial && !run.changed) ? null : { run, moment };
+}
+
+/** Tells whether a run has the lab's seed, one branch and no bookmarks. */
+function isPlain({ seed, log }: Moment, ownSeed: number): boolean {
+  return seed === ownSeed && log.branches.length === 1 && !log.bookmarks?.length;
+}
+
+function follow(spec: RunSpec, here: Moment): Followed {
+  const start = workOf({ ...here, log: spec.log });
+  const times = { shelvedMs: 0, leftMs: 0 };
+  const run = { id: freshId(), start, ...times, changed: false, text: '', found: false, refused: false };
+  followed.set(runOf(spec), run);
+  return run;
+}
+
+function keepRun(taken: Taken | null): void {
+  if (!taken) return;
+  const { run, moment } = taken;
+  const text = JSON.stringify(moment);
+  if (text === run.text) return;
+  run.text = text;
+  const checked = checkMoment(moment);
+  if (checked.ok) queue = queue.then(() => putAway(taken));
+  else if (!run.refused) notify(`The latest changes to this run are not kept. ${checked.problem}`, 'bad');
+  run.refused = !checked.ok;
+}
+
+async function putAway(taken: Taken): Promise<void> {
+  const { run, moment } = taken;
+  try {
+    if (!run.found) await find(run, moment.lab);
+    const draft = draftOf(taken);
+    run.id = await shelve(draft, [run.shelvedMs, run.leftMs]);
+    run.shelvedMs = draft.savedAtMs;
+    takeLeft(draft);
+  } catch {
+    const refusal = leaveDraft(draftOf(taken));
+    if (run.changed) tellNotKept(refusal);
+  }
+}
+
+function draftOf({ run, moment }: Taken): Kept {
+  return keptOf(moment, run, Date.now(), [run.shelvedMs, run.leftMs]);
+}
+
+/**
+ * Searches for an earlier draft of a run that was opened from a draft or has the same content. The run then continues
+ * this draft.
+ */
+async function find(run: Followed, lab: string): Promise<void> {
+  const draft = await draftWith(run.start, lab);
+  if (draft) Object.assign(run, { id: draft.id, shelvedMs: draft.savedAtMs });
+  run.found = true;
+}
+
+/** Stores the run when the user leaves the page, which may be the last chance. */
+function leaveRun(taken: Taken | null): void {
+  if (!taken) return;
+  const draft = draftOf(taken);
+  leaveDraft(draft);
+  taken.run.leftMs = draft.savedAtMs;
+}

@@ -1,0 +1,32 @@
+/** The code that the address of an exercise brings: in a moment, or in a result that was handed in. */
+import { readCodeResult } from '../../../exercises/result';
+import type { Checked } from '../../../patterns/reading/checked';
+import type { Moment } from '../../../scenario/moment';
+import { CODE_LAB, type Program } from '../../../scenario/types';
+import { pathOf } from '../../state/address';
+import { codeOf, readLink } from './link';
+
+export interface LinkedCode {
+  program: Program;
+  /** Null for a result. */
+  moment: Moment | null;
+  /** Who has handed it in; else empty. */
+  name: string;
+}
+
+/** Null when the address brings none. */
+export async function linkedCode(fragment: string, exercise: string): Promise<Checked<LinkedCode> | null> {
+  const code = codeOf(fragment, CODE_LAB + exercise);
+  if (code !== null) {
+    const read = await readLink(CODE_LAB + exercise, code);
+    if (!read.ok) return read;
+    const { program } = read.value;
+    return program ? { ok: true, value: { program, moment: read.value, name: '' } } : null;
+  }
+  const [, version, packed = ''] = /^\/code\/\w+\/r\/(\d*)\.?([\w-]*)/.exec(pathOf(fragment)) ?? [];
+  if (version === undefined) return null;
+  const read = await readCodeResult({ version: Number(version), packed });
+  return read.ok
+    ? { ok: true, value: { program: read.value.program, name: read.value.name, moment: null } }
+    : { ok: false, problem: `The result was not opened: ${read.problem}` };
+}

@@ -1,0 +1,217 @@
+/** Opens a lab, and moments in it from an address, a file or a draft. If opening fails, the page stays unchanged. */
+import { navigate } from 'wouter/use-hash-location';
+import { labEntries } from '../../../labs/index';
+import { isSameRun, OTHER_VERSION } from '../../../run/history/made-with';
+import type { Beats } from '../../../scenario/beats';
+import type { Moment } from '../../../scenario/moment';
+import { labRevision } from '../../../scenario/revision';
+import { CODE_LAB, OWN_LAB, type Lab } from '../../../scenario/types';
+import { takeUpBeat } from '../beats/player';
+import { enterBeats } from '../../state/beats/store';
+import { GuideCard } from '../guide/lazy-card';
+import { withGuides } from '../guide/with-guides';
+import { loadOrSay } from '../../state/loading/on-demand';
+import { controller } from '../../state/run/controller';
+import { takeUp } from '../../state/run/experiments';
+import { endJourney } from '../../state/run/history';
+import type { Placed, RunStart } from '../../state/run/place';
+import { notify, select, useLab } from '../../state/run/store';
+import { untilThere } from '../../state/run/until-there';
+import { bringAxis } from '../../charts/story-chart/brought';
+import { setOpenViews } from '../../state/open-views';
+import { replayRequest } from '../../state/why/ask-why';
+import { formOf, pathOf } from '../../state/address';
+import { codeOf, linkOf, readLink } from './link';
+import { startOf, type MomentStart } from '../../state/run/start';
+import { useShare } from '../../state/share';
+import { labTitle } from './title';
+import { momentLine } from './words';
+
+/** The name of the missing part in the message. */
+const SCENARIO = 'The scenario of this moment';
+
+/** A longer replay is shown to the user. */
+const SLOW_MS = 600;
+
+interface Brought {
+  moment: Moment;
+  name: string;
+  placed?: Placed;
+}
+
+/** A moment of another lab, which is opened first. */
+let waiting: Brought | null = null;
+
+/** A lab to enter. That of an own system comes with the place at which its run begins. */
+export interface Entry {
+  lab: Lab;
+  start?: RunStart;
+  brought?: Brought;
+  onOpen?: () => void;
+}
+
+/** Opens a lab at the moment of the address, or otherwise at its beginning. A bare address has the opening knobs. */
+export async function enterLab(
+  id: string,
+  lab: Lab,
+  alive: () => boolean,
+  beats: Beats | null = null,
+  own: Omit<Entry, 'lab'> = {},
+): Promise<void> {
+  const code = own.start ? null : codeOf(location.hash, id);
+  const linked = code === null ? null : await readLink(id, code);
+  if (!alive()) return;
+  const brought = waiting?.moment.lab === id ? waiting : own.brought;
+  waiting = null;
+  const left = endJourney(id);
+  const moment = brought?.moment ?? (linked?.ok ? linked.value : null);
+  const home = { id, lab, revision: labRevision(lab) };
+  const awaitsGuide = namesGuide(id);
+  useShare.setState({ home, awaitsGuide, offer: null, arrival: null, shared: null });
+  const form = formOf(location.hash);
+  const isBare =
+    !moment && (form.length === 0 || form.includes('beats')) && /^\/[\w-]+\/?$/.test(pathOf(location.hash));
+  enterBeats(lab, beats, isBare);
+  const whole = brought && useShare.getState().whole;
+  useShare.setState({ whole: whole?.moment.lab === id ? null : whole });
+  if (left) {
+    const { spec, position } = left.place;
+    const start = { spec, at: position, name: 'Your run' };
+    const back = await replaying(position.us, () => controller.openLab(id, lab, start));
+    if (!back || !alive()) return;
+    await takeUp(left.place);
+    left.arrived();
+    return;
+  }
+  if (awaitsGuide) void GuideCard.preload();
+  const start = moment && (await untilThere(SCENARIO, () => startOf(moment, home), alive));
+  if (!alive()) return;
+  const name = brought?.name ?? 'The link';
+  const placed = brought?.placed;
+  const opened = await replaying(moment?.us, () =>
+    controller.openLab(id, lab, start ? { ...start, name, placed } : own.start, isBare ? beats?.opening : {}),
+  );
+  if (!alive()) return;
+  if (linked?.ok === false) notify(linked.problem, 'bad');
+  if (opened && moment && start) await arrive(moment, start, name);
+  else await followGuide(id);
+  if (opened && useShare.getState().whole) controller.play();
+}
+
+function namesGuide(lab: string): boolean {
+  return ['guide', 'g'].some((part) => pathOf(location.hash).startsWith(`/${lab}/${part}/`));
+}
+
+/** Opens the guide that the address names, if it names one. */
+async function followGuide(lab: string): Promise<void> {
+  const path = pathOf(location.hash);
+  if (namesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
+  else if (path.startsWith(`/${lab}/r/`))
+    notify(
+      'This result belongs to a guide in a file. Give the link and that file to “Read the results of a class”.',
+      'warn',
+    );
+}
+
+/** Opens the moment of the address in the current lab when the address has changed. */
+export async function followAddress(): Promise<void> {
+  const { home } = useShare.getState();
+  const code = home ? codeOf(location.hash, home.id) : null;
+  if (!home || home.id === OWN_LAB || home.id.startsWith(CODE_LAB)) return;
+  if (code === null) return followGuide(home.id);
+  const linked = await readLink(home.id, code);
+  if (linked.ok) await openMoment(linked.value, 'The link');
+  else notify(linked.problem, 'bad');
+}
+
+/**
+ * Opens a moment in place of the current run. If this fails, the current run stays. A moment of another lab opens
+ * that lab first.
+ * @param name the source of the moment, for the sentence about an error
+ * @param placed adds the position in a file to this sentence
+ */
+export async function openMoment(moment: Moment, name: string, placed?: Placed): Promise<boolean> {
+  if (moment.program) {
+    // The page of an exercise takes all code from outside by its address, so that no draft is replaced.
+    waiting = { moment, name, placed };
+    navigate((await linkOf(moment, '')).slice(1));
+    return true;
+  }
+  if (moment.scenario) {
+    const own = await loadOrSay(
+      SCENARIO,
+      () => import('../open-system/open'),
+      () => void openMoment(moment, name),
+    );
+    await own?.openOwnMoment(moment, name);
+    return own !== null;
+  }
+  const { home } = useShare.getState();
+  if (!home) return false;
+  if (moment.lab !== home.id) return openElsewhere(moment, name, placed);
+  const start = await loadOrSay(
+    SCENARIO,
+    () => startOf(moment, home),
+    () => void openMoment(moment, name, placed),
+  );
+  if (!start) return false;
+  const words = `open ${name.replace(/^(The|Your) /, (word) => word.toLowerCase())}`;
+  const opened = await replaying(moment.us, () =>
+    controller.openInstead(words, { ...start, name, placed, playing: false }),
+  );
+  if (!opened) return false;
+  await arrive(moment, start, name);
+  return true;
+}
+
+function openElsewhere(moment: Moment, name: string, placed?: Placed): boolean {
+  const known = labEntries.some(({ id }) => id === moment.lab);
+  if (known) {
+    waiting = { moment, name, placed };
+    navigate(`/${moment.lab}`);
+  } else notify(`${name} was not opened: there is no lab called ${moment.lab}.`, 'bad');
+  return known;
+}
+
+/** Opens a run at a time. If this takes long, the page shows it and offers to stop. */
+async function replaying(us: number | undefined, open: () => Promise<boolean>): Promise<boolean> {
+  if (us === undefined) return open();
+  const timer = setTimeout(() => {
+    useShare.setState({ replayingUs: us });
+  }, SLOW_MS);
+  const opened = await open();
+  clearTimeout(timer);
+  useShare.setState({ replayingUs: null });
+  return opened;
+}
+
+/** Restores the state of the page for an opened moment, and shows what was opened. */
+async function arrive(moment: Moment, { lab, known }: MomentStart, name: string): Promise<void> {
+  useLab.setState({ lab, speed: moment.speed });
+  select(knownSelection(moment));
+  setOpenViews(moment.lab, moment.views);
+  bringAxis(moment);
+  const there = await controller.ask('moment', {});
+  const title = labTitle(moment.lab, moment.scenario);
+  useShare.setState({
+    arrival: {
+      line: `${name}: ${momentLine(title, moment)}`,
+      warning:
+        known && there && isSameRun(moment, { ...there.position, hash: there.hash }) ? null : OTHER_VERSION,
+    },
+  });
+  if (moment.beat !== undefined) void takeUpBeat(moment.beat, moment.pressUs);
+  if (moment.why !== undefined) void replayRequest(moment.why, true);
+}
+
+/** The selection of the moment, as far as its elements exist. */
+function knownSelection({ selection }: Moment): Moment['selection'] {
+  const { opened } = useLab.getState();
+  if (selection?.kind === 'node')
+    return opened?.nodes.some(({ id }) => id === selection.id) ? selection : null;
+  if (selection?.kind === 'link') {
+    const { from, to } = selection;
+    return opened?.links.some((link) => link.from === from && link.to === to) ? selection : null;
+  }
+  return selection && opened?.links[selection.link] ? selection : null;
+}

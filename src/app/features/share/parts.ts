@@ -1,0 +1,49 @@
+/** Opens a part of a whole system as its own lab, with the settings that it has in the system. */
+import { loadLab } from '../../../labs/index';
+import { createLog } from '../../../run/history/log';
+import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
+import type { LabPart } from '../../../scenario/types';
+import { loadOrSay } from '../../state/loading/on-demand';
+import { controller } from '../../state/run/controller';
+import { knobValue, useLab } from '../../state/run/store';
+import { openMoment } from './open';
+import { useShare } from '../../state/share';
+import { momentAt } from './take';
+import { labTitle } from './title';
+
+export async function openPart(part: LabPart): Promise<void> {
+  const loaded = await loadOrSay(
+    'The lab of this part',
+    async () => ({ lab: await loadLab(part.lab) }),
+    () => void openPart(part),
+  );
+  const [state, place] = [useLab.getState(), controller.place()];
+  const moment = place && momentAt(place, null);
+  const lab = loaded?.lab;
+  if (!lab || !moment) return;
+  const knobs = Object.entries(part.knobs).flatMap(([theirs, ours]) => {
+    const value = knobValue(state, ours);
+    return value === undefined ? [] : [[theirs, value] as const];
+  });
+  const title = labTitle(moment.lab, moment.scenario);
+  useShare.setState({ whole: { title, part: part.of, moment } });
+  const { seed, pace } = lab.scenario;
+  await openMoment(
+    {
+      lab: part.lab,
+      scenario: null,
+      engine: ENGINE_REVISION,
+      revision: labRevision(lab),
+      knobs: Object.fromEntries(knobs),
+      seed,
+      log: createLog(),
+      us: 0,
+      events: 0,
+      selection: null,
+      views: [],
+      speed: pace,
+      hash: null,
+    },
+    'The part',
+  );
+}

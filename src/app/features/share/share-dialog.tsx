@@ -1,0 +1,99 @@
+import { FileDown, FolderOpen } from 'lucide-react';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { openChallengeMaker, openGuideMaker } from '../../state/dialogs';
+import { pickScenarioFile } from '../commands/pick-file';
+import { Embedding } from './embedding';
+import { closeShare, saveRecording, saveScenario } from './actions';
+import { CopyField } from './copy-field';
+import styles from './share-dialog.module.css';
+import { useShare, type Shared } from '../../state/share';
+import { labTitle } from './title';
+import { momentParts } from './words';
+
+/** The dialog for sharing: a description of the moment, the link to it, and the files that can replace the link. */
+export function ShareDialog() {
+  const shared = useShare((state) => state.shared);
+  if (!shared) return null;
+  const { moment, link, reason, copied } = shared;
+  const title = labTitle(moment.lab, moment.scenario);
+  return (
+    <Dialog title="Share this moment" onClose={closeShare}>
+      <p className={styles.lead}>
+        Opens <strong>{title}</strong> paused at this moment, with:
+      </p>
+      <ul className={styles.parts}>
+        {momentParts(moment).map((part) => (
+          <li key={part}>{part}</li>
+        ))}
+        {moment.program && <li>the code of this run</li>}
+        {moment.selection && <li>the selection</li>}
+      </ul>
+      {link === null ? (
+        <p className={styles.reason}>{reason}</p>
+      ) : (
+        <CopyField name="Link to this moment" what="link" text={link} copied={copied}>
+          The link contains everything: nothing is stored elsewhere.
+        </CopyField>
+      )}
+      {link !== null && !moment.program && (
+        <details className={styles.files}>
+          <summary>Embed in a page or in slides</summary>
+          <Embedding link={link} title={title} />
+        </details>
+      )}
+      <Files shared={shared} />
+      {!moment.program && (
+        <section className={styles.files} aria-label="For a class">
+          <h3>Or with stops, tasks and predictions, for a class or a talk</h3>
+          <div className={styles.buttons}>
+            <Button
+              onClick={() => {
+                closeShare();
+                openGuideMaker();
+              }}
+            >
+              Make a guide or a task…
+            </Button>
+            <Button
+              onClick={() => {
+                closeShare();
+                openChallengeMaker();
+              }}
+            >
+              Make a challenge of this…
+            </Button>
+          </div>
+        </section>
+      )}
+    </Dialog>
+  );
+}
+
+function Files({ shared }: { shared: Shared }) {
+  return (
+    <section className={styles.files} aria-label="Files">
+      <h3>{shared.link === null ? 'As a file' : 'Or as a file'}</h3>
+      <div className={styles.buttons}>
+        <Button look={shared.link === null ? 'primary' : 'plain'} onClick={() => void saveRecording()}>
+          <FileDown size={14} aria-hidden="true" /> Save recording
+        </Button>
+        <Button onClick={() => void saveScenario()}>
+          <FileDown size={14} aria-hidden="true" /> Save scenario
+        </Button>
+        <Button
+          onClick={() => {
+            closeShare();
+            pickScenarioFile();
+          }}
+        >
+          <FolderOpen size={14} aria-hidden="true" /> Open a file…
+        </Button>
+      </div>
+      <p className={styles.said}>
+        A recording contains the run with all its branches, and this moment. A scenario contains only the
+        system with its current knobs. Drop either file on the page to open it.
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,103 @@
+/**
+ * The database of drafts in this browser. All tabs share it. Every function fails when the browser allows no
+ * database.
+ */
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { DRAFT_VERSION, freshId, readDraft, workOf, type Kept } from '../../state/storage/drafts';
+
+/** The maximum number of drafts per lab. */
+const MOST = 30;
+
+interface Shelf extends DBSchema {
+  drafts: {
+    key: string;
+    value: Kept;
+    indexes: { lab: string; age: [version: number, lab: string, changed: number, savedAtMs: number] };
+  };
+}
+
+let opening: Promise<IDBPDatabase<Shelf>> | null = null;
+
+function shelf(): Promise<IDBPDatabase<Shelf>> {
+  opening ??= open();
+  return opening;
+}
+
+async function open(): Promise<IDBPDatabase<Shelf>> {
+  const forget = (): void => {
+    opening = null;
+  };
+  try {
+    return await openDB<Shelf>('faultline', 1, {
+      upgrade: (database) => {
+        const drafts = database.createObjectStore('drafts', { keyPath: 'id' });
+        drafts.createIndex('lab', 'lab');
+        // This index contains only drafts that have all four fields.
+        drafts.createIndex('age', ['version', 'lab', 'changed', 'savedAtMs']);
+      },
+      // A newer page waits until this one closes its connection.
+      blocking: (_before, _after, event) => {
+        (event.target as IDBDatabase).close();
+        forget();
+      },
+      terminated: forget,
+    });
+  } catch (error) {
+    forget();
+    throw error;
+  }
+}
+
+/**
+ * Stores a draft, and removes the oldest drafts when there are too many.
+ * @param known the times at which this page stored it before. If it has another time now, another tab has continued
+ * the draft, and this one gets a new id
+ * @returns its id
+ */
+export async function shelve(draft: Kept, known: readonly number[]): Promise<string> {
+  const change = (await shelf()).transaction('drafts', 'readwrite');
+  const there = await change.store.get(draft.id);
+  const isOwn = !there || [...known, draft.savedAtMs].includes(there.savedAtMs);
+  const id = isOwn ? draft.id : freshId();
+  await change.store.put({ ...draft, id, ...(isOwn && there?.changed === 1 ? { changed: 1 } : {}) });
+  const all = IDBKeyRange.bound([DRAFT_VERSION, draft.lab], [DRAFT_VERSION, draft.lab, []]);
+  const ids = await change.store.index('age').getAllKeys(all);
+  await Promise.all(ids.slice(0, -MOST).map((old) => change.store.delete(old)));
+  await change.done;
+  return id;
+}
+
+/** All drafts of a lab. */
+export async function shelved(lab: string): Promise<Kept[]> {
+  return (await shelf()).getAllFromIndex('drafts', 'lab', lab);
+}
+
+export async function allShelved(): Promise<Kept[]> {
+  return (await shelf()).getAll('drafts');
+}
+
+/** Stores all drafts or none, and removes no other. */
+export async function addAll(drafts: readonly Kept[]): Promise<void> {
+  const change = (await shelf()).transaction('drafts', 'readwrite');
+  await Promise.all([...drafts.map((draft) => change.store.put(draft)), change.done]);
+}
+
+/** The draft of a lab with the same work. */
+export async function draftWith(work: string, lab: string): Promise<Kept | undefined> {
+  return (await shelved(lab)).find((kept) => {
+    const draft = readDraft(kept);
+    return draft.ok && workOf(draft.value.moment) === work;
+  });
+}
+
+/** Notes that the user has declined a draft. This note is removed when the draft is stored again. */
+export async function decline(id: string): Promise<void> {
+  const change = (await shelf()).transaction('drafts', 'readwrite');
+  const there = await change.store.get(id);
+  if (there) await change.store.put({ ...there, declined: true });
+  await change.done;
+}
+
+export async function unshelve(id: string): Promise<void> {
+  await (await shelf()).delete('drafts', id);
+}

@@ -1,0 +1,20 @@
+/** Links to an own system from its start: `#/build/s/1.<packed>.e`. */
+import type { Checked } from '../../../patterns/reading/checked';
+import { END } from '../../../scenario/moment-link';
+import { pack } from '../../../scenario/pack';
+import { checkScenario } from '../../../scenario/schema';
+import { OWN_LAB, type Scenario } from '../../../scenario/types';
+import { unpackCode } from './link';
+
+export const SYSTEM_PATH = `/${OWN_LAB}/s/`;
+
+export async function systemLink(scenario: Scenario, page: string): Promise<string> {
+  const packed = await pack(JSON.stringify(scenario));
+  return `${page.replace(/#.*$/s, '')}#${SYSTEM_PATH}${scenario.version}.${packed}${END}`;
+}
+
+export async function readSystemLink(path: string): Promise<Checked<Scenario>> {
+  const { content } = await unpackCode(path.slice(SYSTEM_PATH.length));
+  const checked = content.ok ? checkScenario(content.value) : content;
+  return checked.ok ? checked : { ok: false, problem: `The link was not opened: ${checked.problem}` };
+}

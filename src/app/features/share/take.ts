@@ -1,0 +1,60 @@
+/** Turns the current run into a moment. */
+import { releasedRevision } from '../../../labs/index';
+import type { Checked } from '../../../patterns/reading/checked';
+import { checkMoment, MOST_EVENTS, writeMoment, type Moment } from '../../../scenario/moment';
+import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
+import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
+import { beatNumber, pressTime } from '../../state/beats/store';
+import { controller } from '../../state/run/controller';
+import { useLab, type RunPlace } from '../../state/run/store';
+import { shownAxis } from '../../charts/story-chart/feed';
+import { openViews } from '../../state/open-views';
+import { replayRequest } from '../../state/why/ask-why';
+import { useWhy } from '../../state/why/store';
+import { useShare } from '../../state/share';
+
+/** The moment for a position of a run; null before a lab is open. */
+export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string | null): Moment | null {
+  const { home } = useShare.getState();
+  if (!home) return null;
+  const { scenario, knobs, seed, log } = spec;
+  const [beat, pressUs] = [beatNumber(), pressTime()];
+  const program = home.id.startsWith(CODE_LAB) ? scenario.programs?.main : undefined;
+  const known = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
+  const revision = program ? labRevision({ ...lab, scenario }) : known;
+  return {
+    lab: home.id,
+    // An own system may have been renamed during its run.
+    scenario: revision === null || home.id === OWN_LAB ? { ...scenario, title: lab.scenario.title } : null,
+    ...(program && { program }),
+    engine: ENGINE_REVISION,
+    revision: revision ?? home.revision,
+    knobs,
+    seed,
+    log: { ...log, current: position.branch },
+    us: position.us,
+    // Until its first frame, a run stands where it was asked to: often after all events of a time.
+    events: Math.min(position.events, MOST_EVENTS),
+    selection: useLab.getState().selection,
+    views: openViews(home.id),
+    speed,
+    hash,
+    ...(beat !== null && { beat }),
+    ...(pressUs !== null && { pressUs }),
+  };
+}
+
+/** The current moment with its hash from the worker. If it cannot be shared, one sentence gives the reason. */
+export async function takeMoment(): Promise<Checked<Moment> | null> {
+  // A replay stands before its request has ended. The moment is the one at which it was asked for.
+  const { request: why } = useWhy.getState();
+  await controller.comeBack?.();
+  const place = controller.place();
+  const facts = place ? await controller.ask('moment', {}) : null;
+  if (why !== null) void replayRequest(why, true);
+  if (!place || !facts) return null;
+  const { log, position, hash } = facts;
+  const moment = momentAt({ ...place, spec: { ...place.spec, log }, position }, hash);
+  // The moment is read again as a check, so that only a valid moment is shared.
+  return moment && checkMoment(writeMoment({ ...moment, why: why ?? undefined, chart: shownAxis() }));
+}

@@ -1,0 +1,86 @@
+import { useEffect, useState } from 'react';
+import { loadBeats } from '../../../labs/beats';
+import { loadLab } from '../../../labs/index';
+import { OWN_LAB } from '../../../scenario/types';
+import { followBeats } from '../beats/follow';
+import { beforeReload } from '../../state/loading/reload';
+import { followProgress } from '../progress/follow';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { untilThere } from '../../state/run/until-there';
+import { formOf } from '../../state/address';
+import { keepDrafts } from './keep';
+import { offerRun } from './kept';
+import { linkOf } from './link';
+import { enterLab, followAddress, type Entry } from './open';
+import { openPart } from './parts';
+import { useShare } from '../../state/share';
+import { momentAt } from './take';
+
+/**
+ * Opens a lab at the moment of the address. It also follows later changes of the address, and stores drafts of the
+ * lab's runs.
+ * @param keepsRuns false in a frame of another page, whose runs are not the visitor's own work
+ * @param loadOwn gives the lab of an own system
+ * @returns the reason why the lab could not be loaded, or null
+ */
+export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Promise<Entry>): string | null {
+  const [problem, setProblem] = useState<string | null>(null);
+  useEffect(() => {
+    useShare.setState({ openPart });
+    let ended = false;
+    const alive = (): boolean => !ended;
+    let endDrafts = (): void => undefined;
+    const follow = (): void => void followAddress();
+    const load = async () => {
+      const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): Entry => ({ lab }));
+      if (loading) controller.prepare();
+      return Promise.all([loading, loadBeats(labId)]);
+    };
+    untilThere('The lab', load, alive)
+      .then(async ([entry, beats]) => {
+        if (!alive() || !entry) return;
+        await enterLab(labId, entry.lab, alive, beats, entry);
+        if (!alive()) return;
+        if (keepsRuns) {
+          endDrafts = keepDrafts();
+          void offerRun(labId);
+        }
+        window.addEventListener('hashchange', follow);
+        useShare.setState({ hasArrived: true, awaitsGuide: false });
+        entry.onOpen?.();
+      })
+      .catch((error: unknown) => {
+        setProblem(`The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`);
+      });
+    return () => {
+      ended = true;
+      endDrafts();
+      window.removeEventListener('hashchange', follow);
+      useShare.setState({ hasArrived: false });
+      controller.leave();
+    };
+  }, [labId, keepsRuns, loadOwn]);
+  useEffect(() => beforeReload(linkAddress), []);
+  useEffect(followBeats, []);
+  useEffect(() => {
+    if (keepsRuns && labId !== OWN_LAB) return followProgress(labId, formOf(location.hash).length === 0);
+  }, [labId, keepsRuns]);
+  useForgottenArrival();
+  return problem;
+}
+
+/** Makes the address a link to the current moment. */
+async function linkAddress(): Promise<void> {
+  const place = controller.place();
+  const moment = place && momentAt(place, null);
+  if (moment) history.replaceState(null, '', await linkOf(moment, location.href));
+}
+
+/** The notice about the opened moment disappears when the run continues. */
+function useForgottenArrival(): void {
+  const running = useLab((state) => state.life === 'running');
+  useEffect(() => {
+    if (running) useShare.setState({ arrival: null });
+  }, [running]);
+}

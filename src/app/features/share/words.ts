@@ -1,0 +1,56 @@
+/** Describes moments in words. Pure. */
+import type { Moment } from '../../../scenario/moment';
+import { counted } from '../../../scenario/wording';
+import { inputWords } from '../../../scenario/words';
+import { formatMoment } from '../../../ui/format';
+import type { Draft } from '../../state/storage/drafts';
+
+/** The number of inputs that the description names. */
+const DONE_TOLD = 3;
+
+/** The parts of a moment that its words describe. */
+export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat' | 'why'>;
+
+/** The content of a moment besides its lab, part by part. Missing parts are not named. */
+export function momentParts({ us, seed, knobs, log, scenario, beat, why }: Told): string[] {
+  const turned = Object.keys(knobs).length;
+  const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
+  return [
+    `at ${formatMoment(us)}`,
+    ...(scenario ? [`the system “${scenario.title}”`] : []),
+    `seed ${seed}`,
+    // The knobs of a beat are not the visitor's own.
+    ...(beat ? [`step ${beat} of 3`] : []),
+    ...(turned > 0 && beat === undefined ? [`${counted(turned, 'knob')} turned`] : []),
+    inputs > 0 ? counted(inputs, 'input') : 'no inputs',
+    ...(why === undefined ? [] : ['the answer to “Why?”']),
+    ...(log.branches.length > 1 ? [counted(log.branches.length, 'branch', 'branches')] : []),
+    ...(log.bookmarks?.length ? [counted(log.bookmarks.length, 'bookmark')] : []),
+  ];
+}
+
+/** A moment in one line: `Load balancing at 2.314 s, seed 7, 3 inputs`. */
+export function momentLine(title: string, told: Told): string {
+  return `${title} ${momentParts({ ...told, scenario: null }).join(', ')}`;
+}
+
+/** The last inputs of a run: `s2 crash, clients spike 10× and 3 more`; empty when there are none. */
+export function doneWords({ log }: Pick<Told, 'log'>): string {
+  const inputs = log.branches.find(({ id }) => id === log.current)?.inputs ?? [];
+  const last = inputs.slice(-DONE_TOLD).map(inputWords).join(', ');
+  const more = inputs.length - DONE_TOLD;
+  return more > 0 ? `${last} and ${more} more` : last;
+}
+
+/** A stored run in one line. */
+export function draftLine({ moment, savedAtMs }: Draft, nowMs: number): string {
+  return `Your run of ${timeOfDay(savedAtMs, nowMs)} is kept: ${momentParts(moment).join(', ')}.`;
+}
+
+/** The time of day, `12:40`. The day is added when it is not today. */
+export function timeOfDay(ms: number, nowMs: number): string {
+  const [then, now] = [new Date(ms), new Date(nowMs)];
+  const time = `${then.getHours()}:${String(then.getMinutes()).padStart(2, '0')}`;
+  if (then.toDateString() === now.toDateString()) return time;
+  return `${time} on ${then.toLocaleDateString('en', { day: 'numeric', month: 'long' })}`;
+}

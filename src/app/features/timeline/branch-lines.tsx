@@ -1,0 +1,74 @@
+import { useMemo } from 'react';
+import type { Branch, InputLog } from '../../../protocol/messages';
+import { clipsOf, sharedUntilUs } from '../../../run/history/log';
+import { classes } from '../../../ui/classes';
+import { cssPercent, formatMoment } from '../../../ui/format';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import styles from './branches.module.css';
+import { LINES_SHOWN } from '../../charts/time-axis/timeline-range';
+
+/**
+ * Shows the other branches as thin lines. Each line begins where the branch diverges from the current one, and shows
+ * its inputs.
+ */
+export function BranchLines({ log, rangeUs }: { log: InputLog; rangeUs: number }) {
+  const others = log.branches.filter(({ id }) => id !== log.current).slice(-LINES_SHOWN);
+  const compared = useLab((state) => state.overlay?.branch);
+  return others.map((branch, row) => (
+    <BranchLine
+      key={branch.id}
+      branch={branch}
+      fromUs={sharedUntilUs(log, log.current, branch.id)}
+      row={row}
+      rangeUs={rangeUs}
+      compared={branch.id === compared}
+    />
+  ));
+}
+
+function BranchLine({
+  branch,
+  fromUs,
+  row,
+  rangeUs,
+  compared,
+}: {
+  branch: Branch;
+  fromUs: number;
+  row: number;
+  rangeUs: number;
+  compared: boolean;
+}) {
+  const clips = useMemo(
+    () => clipsOf(branch.inputs).filter(({ input }) => input.atUs > fromUs),
+    [branch.inputs, fromUs],
+  );
+  const toUs = Math.max(branch.headUs, fromUs);
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      className={classes(styles.line, compared && styles.compared)}
+      style={{
+        left: cssPercent(fromUs, rangeUs),
+        width: cssPercent(toUs - fromUs, rangeUs),
+        ['--row' as string]: row,
+      }}
+      aria-label={`Switch to branch ${branch.title}`}
+      title={`${branch.title}, from ${formatMoment(fromUs)} to ${formatMoment(toUs)}: switch to it`}
+      onClick={() => void controller.switchBranch(branch.id)}
+    >
+      {clips.map(({ input, endsAtUs }) => (
+        <span
+          key={input.id}
+          className={styles.tick}
+          style={{
+            left: cssPercent(input.atUs - fromUs, toUs - fromUs || 1),
+            width: cssPercent(Math.max(0, Math.min(endsAtUs ?? toUs, toUs) - input.atUs), toUs - fromUs || 1),
+          }}
+        />
+      ))}
+    </button>
+  );
+}

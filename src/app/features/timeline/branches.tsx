@@ -1,0 +1,32 @@
+import { GitBranch } from 'lucide-react';
+import { IconButton } from '../../../ui/button';
+import { Popover } from '../../../ui/popover';
+import { part } from '../../state/loading/part';
+import { useLab } from '../../state/run/store';
+import { useTimeTools } from './tools';
+
+const BranchList = part('The list of branches', async () => (await import('./branch-list')).BranchList);
+
+/** The button that opens the list of branches. */
+export function Branches() {
+  const open = useTimeTools((tools) => tools.open === 'branches');
+  const count = useLab((state) => state.log?.branches.length) ?? 0;
+  return (
+    <Popover
+      title="Branches"
+      open={open}
+      onOpen={(to) => {
+        useTimeTools.setState({ open: to ? 'branches' : null });
+      }}
+      button={
+        <IconButton
+          label={`Branches: ${count}`}
+          look={count > 1 ? 'chosen' : 'plain'}
+          icon={<GitBranch size={16} />}
+        />
+      }
+    >
+      <BranchList />
+    </Popover>
+  );
+}

@@ -1,0 +1,40 @@
+import { MenuAt } from '../../state/loading/menus';
+import { clipActions } from './clip-actions';
+import { useClipMenu } from './clip-menu-store';
+import { useTimelineClips } from './use-timeline-clips';
+
+/** The menu of all clips. A right-click, Shift+F10 or a long press opens it. */
+export function ClipMenu() {
+  const { open, id, x, y } = useClipMenu();
+  const clip = useTimelineClips().find(({ input }) => input.id === id);
+  return (
+    <MenuAt
+      x={x}
+      y={y}
+      side="top"
+      open={open && clip !== undefined}
+      onOpen={(opens) => {
+        if (!opens) useClipMenu.setState({ open: false });
+      }}
+      groups={() =>
+        clip
+          ? [
+              {
+                title: clip.words,
+                items: clipActions(clip).map(({ refusal, ...action }) => ({
+                  ...action,
+                  id: action.title,
+                  note: refusal,
+                  disabled: refusal !== undefined,
+                })),
+              },
+            ]
+          : []
+      }
+      onClosed={() => {
+        // The focus returns to the clip, if it still exists.
+        document.querySelector<HTMLElement>(`[data-clip="${CSS.escape(id)}"]`)?.focus();
+      }}
+    />
+  );
+}

@@ -1,0 +1,27 @@
+import { Goal } from 'lucide-react';
+import { IconButton } from '../../../ui/button';
+import { Popover } from '../../../ui/popover';
+import { part } from '../../state/loading/part';
+import { useTimeTools } from './tools';
+
+const UntilQuestions = part(
+  'The form of Run until',
+  async () => (await import('./until-questions')).UntilQuestions,
+);
+
+/** The button and form of *Run until*: it runs at full speed until something happens. */
+export function RunUntil() {
+  const open = useTimeTools((tools) => tools.open === 'until');
+  return (
+    <Popover
+      title="Run until"
+      open={open}
+      onOpen={(to) => {
+        useTimeTools.setState({ open: to ? 'until' : null });
+      }}
+      button={<IconButton label="Run until…" icon={<Goal size={16} />} />}
+    >
+      <UntilQuestions />
+    </Popover>
+  );
+}

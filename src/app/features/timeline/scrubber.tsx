@@ -1,0 +1,49 @@
+import { useRef, useState, type PointerEvent } from 'react';
+import type { Mark } from '../../../protocol/messages';
+import { classes } from '../../../ui/classes';
+import { cssPercent, formatMoment, formatSince } from '../../../ui/format';
+import { useLab } from '../../state/run/store';
+import { thinMarks } from '../../charts/time-axis/range';
+import { useTimeSlider } from '../../charts/time-axis/time-slider';
+import styles from './timeline.module.css';
+
+/** The time axis with marks for important events. A click goes to a time, and dragging moves the playhead. */
+export function Scrubber({ rangeUs }: { rangeUs: number }) {
+  const bar = useRef<HTMLDivElement>(null);
+  const [hoverUs, setHoverUs] = useState<number | null>(null);
+  const headUs = useLab((state) => state.headUs);
+  const marks = useLab((state) => state.marks);
+  const timeAt = (event: PointerEvent): number => {
+    const bounds = bar.current?.getBoundingClientRect();
+    if (!bounds) return 0;
+    const share = Math.min(1, Math.max(0, (event.clientX - bounds.left) / bounds.width));
+    return Math.min(headUs, share * rangeUs);
+  };
+  const slider = useTimeSlider('Whole run', timeAt, setHoverUs);
+  return (
+    <div {...slider} ref={bar} className={styles.scrubber}>
+      <div className={styles.track} />
+      <div className={styles.past} style={{ width: cssPercent(headUs, rangeUs) }} />
+      {thinMarks(marks, rangeUs).map((mark) => (
+        <MarkDot key={`${mark.event} ${mark.node} ${mark.text}`} mark={mark} rangeUs={rangeUs} />
+      ))}
+      <span className={styles.zero}>0 s</span>
+      <span className={styles.end}>{formatSince(rangeUs)}</span>
+      {hoverUs !== null && (
+        <span className={styles.hover} style={{ left: cssPercent(hoverUs, rangeUs) }}>
+          {formatMoment(hoverUs)}
+        </span>
+      )}
+    </div>
+  );
+}
+
+function MarkDot({ mark, rangeUs }: { mark: Mark; rangeUs: number }) {
+  return (
+    <span
+      className={classes(styles.mark, styles[mark.kind])}
+      style={{ left: cssPercent(mark.atUs, rangeUs) }}
+      title={`${formatMoment(mark.atUs)}: ${mark.node} ${mark.text}`}
+    />
+  );
+}

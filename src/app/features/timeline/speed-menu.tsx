@@ -1,0 +1,49 @@
+import { Button } from '../../../ui/button';
+import type { MenuGroup } from '../../../ui/menu';
+import { formatSpeed } from '../../../ui/format';
+import { MenuButton } from '../../state/loading/menus';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { SPEED_STOPS } from './speed';
+
+/** The named stops of the speed. */
+export function SpeedMenu() {
+  const speed = useLab((state) => state.speed);
+  const adaptive = useLab((state) => state.adaptive);
+  return (
+    <MenuButton
+      button={
+        <Button aria-label={`Speed: ${formatSpeed(speed)}${adaptive ? ', adaptive' : ''}`}>
+          {formatSpeed(speed)}
+          {adaptive && <small>adaptive</small>}
+        </Button>
+      }
+      side="top"
+      groups={() => groupsOf(speed, adaptive)}
+    />
+  );
+}
+
+function groupsOf(speed: number, adaptive: boolean): MenuGroup[] {
+  const pace = {
+    id: 'adaptive',
+    title: 'Adaptive pace',
+    note: 'slow while much happens, fast while little happens',
+    chosen: { of: 'any', is: adaptive } as const,
+    run: () => {
+      useLab.setState({ adaptive: !adaptive });
+    },
+  };
+  const stops = SPEED_STOPS.toReversed().map((stop) => ({
+    id: String(stop),
+    title: formatSpeed(stop),
+    chosen: { of: 'one', is: stop === speed } as const,
+    run: () => {
+      controller.setSpeed(stop);
+    },
+  }));
+  return [
+    { title: '', items: [pace] },
+    { title: 'Simulated time per real time', items: stops },
+  ];
+}

@@ -1,0 +1,37 @@
+import { Ellipsis } from 'lucide-react';
+import { useEffect } from 'react';
+import { IconButton } from '../../../ui/button';
+import { part } from '../../state/loading/part';
+import { usePrefs } from '../../state/storage/prefs';
+import { followBaseline } from '../../state/run/baseline';
+import { followTrial } from '../../state/run/experiments';
+import { followOverlay } from '../../state/run/overlay';
+import { useTimeTools } from './tools';
+
+const ToolRow = part('The tools of time', async () => (await import('./tool-row')).ToolRow);
+
+/** The further tools of time, when they are unfolded. */
+export function TimeTools() {
+  const unfolded = useTimeTools((tools) => tools.unfolded);
+  useEffect(followOverlay, []);
+  useEffect(followBaseline, []);
+  useEffect(followTrial, []);
+  return unfolded && <ToolRow />;
+}
+
+/** Shows the further tools, or folds them away. */
+export function ToolsButton() {
+  const unfolded = useTimeTools((tools) => tools.unfolded);
+  return (
+    <IconButton
+      label={unfolded ? 'Fewer tools' : 'More tools of time'}
+      look={unfolded ? 'chosen' : 'ghost'}
+      aria-expanded={unfolded}
+      icon={<Ellipsis size={16} />}
+      onClick={() => {
+        useTimeTools.setState({ unfolded: !unfolded });
+        usePrefs.setState({ timeTools: !unfolded });
+      }}
+    />
+  );
+}

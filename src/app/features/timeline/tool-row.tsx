@@ -1,0 +1,81 @@
+import { Redo2, RotateCcw, SkipBack, SkipForward, Undo2 } from 'lucide-react';
+import { Button, IconButton } from '../../../ui/button';
+import { shortcutOf } from '../../state/actions/keys';
+import { controller } from '../../state/run/controller';
+import { takeStep } from '../../state/run/steps';
+import { startOver } from './start-over';
+import { useHistory } from '../../state/run/history';
+import { redo, undo } from '../../state/run/log-changes';
+import { useLab } from '../../state/run/store';
+import { Bookmarks } from './bookmarks';
+import { Branches } from './branches';
+import { RunUntil } from './run-until';
+import { SpeedMenu } from './speed-menu';
+import styles from './time-tools.module.css';
+import { Timeline } from './timeline';
+
+/** Further tools for time: start over, meaningful steps, undo, branches, bookmarks, run until. */
+export function ToolRow() {
+  return (
+    <div className={styles.tools} role="group" aria-label="Tools of time">
+      <Timeline />
+      <IconButton label="Start over" icon={<RotateCcw size={16} />} onClick={() => void startOver()} />
+      <IconButton
+        label="Previous meaningful event"
+        shortcut="⇧P"
+        icon={<SkipBack size={16} />}
+        onClick={() => void takeStep('meaningful', true)}
+      />
+      <IconButton
+        label="Next meaningful event"
+        shortcut="⇧N"
+        icon={<SkipForward size={16} />}
+        onClick={() => void takeStep('meaningful')}
+      />
+      <LiveButton />
+      <SpeedMenu />
+      <UndoButtons />
+      <Branches />
+      <Bookmarks />
+      <RunUntil />
+    </div>
+  );
+}
+
+function UndoButtons() {
+  const last = useHistory(({ past }) => past.at(-1)?.words);
+  const next = useHistory(({ future }) => future.at(-1)?.words);
+  return (
+    <>
+      <IconButton
+        label={last === undefined ? 'Undo' : `Undo ${last}`}
+        shortcut={shortcutOf('undo')}
+        refusal={last === undefined ? 'There is nothing to undo.' : null}
+        icon={<Undo2 size={16} />}
+        onClick={() => void undo()}
+      />
+      <IconButton
+        label={next === undefined ? 'Redo' : `Redo ${next}`}
+        shortcut={shortcutOf('redo')}
+        refusal={next === undefined ? 'There is nothing to redo.' : null}
+        icon={<Redo2 size={16} />}
+        onClick={() => void redo()}
+      />
+    </>
+  );
+}
+
+function LiveButton() {
+  const live = useLab((state) => state.life === 'running' && state.position.us >= state.headUs - 1);
+  return (
+    <Button
+      size="small"
+      look={live ? 'live' : 'plain'}
+      aria-pressed={live}
+      title="Go to the newest moment and play"
+      onClick={() => void controller.goLive()}
+    >
+      Live
+    </Button>
+  );
+}

@@ -1,0 +1,27 @@
+/** The open tool of time, and the state of the row with all of them. */
+import { create } from 'zustand';
+import { usePrefs } from '../../state/storage/prefs';
+
+export type TimeTool = 'branches' | 'bookmarks' | 'until';
+
+interface TimeTools {
+  open: TimeTool | null;
+  /** The bookmark whose note the user is about to write. */
+  noting: string | null;
+  /** They have a row of their own, which can be folded away. */
+  unfolded: boolean;
+}
+
+export const useTimeTools = create<TimeTools>(() => ({
+  open: null,
+  noting: null,
+  unfolded: usePrefs.getState().timeTools,
+}));
+
+export function openTool(open: TimeTool, noting: string | null = null): void {
+  useTimeTools.setState({ open, noting, unfolded: true });
+}
+
+export function closeTools(): void {
+  useTimeTools.setState({ open: null });
+}

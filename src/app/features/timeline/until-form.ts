@@ -1,0 +1,119 @@
+/** The fields of the *Run until* form, and the condition they give. Pure. */
+import type { Awaited, Until } from '../../../protocol/messages';
+import { typedAmount } from '../../../scenario/typed';
+import type { ChartSeries, ChartSpec } from '../../../scenario/types';
+import { looksOf, shownUnit } from '../../charts/panel/shot';
+import { decimalSign } from '../../../ui/decimal-sign';
+import { formatMoment } from '../../../ui/format';
+
+/** Kinds of events that can be waited for, in words. */
+export const AWAITED_WORDS: Readonly<Record<Awaited, string>> = {
+  mode: 'the next change of mode',
+  loss: 'a message is lost',
+  refusal: 'a request is refused',
+  timeout: 'a call times out',
+  life: 'a node stops or starts',
+  input: 'your next input',
+};
+
+export type UntilKind = Exclude<Until['kind'], 'meaningful' | 'gauge'>;
+
+/** The values of all fields, including hidden ones. */
+export interface UntilAnswers {
+  kind: UntilKind;
+  seconds: string;
+  what: Awaited;
+  node: string;
+  /** The machine and the mode, in the format of `modeKey`. */
+  mode: string;
+  invariant: string;
+  /** The chart and the line, in the format of `lineKeyOf`. */
+  line: string;
+  above: boolean;
+  value: string;
+}
+
+/** A line of a chart that can be watched. */
+export interface WatchedLine {
+  key: string;
+  title: string;
+  unit: string;
+  chart: ChartSpec;
+  series: ChartSeries;
+  label: string;
+  /** The factor between the values of the worker and the displayed values. */
+  factor: number;
+}
+
+export function watchedLines(
+  charts: readonly ChartSpec[],
+  nodes: readonly { id: string; group: string }[],
+): WatchedLine[] {
+  return charts.flatMap((chart) =>
+    looksOf(chart, nodes).map(({ label, series }) => {
+      const unit = shownUnit(chart);
+      const share = series.stat === 'share' || series.stat === 'ratio';
+      return {
+        key: `${chart.id}/${label}`,
+        title: `${chart.title}: ${label}`,
+        unit,
+        chart: { ...chart, series: [series] },
+        series,
+        label,
+        factor: share && unit === '%' ? 100 : 1,
+      };
+    }),
+  );
+}
+
+const SEPARATOR = '\u001f';
+
+export function modeKey(machine: string, mode: string): string {
+  return `${machine}${SEPARATOR}${mode}`;
+}
+
+/** The condition and its description, or a sentence that names the missing value. */
+export function untilOf(
+  answers: UntilAnswers,
+  lines: readonly WatchedLine[],
+): { until: Until; words: string } | string {
+  const { kind, node } = answers;
+  switch (kind) {
+    case 'time': {
+      const us = Math.round(
+        typedAmount(answers.seconds, { unit: 's', max: Infinity }, decimalSign()) * 1_000_000,
+      );
+      return us >= 0 ? { until: { kind, us }, words: formatMoment(us) } : 'Give a time in seconds.';
+    }
+    case 'event':
+      return { until: { kind, what: answers.what }, words: AWAITED_WORDS[answers.what] };
+    case 'message':
+      return node === '' ? 'Choose a node.' : { until: { kind, node }, words: `${node} gets a message` };
+    case 'mode': {
+      const [machine = '', mode = ''] = answers.mode.split(SEPARATOR);
+      if (node === '' || mode === '') return 'Choose a node and one of its modes.';
+      return { until: { kind, node, machine, mode }, words: `${node} is ${mode}` };
+    }
+    case 'broken': {
+      const invariant = answers.invariant === '' ? null : answers.invariant;
+      return { until: { kind, invariant }, words: 'a promise is broken' };
+    }
+    case 'metric':
+      return metricOf(answers, lines);
+  }
+}
+
+function metricOf(
+  { line: key, above, value: text }: UntilAnswers,
+  lines: readonly WatchedLine[],
+): { until: Until; words: string } | string {
+  const line = lines.find((one) => one.key === key) ?? lines[0];
+  if (!line) return 'This lab has no charts.';
+  const value = typedAmount(text, { unit: line.unit, max: Infinity }, decimalSign());
+  if (Number.isNaN(value)) return 'Give a value.';
+  const { chart, label, factor, title, unit } = line;
+  return {
+    until: { kind: 'metric', chart, line: label, above, value: value / factor },
+    words: `${title} ${above ? 'above' : 'below'} ${value} ${unit}`.trim(),
+  };
+}

@@ -1,0 +1,38 @@
+/** The keys of a replay. They come before the keys of the page. */
+import { keyName } from '../../../state/actions/keys';
+import { usePrefs } from '../../../state/storage/prefs';
+import { back, goTo, setPlaying, usePlayer } from '../../../state/why/player';
+
+function toggle(): void {
+  setPlaying(!usePlayer.getState().isPlaying);
+}
+
+function step(by: number): void {
+  goTo(usePlayer.getState().index + by);
+}
+
+function actionOf(key: string | null, focus: Element | null): (() => unknown) | null {
+  if (key === 'Escape') return back;
+  if (key === 'ArrowRight' || key === 'ArrowLeft') return step.bind(null, key === 'ArrowRight' ? 1 : -1);
+  if (key === 'Space') return focus?.matches('button, a, summary') ? null : toggle;
+  return key === 'k' && usePrefs.getState().singleKeys ? toggle : null;
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  const focus = document.activeElement;
+  const isBusy = document.querySelector('[role="dialog"]:not([data-sheet]), [role="menu"]') !== null;
+  if (isBusy || focus?.matches('input, textarea, select, [contenteditable], [role="slider"]')) return;
+  const action = actionOf(keyName(event), focus);
+  if (!action) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  action();
+}
+
+/** @returns a function that ends the listening */
+export function listenToKeys(): () => void {
+  window.addEventListener('keydown', onKeyDown, true);
+  return () => {
+    window.removeEventListener('keydown', onKeyDown, true);
+  };
+}

@@ -1,0 +1,92 @@
+import { useRef } from 'react';
+import type { Bar, Replay } from '../../../../protocol/messages';
+import { classes } from '../../../../ui/classes';
+import { useSize } from '../../../../ui/use-size';
+import { formatMoment, formatSince } from '../../../../ui/format';
+import { goTo, usePlayer } from '../../../state/why/player';
+import styles from '../../../diagram/replay/replay.module.css';
+
+/** About the width of a letter, and of a mark without its label. */
+const LETTER_PX = 7.2;
+const MARK_PX = 40;
+
+/** Moves marks apart that would cover each other, and keeps all of them on the axis. */
+function spread(wanted: readonly number[], widths: readonly number[], room: number): number[] {
+  const places: number[] = [];
+  for (const [i, x] of wanted.entries())
+    places.push(Math.max(x, (places[i - 1] ?? 0) + (widths[i - 1] ?? 0)));
+  for (let i = places.length - 1; i >= 0; i--)
+    places[i] = Math.min(places[i] ?? 0, (places[i + 1] ?? room) - (widths[i] ?? 0));
+  return places;
+}
+
+/** The captions, the request and the user's act on one time axis. */
+export function Rows({ replay: { captions, request, tries, act } }: { replay: Replay }) {
+  const { atUs, index } = usePlayer();
+  const axis = useRef<HTMLDivElement>(null);
+  const width = useSize(axis)?.width ?? 0;
+  const fromUs = captions[0]?.atUs ?? 0;
+  const toUs = Math.max(fromUs + 1, captions.at(-1)?.atUs ?? 0);
+  const xOf = (us: number): number => width * Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
+  const places = spread(
+    captions.map((caption) => xOf(caption.atUs) - 12),
+    captions.map(({ label }) => MARK_PX + label.length * LETTER_PX),
+    width + 12,
+  );
+  const bar = (one: Bar, i: number) => {
+    const [left, right] = [xOf(one.fromUs), xOf(one.toUs)];
+    const done = Math.max(0, xOf(atUs) - left);
+    const style = { left, width: Math.max(3, right - left - 2), ['--done' as string]: `${done}px` };
+    return (
+      <span key={i} className={styles.bar} style={style}>
+        {right - left > one.says.length * LETTER_PX + 20 && one.says}
+      </span>
+    );
+  };
+  const isBefore = act !== null && xOf(act.toUs) - xOf(act.fromUs) < (act.says.length + 12) * LETTER_PX + 20;
+  const deed = act && `${act.says} at ${formatSince(act.fromUs)}`;
+  return (
+    <div ref={axis} className={styles.rows}>
+      <div className={styles.marks}>
+        {captions.map(({ label }, i) => (
+          <button
+            key={i}
+            type="button"
+            className={classes(styles.mark, i > index && styles.later)}
+            style={{ left: places[i] }}
+            aria-current={i === index ? 'step' : undefined}
+            onClick={() => {
+              goTo(i);
+            }}
+          >
+            <span className={styles.number}>{i + 1}</span> {label}
+          </button>
+        ))}
+      </div>
+      {request && (
+        <div className={styles.row}>
+          <b>request #{request.number}</b>
+          {tries.map(bar)}
+        </div>
+      )}
+      {act && deed && (
+        <div className={classes(styles.row, styles.act)}>
+          <b>your act</b>
+          {isBefore ? (
+            <span className={styles.before}>
+              {deed}
+              {act.toUs > act.fromUs && act.toUs < toUs && `, until ${formatSince(act.toUs)}`}
+            </span>
+          ) : (
+            bar({ ...act, says: deed }, 0)
+          )}
+        </div>
+      )}
+      <div className={styles.ticks}>
+        <span>{formatMoment(fromUs)}</span>
+        <span>{formatMoment(toUs)}</span>
+      </div>
+      <i className={styles.playhead} style={{ left: xOf(atUs) }} />
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+import { X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import type { Why, WhyStep } from '../../../protocol/messages';
+import { IconButton } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { formatMoment, formatSpan } from '../../../ui/format';
+import { EntryMark } from '../panels/entry-mark';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import styles from './why.module.css';
+import { leaveWhy, useWhy } from '../../state/why/store';
+
+const ROOTS = {
+  input: 'You did this.',
+  arrival: 'A request of the workload. It has no cause in the run.',
+  start: 'Started with the run.',
+} as const;
+
+/** The highlighted chain of causes in words. */
+export function WhyChain({ chain }: { chain: Why }) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  const waits = useWhy((state) => state.waits);
+  useEffect(() => {
+    heading.current?.focus({ preventScroll: true });
+  }, [chain]);
+  return (
+    <section className={styles.why} aria-label="Why">
+      <header className={styles.head}>
+        <h2 ref={heading} tabIndex={-1}>
+          Why?
+        </h2>
+        <IconButton
+          label="Leave this chain"
+          shortcut="Esc"
+          look="ghost"
+          size="small"
+          icon={<X size={14} />}
+          onClick={leaveWhy}
+        />
+      </header>
+      <p className={styles.note}>
+        {waits ? 'The run goes on when you close this.' : 'The run is paused.'} A click on a step goes to its
+        moment.
+      </p>
+      <ol className={styles.steps}>
+        {chain.steps.map((step, i) => (
+          <Step
+            key={`${step.event} ${step.kind} ${i}`}
+            step={step}
+            before={chain.steps.findLast((one, k) => k < i && one.depth <= step.depth) ?? null}
+          />
+        ))}
+      </ol>
+      {chain.cut !== null && <p className={styles.cut}>{chain.cut}</p>}
+    </section>
+  );
+}
+
+/** One step of the chain. A click on it goes to the moment after it. */
+function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
+  const current = useLab((state) => state.life !== 'running' && state.position.events === step.event);
+  const { atUs, event, depth, part, root, text, tone } = step;
+  return (
+    <li className={styles.item} style={{ marginInlineStart: `${Math.min(3, depth) * 14}px` }}>
+      <button
+        type="button"
+        className={classes(
+          styles.step,
+          styles[tone],
+          part === 'reason' && styles.reason,
+          current && styles.current,
+        )}
+        aria-current={current ? 'true' : undefined}
+        onClick={() => void controller.seek(atUs, event)}
+      >
+        <EntryMark row={step} />
+        <span>
+          {before && <span className={styles.link}>{linkWords(step, before)} </span>}
+          <span className={styles.text}>{text}</span>
+          {root && (root !== 'input' || text.startsWith('you')) && (
+            <span className={styles.root}>{ROOTS[root]}</span>
+          )}
+        </span>
+        <span className={styles.time}>{formatMoment(atUs)}</span>
+      </button>
+    </li>
+  );
+}
+
+/** The relation between a step and the previous one. */
+function linkWords({ part, atUs }: WhyStep, before: WhyStep): string {
+  const spanUs = before.atUs - atUs;
+  if (part === 'reason') return 'because';
+  if (part === 'next') return spanUs < 0 ? `${formatSpan(-spanUs)} later` : '';
+  return spanUs > 0 ? `${formatSpan(spanUs)} after` : 'when';
+}

@@ -1,0 +1,36 @@
+/** The commands for *Why?* in the palette. */
+import type { Command } from '../../state/actions/action';
+import { shortcutOf } from '../../state/actions/keys';
+import type { LabState } from '../../state/run/store';
+import { askWhy } from '../../state/why/ask-why';
+import { leaveWhy, showChain, useWhy } from '../../state/why/store';
+
+export function whyCommands({ selection, position }: Pick<LabState, 'selection' | 'position'>): Command[] {
+  const group = 'Why';
+  const lit = useWhy.getState().chain !== null;
+  const ofEvent: Command = {
+    id: 'why event',
+    group,
+    title: 'Why did the last event happen?',
+    keywords: ['cause', 'reason', 'chain'],
+    run: () => void showChain({ about: 'event', event: position.events }),
+  };
+  const leave: Command = { id: 'why leave', group, title: 'Leave the chain of causes', run: leaveWhy };
+  const replay: Command = {
+    id: 'why',
+    group,
+    title: 'Why? Replay the latest harmed request',
+    shortcut: shortcutOf('why'),
+    run: () => void askWhy(null),
+  };
+  const commands = lit ? [replay, ofEvent, leave] : [replay, ofEvent];
+  if (selection?.kind === 'node') {
+    const { id } = selection;
+    const run = (): void => void showChain({ about: 'node', node: id });
+    return [{ id: 'why node', group, title: `Why did ${id} change last?`, run }, ...commands];
+  }
+  if (selection?.kind !== 'message') return commands;
+  const { link, number } = selection;
+  const run = (): void => void showChain({ about: 'message', link, number });
+  return [{ id: 'why message', group, title: 'Why was this message sent?', run }, ...commands];
+}

@@ -1,3 +1,0 @@
-import { part } from '../loading/part';
-
-export const GuideCard = part('The guide', async () => (await import('./guide-card')).GuideCard);

@@ -1,0 +1,119 @@
+/** What pointer and keys do to the drawing. */
+import { add } from '../../../builder/add';
+import { cardOf, cardsOf, type DrawnCard } from '../../../builder/cards';
+import { connect, disconnect, hostFor, linkProblem, portFor } from '../../../builder/connect';
+import { paste } from '../../../builder/copying';
+import { remove } from '../../../builder/edits';
+import { arranged, lanesOf, placed, type Spot } from '../../../builder/lanes';
+import { drawnLinks, type DrawnLink } from '../../../builder/links';
+import type { Edit } from '../../../builder/settle';
+import type { Scenario } from '../../../scenario/types';
+import type { Point } from '../../diagram/canvas/geometry';
+import { atCard, attempt, select, useDoing, useShown, type Desk } from './desk';
+import { kinds } from '../../state/kinds';
+import { spotAt } from './layout';
+
+/** A link that is let go this near to a card reaches it. */
+const REACH = 18;
+
+export function spotOf(point: Point | null): Spot | undefined {
+  const { picture } = useShown.getState();
+  return point && picture ? spotAt(picture.layout, point).spot : undefined;
+}
+
+export function cardAt(point: Point | null): DrawnCard | undefined {
+  const isNear = (at: number, begin: number, size: number): boolean =>
+    at > begin - REACH && at < begin + size + REACH;
+  const cards = useShown.getState().picture?.layout.cards;
+  return cards?.find(
+    ({ x, y, width, height }) => point && isNear(point.x, x, width) && isNear(point.y, y, height),
+  )?.card;
+}
+
+export function reveal(name: string): void {
+  atCard(name, (button) => {
+    button.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  });
+}
+
+export function focusCard(name: string | undefined): void {
+  if (name !== undefined)
+    atCard(name, (button) => {
+      button.focus();
+    });
+}
+
+function addCards(desk: Desk, edit: Edit): void {
+  if (!attempt(desk, edit) || !edit.ok) return;
+  const names = cardsOf(edit.value)
+    .map(({ name }) => name)
+    .filter((name) => !cardOf(desk.scenario, name));
+  select(...(desk.isTight ? [] : names));
+  reveal(names[0] ?? '');
+  // Keys act on the card with the focus, and the next one is meant for the copy.
+  if (document.activeElement?.closest('[data-card]')) focusCard(names[0]);
+}
+
+export function addPart(desk: Desk, id: string, spot?: Spot): void {
+  addCards(desk, add(kinds, desk.scenario, id, undefined, undefined, spot));
+}
+
+export function pasteParts(desk: Desk, copied: Scenario): void {
+  addCards(desk, paste(kinds, desk.scenario, copied));
+}
+
+export function moveCard(desk: Desk, name: string, spot: Spot): void {
+  attempt(desk, { ok: true, value: arranged(desk.scenario, placed(lanesOf(desk.scenario), name, spot)) });
+}
+
+type Linking = NonNullable<ReturnType<typeof useDoing.getState>['linking']>;
+
+/** Tells whether the link that is being drawn is of the type that a card takes. */
+export function fits(scenario: Scenario, { card, port }: Linking, other: DrawnCard): boolean {
+  const begun = cardOf(scenario, card);
+  if (!begun) return false;
+  if (port === null)
+    return linkProblem(kinds, scenario, other, portFor(kinds, scenario, other, begun), begun) === null;
+  return linkProblem(kinds, scenario, begun, port, other) === null;
+}
+
+/** Tells beforehand that the link that is being drawn would make one card of two, if it ended at `other`. */
+export function joinWords(scenario: Scenario, linking: Linking, other: DrawnCard): string | undefined {
+  const begun = cardOf(scenario, linking.card);
+  if (!begun || linking.port?.startsWith('.')) return undefined;
+  const [from, to] = linking.port === null ? [other, begun] : [begun, other];
+  const host = hostFor(kinds, scenario, from, to);
+  return host && fits(scenario, linking, other)
+    ? `${to.name} would join ${host.name}: one card with ${host.count + to.count} servers.`
+    : undefined;
+}
+
+/** Ends the link that is being drawn. One that began at the wrong port of a service takes the right one. */
+export function endLink(desk: Desk, name: string | undefined): void {
+  const { linking } = useDoing.getState();
+  useDoing.setState({ linking: null });
+  if (!linking || name === undefined || name === linking.card) return;
+  const [from, to] = linking.port === null ? [name, linking.card] : [linking.card, name];
+  attempt(desk, connect(kinds, desk.scenario, from, linking.port?.startsWith('.') ? linking.port : null, to));
+}
+
+/** The selected link. It may have moved to another port since. */
+export function linkIn(
+  scenario: Scenario,
+  chosen: Pick<DrawnLink, 'from' | 'port' | 'to'> | null,
+): DrawnLink | undefined {
+  const between = drawnLinks(kinds, scenario).filter(
+    ({ from, to }) => from === chosen?.from && to === chosen.to,
+  );
+  return between.find(({ port }) => port === chosen?.port) ?? between[0];
+}
+
+export function removeSelected(desk: Desk): void {
+  const { cards, link: chosen } = useDoing.getState();
+  const link = linkIn(desk.scenario, chosen);
+  if (!link && cards.length === 0) return;
+  if (!attempt(desk, link ? disconnect(kinds, desk.scenario, link) : remove(kinds, desk.scenario, cards)))
+    return;
+  select();
+  document.querySelector<HTMLElement>('[data-canvas]')?.focus();
+}

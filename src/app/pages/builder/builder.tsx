@@ -1,0 +1,122 @@
+import { useEffect, useMemo, type ReactNode } from 'react';
+import { cardOf } from '../../../builder/cards';
+import { breachOf, type Limits } from '../../../builder/limits';
+import type { Edit } from '../../../builder/settle';
+import type { Scenario } from '../../../scenario/types';
+import { WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import styles from './builder.module.css';
+import { Canvas } from './canvas';
+import { clearDesk, DeskContext, useDesk, useDoing, type Desk } from './desk';
+import { useHistory } from '../../state/undo';
+import { useKeys } from './keys';
+import { kinds } from '../../state/kinds';
+import { inLanes } from './layout';
+import { Line, type Outcome } from './line';
+import { Ghost, Palette } from './palette';
+import { Scroller } from './scroller';
+import { Settings } from './settings';
+import { Summary } from './summary';
+import { TopBar, type BarProps } from './top-bar';
+
+interface BuilderProps extends BarProps {
+  scenario: Scenario;
+  /** It is called only for an edit, so a lab that is opened stays as it is. */
+  onChange: (next: Scenario) => void;
+  /** The steps of undo are kept under it; the title when it is left out. */
+  id?: string;
+  /** At the right, in place of load and cost. */
+  panel?: ReactNode;
+  limits?: Limits;
+  /** On the canvas while it has no parts. */
+  empty?: ReactNode;
+  /** Above the canvas. */
+  banner?: ReactNode;
+  outcome?: Outcome;
+}
+
+/** The whole page on which a system is drawn. It needs a `TipProvider` around it. */
+export function Builder({
+  scenario: given,
+  onChange,
+  id = given.title,
+  panel,
+  limits,
+  empty,
+  banner,
+  outcome,
+  ...bar
+}: BuilderProps) {
+  const scenario = useMemo(() => inLanes(kinds, given), [given]);
+  const history = useHistory(id, given, (next) => {
+    useDoing.setState({ told: null, linking: null });
+    onChange(next);
+  });
+  const isPhone = !useMedia(WIDE);
+  const refusalOf = (edit: Edit): string | null =>
+    edit.ok ? (limits ? breachOf(kinds, limits, scenario, edit.value) : null) : edit.problem;
+  const apply = (edit: Edit): string | null => {
+    const refusal = refusalOf(edit);
+    if (refusal !== null || !edit.ok) return refusal;
+    if (JSON.stringify(edit.value) !== JSON.stringify(scenario)) history.change(edit.value);
+    if (edit.says) useDoing.setState({ told: { text: edit.says, isRefusal: false } });
+    return null;
+  };
+  const desk: Desk = {
+    scenario,
+    limits,
+    isPhone,
+    isTight: isPhone || panel !== undefined,
+    refusalOf,
+    apply,
+    replace: history.change,
+  };
+  useKeys(desk, history);
+  useEffect(() => clearDesk, []);
+  return (
+    <DeskContext value={desk}>
+      <div className={styles.builder}>
+        <TopBar {...bar} history={history} />
+        <main className={styles.body}>
+          <Palette />
+          <div className={styles.middle}>
+            {banner && <div className={styles.banner}>{banner}</div>}
+            <Canvas empty={empty} />
+            {scenario.nodes.length > 0 && (
+              <p className={styles.legend}>
+                <span>For settings, click a part or the dot on a link.</span>{' '}
+                <span>A port with a pink ring needs a link.</span>
+              </p>
+            )}
+            <Line outcome={outcome} />
+          </div>
+          <Side panel={panel} />
+        </main>
+        <Ghost />
+      </div>
+    </DeskContext>
+  );
+}
+
+function Side({ panel }: { panel: ReactNode }) {
+  const { scenario } = useDesk();
+  const cards = useDoing((doing) => doing.cards).flatMap((name) => cardOf(scenario, name) ?? []);
+  return (
+    <div className={styles.side}>
+      <div className={styles.whole}>
+        {panel ?? (
+          <Scroller>
+            <Summary />
+          </Scroller>
+        )}
+      </div>
+      {cards.length > 0 && (
+        <div className={styles.selected} data-shares={panel !== undefined || undefined}>
+          <Scroller>
+            <Settings cards={cards} />
+          </Scroller>
+        </div>
+      )}
+    </div>
+  );
+}

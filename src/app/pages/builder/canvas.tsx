@@ -1,0 +1,121 @@
+import { ZoomIn, ZoomOut } from 'lucide-react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { usedCards } from '../../../builder/check';
+import { keyOf } from '../../../builder/links';
+import { IconButton } from '../../../ui/button';
+import { useSize } from '../../../ui/use-size';
+import { linkIn } from './acts';
+import styles from './canvas.module.css';
+import { Card } from './card';
+import { select, useDesk, useDoing, useShown } from './desk';
+import { inPicture, usePointer } from './dragging';
+import { kinds } from '../../state/kinds';
+import { keptInPlace, layOut, READABLE, type Layout } from './layout';
+import { LinkBar } from './link-bar';
+import { Handles, Preview, Wires } from './wires';
+
+function useLayout(width: number, height: number): Layout {
+  const { scenario, isPhone } = useDesk();
+  const anew = (): Layout => layOut(kinds, scenario, width, isPhone, height);
+  const [last, setLast] = useState(() => ({ scenario, width, layout: anew() }));
+  // The height also changes with the words of the line, and they must not arrange the cards anew.
+  const hasSameRoom = last.width === width && last.layout.isTurned === isPhone;
+  if (hasSameRoom && last.scenario === scenario) return last.layout;
+  const layout = (hasSameRoom ? keptInPlace(kinds, scenario, last.layout) : null) ?? anew();
+  setLast({ scenario, width, layout });
+  return layout;
+}
+
+/** The picture of the drawing. @param empty what stands there while it has no parts */
+export function Canvas({ empty }: { empty: ReactNode }) {
+  const desk = useDesk();
+  const { scenario, isPhone } = desk;
+  const frame = useRef<HTMLDivElement>(null);
+  const picture = useRef<HTMLDivElement>(null);
+  const { width = 0, height = 0 } = useSize(frame) ?? {};
+  const layout = useLayout(width, height);
+  const [showsAll, setShowsAll] = useState(false);
+  const chosen = useDoing(({ link }) => linkIn(scenario, link));
+  useEffect(() => {
+    useShown.setState({ picture: picture.current && { desk, layout, element: picture.current } });
+  }, [desk, layout]);
+  const fit = Math.min(1, width / layout.width, isPhone && !showsAll ? 1 : height / layout.height);
+  const scale = showsAll ? fit : Math.max(READABLE, fit);
+  const used = usedCards(kinds, scenario);
+  const scaled = layout.links.filter(({ link }) => link.type === 'members').map(({ link }) => link.to);
+  return (
+    <div ref={frame} className={styles.frame}>
+      <section
+        className={styles.canvas}
+        aria-label="Drawing"
+        tabIndex={-1}
+        data-canvas
+        data-slim={layout.isSlim || undefined}
+        data-turned={isPhone || undefined}
+        onClick={({ target }) => {
+          if (target instanceof Element && !target.closest('button, g')) select();
+        }}
+        onPointerMove={({ nativeEvent, buttons }) => {
+          if (buttons === 0 && useDoing.getState().linking)
+            usePointer.setState({ point: inPicture(nativeEvent) });
+        }}
+        onPointerUp={() => {
+          usePointer.setState({ point: null });
+        }}
+      >
+        <div
+          className={styles.room}
+          style={{ width: Math.floor(layout.width * scale), height: Math.floor(layout.height * scale) }}
+        >
+          <div
+            ref={picture}
+            className={styles.picture}
+            style={{ width: layout.width, height: layout.height, scale }}
+          >
+            {width > 0 && (
+              <>
+                {layout.vacated?.map((box) => (
+                  <p
+                    key={box.says}
+                    className={styles.vacated}
+                    style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
+                  >
+                    {box.says}
+                  </p>
+                ))}
+                <Wires layout={layout} chosen={chosen} />
+                {layout.cards.map((one) => (
+                  <Card
+                    key={one.card.name}
+                    placed={one}
+                    isIdle={!used.has(one.card.name)}
+                    isScaled={scaled.includes(one.card.name)}
+                  />
+                ))}
+                <Handles layout={layout} chosen={chosen} />
+                <Preview layout={layout} />
+              </>
+            )}
+          </div>
+        </div>
+        {layout.cards.length === 0 && (
+          <div className={styles.empty}>
+            <p>Your first part goes here</p>
+            {empty}
+          </div>
+        )}
+      </section>
+      {width > 0 && (fit < READABLE || showsAll) && (
+        <IconButton
+          className={styles.zoom}
+          label={showsAll ? 'Zoom in' : 'Show all'}
+          icon={showsAll ? <ZoomIn size={16} /> : <ZoomOut size={16} />}
+          onClick={() => {
+            setShowsAll(!showsAll);
+          }}
+        />
+      )}
+      {chosen && <LinkBar key={keyOf({ ...chosen, port: '' })} link={chosen} />}
+    </div>
+  );
+}

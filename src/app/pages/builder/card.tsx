@@ -1,0 +1,173 @@
+import { hasStandby, type DrawnCard } from '../../../builder/cards';
+import { specOf, valuesOf } from '../../../builder/kinds';
+import { isGiven } from '../../../builder/limits';
+import { setCount } from '../../../builder/members';
+import { unitOf } from '../../../builder/palette';
+import { trapOf } from '../../../builder/traps';
+import { cardAt, endLink, fits, joinWords, moveCard, reveal, spotOf } from './acts';
+import styles from './canvas.module.css';
+import { attempt, select, turnTo, useDesk, useDoing } from './desk';
+import { drag } from './dragging';
+import { editName } from './keys';
+import { kinds } from '../../state/kinds';
+import type { PlacedCard, PlacedPort } from './layout';
+import { PartIcon } from './part-icon';
+
+/** The large number of a card, and its unit. */
+function figureOf(card: DrawnCard): [string, string] {
+  const { front, part, count, members } = card;
+  if (hasStandby(card)) return [String(count), 'copies'];
+  const { ratePerSec, mode, users } = valuesOf(kinds, front);
+  const { isSource } = specOf(kinds, front);
+  if (isSource && mode === 'closed') return [(Number(users) * count).toLocaleString('en'), 'users'];
+  if (isSource && ratePerSec !== undefined) return [(Number(ratePerSec) * count).toLocaleString('en'), '/s'];
+  const [one, many] = unitOf(part);
+  return [String(count), members.length > count ? `of ${members.length}` : count === 1 ? one : many];
+}
+
+export function Card({
+  placed,
+  isIdle,
+  isScaled,
+}: {
+  placed: PlacedCard;
+  isIdle: boolean;
+  isScaled: boolean;
+}) {
+  const desk = useDesk();
+  const { card, x, y, width, height, inlet, ports, remarks } = placed;
+  const { name, part, front } = card;
+  const isSelected = useDoing(({ cards }) => cards.includes(name));
+  const fit = useDoing(({ linking }) =>
+    linking && linking.card !== name ? fits(desk.scenario, linking, card) : undefined,
+  );
+  const joins = useDoing(({ linking }) => linking && joinWords(desk.scenario, linking, card));
+  const [figure, unit] = figureOf(card);
+  const isCounted = !specOf(kinds, front).isSource && !isGiven(desk.limits, front);
+  return (
+    <div
+      className={styles.card}
+      style={{ left: x, top: y, width, height }}
+      data-card={name}
+      data-stack={card.count > 1 ? Math.min(3, card.count) : undefined}
+      data-fits={fit}
+      data-idle={isIdle || undefined}
+      data-scaled={isScaled || undefined}
+    >
+      <button
+        type="button"
+        className={styles.face}
+        aria-pressed={isSelected}
+        aria-label={[
+          `${fit ? 'Link with ' : ''}${name}`,
+          part?.title ?? specOf(kinds, front).title,
+          `${figure} ${unit}`,
+          ...remarks,
+        ].join(', ')}
+        onDoubleClick={editName}
+        onClick={({ shiftKey, ctrlKey, metaKey }) => {
+          const { linking, cards } = useDoing.getState();
+          getSelection()?.removeAllRanges();
+          if (linking) endLink(desk, name);
+          else if (!(shiftKey || ctrlKey || metaKey)) select(name);
+          else select(...(isSelected ? cards.filter((one) => one !== name) : [...cards, name]));
+          reveal(name);
+        }}
+        onPointerDown={(press) => {
+          drag(press, {
+            carried: { title: name, part },
+            onEnd: (point, now) => {
+              const spot = spotOf(point);
+              if (spot) moveCard(now, name, spot);
+            },
+          });
+        }}
+      >
+        <strong>
+          <PartIcon part={part} kind={front.kind} /> {name}
+        </strong>
+        <span>
+          <b>{figure}</b> {unit}
+        </span>
+        {remarks.map((text, i) => (
+          <small key={i} title={text}>
+            {text}
+          </small>
+        ))}
+      </button>
+      {joins && <p className={styles.joins}>{joins}</p>}
+      {isCounted && fit === undefined && <Stepper card={card} />}
+      {[...(inlet ? [inlet] : []), ...ports].map((port) => (
+        <Port key={port.id} card={name} port={port} />
+      ))}
+    </div>
+  );
+}
+
+function Stepper({ card: { name, count } }: { card: DrawnCard }) {
+  const desk = useDesk();
+  const step = (by: number) => (): void => {
+    const edit = setCount(kinds, desk.scenario, name, count + by);
+    // Its settings ask what the new count is meant to be.
+    if (attempt(desk, edit) && edit.ok && trapOf(kinds, edit.value, name)) select(name);
+  };
+  return (
+    <span className={styles.stepper}>
+      <button type="button" aria-label={`One more of ${name}`} onClick={step(1)}>
+        +
+      </button>
+      <button
+        type="button"
+        aria-label={`One fewer of ${name}`}
+        aria-disabled={count <= 1}
+        onClick={count > 1 ? step(-1) : undefined}
+      >
+        −
+      </button>
+    </span>
+  );
+}
+
+function Port({
+  card,
+  port: { id, type, title, x, y, isUsed, required },
+}: {
+  card: string;
+  port: PlacedPort;
+}) {
+  const desk = useDesk();
+  const port = id === '' ? null : id;
+  const isBegun = useDoing(({ linking }) => linking?.card === card && linking.port === port);
+  const begin = (): void => {
+    turnTo({ linking: { card, port } });
+  };
+  return (
+    <button
+      type="button"
+      className={styles.port}
+      style={{ left: x, top: y }}
+      data-type={type}
+      data-inlet={port === null || undefined}
+      data-state={isUsed ? 'used' : required ? 'needed' : undefined}
+      tabIndex={port === null ? -1 : undefined}
+      aria-label={port === null ? `Draw a link to ${card}` : `Draw a link from ${card}: ${title}`}
+      aria-pressed={isBegun}
+      onClick={() => {
+        const { linking } = useDoing.getState();
+        if (linking && (isBegun || linking.card !== card)) endLink(desk, card);
+        else begin();
+      }}
+      onPointerDown={(press) => {
+        drag(press, {
+          onStart: begin,
+          onEnd: (point, now) => {
+            endLink(now, cardAt(point)?.name);
+          },
+        });
+      }}
+    >
+      <i />
+      <span>{title}</span>
+    </button>
+  );
+}

@@ -1,0 +1,166 @@
+/** Small controls. Each hands its value to `set`, and shows the sentence with which that refuses it. */
+import { useId, useState, type ReactNode } from 'react';
+import { paramProblem, type NumberSpec, type ParamSpec, type ParamValue } from '../../../kernel/params';
+import { readingOf, typedValue } from '../../../scenario/typed';
+import { Switch } from '../../../ui/switch';
+import { decimalSign } from '../../../ui/decimal-sign';
+import styles from './settings.module.css';
+
+type Setter<T> = (value: T) => string | null;
+
+interface RowProps {
+  id: string;
+  title: string;
+  help?: string;
+  problem: string | null;
+  note?: string | null;
+  children: ReactNode;
+}
+
+function Row({ id, title, help, problem, note, children }: RowProps) {
+  return (
+    <div className={styles.row} title={help}>
+      <label htmlFor={id}>{title}</label>
+      {children}
+      {problem === null ? note && <p>{note}</p> : <p role="alert">{problem}</p>}
+    </div>
+  );
+}
+
+interface TextProps extends Pick<RowProps, 'title' | 'help' | 'note'> {
+  value: string;
+  set: Setter<string>;
+  /** With a unit, even an empty one, it takes a number. */
+  unit?: string;
+  placeholder?: string;
+}
+
+export function TextField({ value, set, unit, placeholder, ...row }: TextProps) {
+  const id = useId();
+  const [draft, setDraft] = useState<{ text: string; over: string; problem: string | null } | null>(null);
+  const typed = draft?.over === value ? draft : null;
+  const commit = (): void => {
+    if (!typed) return;
+    const problem = typed.text.trim() === value ? null : set(typed.text.trim());
+    setDraft(problem === null ? null : { ...typed, problem });
+  };
+  return (
+    <Row id={id} {...row} problem={typed?.problem ?? null}>
+      <span className={styles.field} data-number={unit !== undefined || undefined}>
+        <input
+          id={id}
+          value={typed?.text ?? value}
+          placeholder={placeholder}
+          inputMode={unit === undefined ? 'text' : 'decimal'}
+          autoComplete="off"
+          autoCapitalize="none"
+          spellCheck={false}
+          aria-invalid={Boolean(typed?.problem)}
+          aria-description={row.help}
+          onChange={({ target }) => {
+            setDraft({ text: target.value, over: value, problem: null });
+          }}
+          onFocus={({ target }) => {
+            target.select();
+          }}
+          onBlur={commit}
+          onKeyDown={({ key, currentTarget }) => {
+            if (key === 'Enter') commit();
+            if (key === 'Escape' && typed) setDraft(null);
+            else if (key === 'Escape') currentTarget.blur();
+          }}
+        />
+        {unit}
+      </span>
+    </Row>
+  );
+}
+
+interface NumberProps extends Pick<TextProps, 'note' | 'placeholder'> {
+  spec: Pick<NumberSpec, 'title' | 'help' | 'unit' | 'min' | 'max'> & Partial<NumberSpec>;
+  value: number | undefined;
+  set: Setter<number>;
+  /** The field may be emptied. */
+  clear?: () => string | null;
+}
+
+export function NumberField({ spec: given, value, set, clear, note, placeholder }: NumberProps) {
+  const [reading, setReading] = useState<string | null>(null);
+  const spec: NumberSpec = { type: 'number', integer: false, default: 0, ...given };
+  const take = (text: string): string | null => {
+    if (text === '' && clear) return clear();
+    const typed = typedValue(spec, text, decimalSign());
+    setReading(readingOf(text, typed));
+    return paramProblem(spec.title, spec, typed) ?? set(Number(typed));
+  };
+  const text = value === undefined ? '' : String(Number(value.toPrecision(12)));
+  return (
+    <TextField
+      title={spec.title}
+      help={spec.help}
+      unit={spec.unit}
+      note={reading ?? note}
+      placeholder={placeholder}
+      value={text}
+      set={take}
+    />
+  );
+}
+
+/** The control for a parameter, made from its spec. */
+export function Field({
+  spec,
+  value,
+  set,
+  note,
+}: {
+  spec: ParamSpec;
+  value: ParamValue;
+  set: Setter<ParamValue>;
+  note?: string;
+}) {
+  const id = useId();
+  const [problem, setProblem] = useState<string | null>(null);
+  const row = { title: spec.title, help: spec.help, note };
+  if (spec.type === 'number' && /\b0 (sets|means) no limit/.test(spec.help))
+    return (
+      <NumberField
+        spec={spec}
+        value={Number(value) || undefined}
+        placeholder="no limit"
+        set={set}
+        clear={() => set(0)}
+        note={note}
+      />
+    );
+  if (spec.type === 'number') return <NumberField spec={spec} value={Number(value)} set={set} note={note} />;
+  if (spec.type === 'ref' || spec.type === 'name')
+    return <TextField {...row} placeholder="none" value={String(value)} set={set} />;
+  return (
+    <Row id={id} {...row} problem={problem}>
+      {spec.type === 'switch' ? (
+        <Switch
+          id={id}
+          checked={value === true}
+          onChange={(on) => {
+            setProblem(set(on));
+          }}
+        />
+      ) : (
+        <select
+          id={id}
+          value={String(value)}
+          onChange={({ target }) => {
+            setProblem(set(target.value));
+          }}
+        >
+          {spec.options.map((option) => (
+            <option key={option.value} value={option.value} title={option.help}>
+              {option.title}
+            </option>
+          ))}
+        </select>
+      )}
+    </Row>
+  );
+}

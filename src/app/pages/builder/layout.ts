@@ -1,0 +1,330 @@
+/**
+ * The places of cards, ports and links. Lanes are columns, and rows on a phone. So places are found *along* the way of
+ * a request and *across* it, and turned into x and y at the end.
+ */
+import { cardOf, cardsOf, type DrawnCard } from '../../../builder/cards';
+import { noteOf } from '../../../builder/edits';
+import { specOf, type Kinds } from '../../../builder/kinds';
+import { arranged, byFlow, isArranged, lanesOf, type Spot } from '../../../builder/lanes';
+import { drawnLinks, portsOf, type DrawnLink, type DrawnPort } from '../../../builder/links';
+import { zonesOf } from '../../../builder/members';
+import type { Scenario } from '../../../scenario/types';
+import type { Box, Point } from '../../diagram/canvas/geometry';
+import { findGroups, neighboursOf } from '../../diagram/layout/groups';
+import { findLanes } from '../../diagram/layout/lanes';
+import { nameWidth } from '../../diagram/layout/sizes';
+
+export interface PlacedPort extends Point, DrawnPort {
+  isUsed: boolean;
+}
+
+export interface PlacedCard extends Box {
+  card: DrawnCard;
+  lane: number;
+  /** Where links end. Clients have none. */
+  inlet: PlacedPort | null;
+  ports: readonly PlacedPort[];
+  /** Its zones, operations and note. */
+  remarks: readonly string[];
+}
+
+export interface Layout {
+  cards: readonly PlacedCard[];
+  links: readonly { link: DrawnLink; path: string; middle: Point }[];
+  width: number;
+  height: number;
+  isTurned: boolean;
+  /** Cards say less before they are drawn smaller. */
+  isSlim: boolean;
+  /** The places of cards that have joined another one. */
+  vacated?: readonly (Box & { says: string })[];
+}
+
+const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK] = [28, 32, 84, 28, 20];
+/** At this scale, nobody sees that the picture is smaller. */
+const NEARLY = 0.92;
+/** A picture that would have to be smaller than this scrolls. */
+export const READABLE = 0.72;
+const LANE_GAP = { least: 44, most: 112, turned: 56 };
+const LEAST = { width: 156, slim: 108, height: 112 };
+/** A slim card has its − and + in a row of their own. */
+const STEPPER = 14;
+
+/**
+ * A lab or a file gets the lanes of its running picture, unless links would go backwards there. Only places change, and
+ * no run depends on them.
+ */
+export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
+  if (isArranged(scenario)) return scenario;
+  const nodes = cardsOf(scenario).map(({ name, front }) => ({
+    id: name,
+    at: front.at,
+    isSource: specOf(kinds, front).isSource ?? false,
+    present: true,
+  }));
+  const links = drawnLinks(kinds, scenario);
+  const spots = [...findLanes(nodes, links, findGroups(nodes, neighboursOf(nodes, links), [])).spots];
+  const laneOf = new Map(spots.map(([name, { lane }]) => [name, lane]));
+  if (links.some(({ from, to }) => (laneOf.get(from) ?? 0) >= (laneOf.get(to) ?? 0)))
+    return byFlow(scenario, links);
+  spots.sort(([, a], [, b]) => a.lane - b.lane || a.order - b.order);
+  const lanes = [...new Set(spots.map(([, { lane }]) => lane))];
+  return arranged(
+    scenario,
+    lanes.map((lane) => spots.filter(([, spot]) => spot.lane === lane).map(([name]) => name)),
+  );
+}
+
+/** Between x and y, and along and across. It is its own reverse. */
+function turned<T extends Point>(isTurned: boolean, one: T & Partial<Box>): T {
+  return isTurned ? { ...one, x: one.y, y: one.x, width: one.height, height: one.width } : one;
+}
+
+/** A card at 0, 0. */
+function sized(
+  kinds: Kinds,
+  scenario: Scenario,
+  card: DrawnCard,
+  isTurned: boolean,
+  isSlim: boolean,
+): Omit<PlacedCard, 'lane'> {
+  const links = drawnLinks(kinds, scenario);
+  const [ending, own] = [links.filter(({ to }) => to === card.name), portsOf(kinds, scenario, card)];
+  const { takes, isSource } = specOf(kinds, card.front);
+  const isFed = ending.length > 0 ? ending.every(({ reversed }) => reversed) : card.part?.isFed;
+  const type = isFed ? 'events' : (takes ?? 'own');
+  const hasInlet = ending.length > 0 || takes !== undefined || (!card.part && !isSource);
+  const remarks = [
+    zonesOf(card).join(' · '),
+    Object.keys(card.front.operations ?? {}).join(', '),
+    noteOf(card),
+  ].filter((text) => text !== '');
+  const labels = own.map(({ title }) => nameWidth(title) * 0.76);
+  const needed = isTurned
+    ? (Math.max(0, ...labels) + 4) * own.length
+    : Math.max(0, (labels[0] ?? 0) + (takes && !isSlim ? 56 : 0), ...labels) + 40;
+  const width = Math.ceil(Math.max(isSlim ? LEAST.slim : LEAST.width, nameWidth(card.name) + 48, needed));
+  const height =
+    (isTurned ? LEAST.height - 8 : LEAST.height + Math.max(0, own.length - 1) * PORT_STEP) +
+    (isSlim && !isTurned ? STEPPER : 0) +
+    remarks.length * REMARK;
+  const ports = own.map((port, i) => ({
+    ...port,
+    ...(isTurned
+      ? { x: (width * (i + 0.5)) / own.length, y: height }
+      : { x: width, y: FIRST_PORT + i * PORT_STEP }),
+    isUsed: links.some((link) => link.from === card.name && link.port === port.id),
+  }));
+  const place = isTurned ? { x: width / 2, y: 0 } : { x: 0, y: FIRST_PORT };
+  const inlet: PlacedPort = {
+    ...place,
+    id: '',
+    type,
+    title: type === 'own' ? '' : type,
+    required: false,
+    isUsed: ending.length > 0,
+  };
+  return { card, x: 0, y: 0, width, height, ports, remarks, inlet: hasInlet ? inlet : null };
+}
+
+export const pointOf = (card: Box, port: Point | null | undefined): Point => ({
+  x: card.x + (port?.x ?? 0),
+  y: card.y + (port?.y ?? 0),
+});
+
+/** A smooth line through points, each of which it passes forwards, or backwards with `heading` −1. */
+export function pathThrough(points: readonly (Point & { heading?: number })[], isTurned: boolean): string {
+  const text = (x: number, y: number): string => (isTurned ? `${y},${x}` : `${x},${y}`);
+  return points
+    .map((point) => turned(isTurned, point))
+    .map(({ x, y, heading = 1 }, i, all) => {
+      const before = all[i - 1];
+      if (!before) return `M${text(x, y)}`;
+      const pull = Math.max(Math.abs(x - before.x) / 2, 26);
+      return `C${text(before.x + pull * (before.heading ?? 1), before.y)} ${text(x - pull * heading, y)} ${text(x, y)}`;
+    })
+    .join('');
+}
+
+const extentOf = (lane: readonly Box[]) => ({
+  begin: Math.min(...lane.map(({ x }) => x)),
+  end: Math.max(...lane.map(({ x, width }) => x + width)),
+});
+
+/** The points of a link, along and across. It passes each lane on its way through the nearest gap between cards. */
+function route(start: Point, end: Point, passed: readonly (readonly Box[])[], heading: number) {
+  const between = passed.flatMap((lane, i) => {
+    const wish = start.y + ((end.y - start.y) * (i + 1)) / (passed.length + 1);
+    const box = lane.find(({ y, height }) => wish > y - CARD_GAP / 2 && wish < y + height + CARD_GAP / 2);
+    const y = !box
+      ? wish
+      : wish < box.y + box.height / 2
+        ? box.y - CARD_GAP / 2
+        : box.y + box.height + CARD_GAP / 2;
+    const { begin, end: last } = extentOf(lane);
+    return (heading > 0 ? [begin, last] : [last, begin]).map((x) => ({ x, y, heading }));
+  });
+  return [start, ...between, end];
+}
+
+function lanesIn({ cards, isTurned }: Pick<Layout, 'cards' | 'isTurned'>): Box[][] {
+  const lanes: Box[][] = [];
+  for (const card of cards) (lanes[card.lane] ??= []).push(turned(isTurned, card));
+  return lanes;
+}
+
+/** Points of a curve, as shares of its way along and across. Where links cross, their buttons take different ones. */
+const ON_CURVE = [
+  { x: 0.5, y: 0.5 },
+  { x: 0.66, y: 0.78 },
+  { x: 0.34, y: 0.22 },
+];
+const HANDLE = 20;
+
+function placeLinks(
+  links: readonly DrawnLink[],
+  cards: readonly PlacedCard[],
+  isTurned: boolean,
+): Layout['links'] {
+  const [lanes, byName] = [lanesIn({ cards, isTurned }), new Map(cards.map((one) => [one.card.name, one]))];
+  const taken: Point[] = [];
+  return links.flatMap((link) => {
+    const [from, to] = [byName.get(link.from), byName.get(link.to)];
+    if (!from || !to) return [];
+    const [start, end] = [
+      pointOf(
+        from,
+        from.ports.find(({ id }) => id === link.port),
+      ),
+      pointOf(to, to.inlet),
+    ];
+    const passed =
+      from.lane < to.lane
+        ? lanes.slice(from.lane + 1, to.lane)
+        : lanes.slice(to.lane, from.lane + 1).reverse();
+    const points = route(
+      turned(isTurned, start),
+      turned(isTurned, end),
+      passed,
+      from.lane < to.lane ? 1 : -1,
+    ).map((point) => turned(isTurned, point));
+    const [a = start, b = end] = points.slice(from.lane < to.lane ? -2 : 1);
+    const places = ON_CURVE.map((share) => turned(isTurned, share)).map(({ x, y }) => ({
+      x: a.x + (b.x - a.x) * x,
+      y: a.y + (b.y - a.y) * y,
+    }));
+    const isFree = ({ x, y }: Point): boolean =>
+      taken.every((other) => Math.abs(other.x - x) > HANDLE || Math.abs(other.y - y) > HANDLE);
+    const middle = places.find(isFree) ?? places[0] ?? a;
+    taken.push(middle);
+    return { link, path: pathThrough(points, isTurned), middle };
+  });
+}
+
+/** Spreads the lanes over a width. A picture that is drawn smaller for its height has more of it. */
+export function layOut(
+  kinds: Kinds,
+  scenario: Scenario,
+  width: number,
+  isTurned: boolean,
+  height = Infinity,
+): Layout {
+  const least = placeCards(kinds, scenario, 0, isTurned, false);
+  const room = isTurned ? width : width / Math.max(READABLE, Math.min(1, height / least.height));
+  const layout = placeCards(kinds, scenario, room, isTurned, least.width * NEARLY > room);
+  return { ...layout, links: placeLinks(drawnLinks(kinds, scenario), layout.cards, isTurned) };
+}
+
+/**
+ * An edited drawing with all cards where they were, so that the next drag finds them.
+ * @returns null when a card was added, deleted or moved, or has another size
+ */
+export function keptInPlace(kinds: Kinds, scenario: Scenario, before: Layout): Layout | null {
+  const { isTurned, isSlim } = before;
+  const gone = before.cards.filter(({ card }) => cardOf(scenario, card.name)?.name !== card.name);
+  const staying = before.cards.filter((one) => !gone.includes(one));
+  const lanes = [...new Set(staying.map(({ lane }) => lane))];
+  const names = lanes.map((lane) => staying.filter((one) => one.lane === lane).map(({ card }) => card.name));
+  if (names.join(' ') !== lanesOf(scenario).join(' ')) return null;
+  const cards = staying.flatMap(({ card, x, y, width, height, lane }) => {
+    const now = sized(kinds, scenario, cardOf(scenario, card.name) ?? card, isTurned, isSlim);
+    return now.width === width && now.height === height ? { ...now, x, y, lane: lanes.indexOf(lane) } : [];
+  });
+  const joined = gone.flatMap(({ card: guest, ...box }) => {
+    const host = staying.find(
+      ({ card }) =>
+        card.part === guest.part && cardOf(scenario, card.name)?.count === card.count + guest.count,
+    );
+    return host ? { ...box, says: `${guest.name} has joined ${host.card.name}` } : [];
+  });
+  if (cards.length + joined.length < before.cards.length) return null;
+  const links = placeLinks(drawnLinks(kinds, scenario), cards, isTurned);
+  return { ...before, cards, links, vacated: [...(before.vacated ?? []), ...joined] };
+}
+
+function placeCards(
+  kinds: Kinds,
+  scenario: Scenario,
+  room: number,
+  isTurned: boolean,
+  isSlim: boolean,
+): Omit<Layout, 'links'> {
+  const lanes = lanesOf(scenario).map((names) =>
+    names
+      .flatMap((name) => cardOf(scenario, name) ?? [])
+      .map((card) => turned(isTurned, sized(kinds, scenario, card, isTurned, isSlim))),
+  );
+  const free =
+    (room - 2 * MARGIN - lanes.reduce((sum, lane) => sum + extentOf(lane).end, 0)) /
+    Math.max(1, lanes.length - 1);
+  const gap = isTurned
+    ? LANE_GAP.turned
+    : Math.floor(Math.min(LANE_GAP.most, Math.max(LANE_GAP.least, free)));
+  // The last card of a column counts as a low one, so that the ports of single cards are in one line.
+  const spanOf = (lane: readonly Box[]): number =>
+    lane.reduce(
+      (sum, { height }, i) => sum + CARD_GAP + (isTurned || i < lane.length - 1 ? height : LEAST.height),
+      0,
+    );
+  const widest = Math.max(...lanes.map(spanOf));
+  const cards: PlacedCard[] = [];
+  let x = MARGIN;
+  for (const [index, lane] of lanes.entries()) {
+    let y = MARGIN + Math.round((widest - spanOf(lane)) / 2);
+    for (const card of lane) {
+      cards.push(turned(isTurned, { ...card, x, y, lane: index }));
+      y += card.height + CARD_GAP;
+    }
+    x += extentOf(lane).end + gap;
+  }
+  return {
+    cards,
+    isTurned,
+    isSlim,
+    width: Math.max(0, ...cards.map((card) => card.x + card.width)) + MARGIN,
+    height: Math.max(0, ...cards.map((card) => card.y + card.height)) + MARGIN,
+  };
+}
+
+/** Where a card goes that is dropped at a point: into a lane or between two. `mark` shows that beforehand. */
+export function spotAt(layout: Layout, point: Point): { spot: Spot; mark: Box | null } {
+  const { isTurned } = layout;
+  const [lanes, { x, y }] = [lanesIn(layout), turned(isTurned, point)];
+  const lane = lanes.filter((boxes) => extentOf(boxes).end < x).length;
+  const boxes = lanes[lane] ?? lanes.at(-1);
+  if (!boxes) return { spot: { lane }, mark: null };
+  const { begin, end } = extentOf(boxes);
+  if (x < begin || x > end) {
+    const height = (isTurned ? layout.width : layout.height) - 2 * MARGIN;
+    return {
+      spot: { lane },
+      mark: turned(isTurned, { x: x < begin ? begin - 24 : end + 20, y: MARGIN, width: 4, height }),
+    };
+  }
+  const row = boxes.filter((box) => box.y + box.height / 2 < y).length;
+  const below = boxes[row]?.y ?? Math.max(...boxes.map((box) => box.y + box.height)) + CARD_GAP;
+  return {
+    spot: { lane, row },
+    mark: turned(isTurned, { x: begin, y: below - CARD_GAP / 2 - 2, width: end - begin, height: 4 }),
+  };
+}

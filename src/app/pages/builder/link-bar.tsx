@@ -1,0 +1,209 @@
+import { Trash2, X } from 'lucide-react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import { cardOf } from '../../../builder/cards';
+import { valuesOf } from '../../../builder/kinds';
+import {
+  callFacts,
+  setCall,
+  setCarried,
+  setDelay,
+  wireOf,
+  type CallFacts,
+} from '../../../builder/link-settings';
+import type { DrawnLink } from '../../../builder/links';
+import { routeOn, setRoute } from '../../../builder/routes';
+import { onOff } from '../../../kernel/params';
+import { Button, IconButton } from '../../../ui/button';
+import { removeSelected } from './acts';
+import { attempt, select, useDesk } from './desk';
+import { Field, NumberField } from './fields';
+import { kinds } from '../../state/kinds';
+import { RouteFields } from './route-fields';
+import styles from './settings.module.css';
+
+const TIME = { unit: 'ms', min: 0, max: 600_000 };
+const WHOLE = { unit: '', min: 1, integer: true };
+const DELAY = { ...TIME, title: 'Network delay', help: 'The time that a message takes, one way.' };
+const SHARE = {
+  title: 'Share',
+  help: 'So many of the requests make this call.',
+  unit: '%',
+  min: 0,
+  max: 100,
+};
+const NUMBERS = {
+  timeoutMs: { ...TIME, title: 'Timeout', help: 'How long one attempt may take. 0 sets no limit.' },
+  attempts: { ...WHOLE, title: 'Attempts', help: 'The first try and its retries.', max: 10 },
+  connections: {
+    ...WHOLE,
+    title: 'Own connections',
+    help: 'So many of these calls may be open. Further ones are refused at once.',
+    max: 1000,
+  },
+};
+const OPTIONAL = onOff({
+  title: 'Can do without',
+  help: 'The request goes on when this call fails.',
+  default: false,
+});
+const SIDE_BY_SIDE = onOff({
+  title: 'Side by side',
+  help: 'All calls with this switch begin together.',
+  default: false,
+});
+
+/** Puts the bar below the cards of its link, or above them, and keeps it in the window. */
+function standAtLink(bar: HTMLElement, ends: readonly string[]): void {
+  const at = document.querySelector('[data-canvas] [aria-expanded="true"]')?.getBoundingClientRect();
+  if (!at) return;
+  const { offsetWidth: width, offsetHeight: height } = bar;
+  const boxes = ends.map(
+    (name) => document.querySelector(`[data-card="${name}"]`)?.getBoundingClientRect() ?? at,
+  );
+  const tops = [
+    Math.max(...boxes.map((box) => box.bottom)) + 12,
+    Math.min(...boxes.map((box) => box.top)) - height - 12,
+    at.bottom + 12,
+  ];
+  const top = tops.find((y) => y > 0 && y + height < innerHeight) ?? at.top - height - 12;
+  bar.style.setProperty(
+    '--x',
+    `${Math.max(8, Math.min(innerWidth - width - 8, at.x + (at.width - width) / 2))}px`,
+  );
+  bar.style.setProperty('--y', `${Math.max(8, top)}px`);
+}
+
+/** The bar of the selected link. */
+export function LinkBar({ link }: { link: DrawnLink }) {
+  const desk = useDesk();
+  const { scenario, limits, apply } = desk;
+  const bar = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    if (bar.current) standAtLink(bar.current, [link.from, link.to]);
+  }, [link.from, link.to]);
+  useEffect(() => bar.current?.focus(), []);
+  const facts = callFacts(kinds, scenario, link);
+  return (
+    <section
+      ref={bar}
+      className={styles.bar}
+      tabIndex={-1}
+      aria-label={`Settings of the link from ${link.from} to ${link.to}`}
+    >
+      <header className={styles.head}>
+        <h2>
+          {link.from} → {link.to}
+        </h2>
+        <Carries link={link} />
+        <IconButton
+          look="ghost"
+          label="Delete the link"
+          icon={<Trash2 size={16} />}
+          onClick={() => {
+            removeSelected(desk);
+          }}
+        />
+        <IconButton
+          look="ghost"
+          label="Close"
+          icon={<X size={16} />}
+          onClick={() => {
+            select();
+          }}
+        />
+      </header>
+      <RouteFields link={link} />
+      <div className={facts ? styles.columns : undefined}>
+        {facts && <CallFields link={link} facts={facts} />}
+        {!limits && link.type !== 'members' && (
+          <NumberField
+            spec={DELAY}
+            value={wireOf(kinds, scenario, link.from, link.to)?.latencyMs ?? 0}
+            set={(ms) => apply(setDelay(kinds, scenario, link, ms))}
+          />
+        )}
+      </div>
+    </section>
+  );
+}
+
+const ONLY = { all: undefined, reads: ['read'], writes: ['write'] };
+
+function Carries({ link }: { link: DrawnLink }) {
+  const desk = useDesk();
+  const { scenario } = desk;
+  const [route, carries] = [routeOn(scenario, link), callFacts(kinds, scenario, link)?.carries];
+  if (!route && !carries) return null;
+  return (
+    <span role="group" aria-label="Requests that make this call">
+      {(['all', 'reads', 'writes'] as const).map((carried) => {
+        const only = ONLY[carried];
+        const isChosen = route ? route.only?.join() === only?.join() : carries === carried;
+        const edit = () =>
+          route ? setRoute(scenario, link, { only }) : setCarried(kinds, scenario, link, carried);
+        return (
+          <Button
+            key={carried}
+            size="small"
+            look={isChosen ? 'chosen' : 'plain'}
+            aria-pressed={isChosen}
+            onClick={() => !isChosen && attempt(desk, edit())}
+          >
+            {carried}
+          </Button>
+        );
+      })}
+    </span>
+  );
+}
+
+function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; facts: CallFacts }) {
+  const { scenario, limits, apply } = useDesk();
+  const set = (some: CallFacts['settings']): string | null => apply(setCall(kinds, scenario, link, some));
+  const caller = cardOf(scenario, link.from)?.front;
+  const own = caller ? valuesOf(kinds, caller) : {};
+  const usual = {
+    timeoutMs: own.downstreamTimeout ? own.downstreamTimeoutMs : 'none',
+    attempts: own.retry ? own.retryAttempts : 1,
+    connections: 'shared',
+  };
+  return (
+    <>
+      {(['timeoutMs', 'attempts', 'connections'] as const).map((name) => (
+        <NumberField
+          key={name}
+          spec={NUMBERS[name]}
+          value={settings[name]}
+          placeholder={String(usual[name])}
+          set={(value) => set({ [name]: value })}
+          clear={() => set({ [name]: undefined })}
+        />
+      ))}
+      {!limits && (
+        <NumberField
+          spec={SHARE}
+          value={settings.share && settings.share * 100}
+          placeholder="100"
+          set={(value) => set({ share: value / 100 })}
+          clear={() => set({ share: undefined })}
+        />
+      )}
+      <Field
+        spec={OPTIONAL}
+        value={optional === 'always' || settings.optional === true}
+        note={optional === 'reads' && settings.optional ? 'For reads. A write must be stored.' : undefined}
+        set={(on) => {
+          if (optional === 'always') return 'Without its cache, a service always asks the store.';
+          return optional === 'never' && on
+            ? 'A write must be stored before it is confirmed.'
+            : set({ optional: on === true || undefined });
+        }}
+      />
+      <Field
+        spec={SIDE_BY_SIDE}
+        value={settings.sideBySide === true}
+        set={(on) => set({ sideBySide: on === true || undefined })}
+      />
+    </>
+  );
+}

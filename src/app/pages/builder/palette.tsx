@@ -1,0 +1,71 @@
+import { PALETTE, PART_FAMILIES, type Part } from '../../../builder/palette';
+import { addPart, spotOf } from './acts';
+import styles from './builder.module.css';
+import { useDesk } from './desk';
+import { drag, usePointer } from './dragging';
+import { PartIcon } from './part-icon';
+
+/** The parts on offer. */
+export function Palette() {
+  const { limits } = useDesk();
+  const offered = PALETTE.filter(({ id }) => limits?.offers.includes(id) ?? true);
+  return (
+    <section className={styles.palette} aria-label="Parts">
+      <p>{offered.length > 0 ? 'Click a part, or drag it in.' : 'No further parts are on offer.'}</p>
+      {PART_FAMILIES.filter((family) => offered.some((part) => part.family === family)).map((family) => (
+        <div key={family}>
+          <h2>{family}</h2>
+          {offered
+            .filter((part) => part.family === family)
+            .map((part) => (
+              <Offer key={part.id} part={part} />
+            ))}
+        </div>
+      ))}
+    </section>
+  );
+}
+
+function Offer({ part }: { part: Part }) {
+  const desk = useDesk();
+  const price = (desk.limits ? undefined : desk.scenario.prices?.[part.id]) ?? part.price;
+  return (
+    <button
+      type="button"
+      title={part.help}
+      data-part={part.id}
+      onClick={() => {
+        addPart(desk, part.id);
+      }}
+      onPointerDown={(press) => {
+        drag(press, {
+          carried: { title: part.title, part },
+          onEnd: (point, now) => {
+            if (point) addPart(now, part.id, spotOf(point));
+          },
+        });
+      }}
+    >
+      <PartIcon part={part} />
+      <span className="visually-hidden">Add </span>
+      {part.title}{' '}
+      {price > 0 && (
+        <small>
+          {part.count && `${part.count} × `}
+          {price.toLocaleString('en')} €
+        </small>
+      )}
+    </button>
+  );
+}
+
+/** The part or card that is being dragged. */
+export function Ghost() {
+  const { screen, carried } = usePointer();
+  if (!screen || !carried) return null;
+  return (
+    <div className={styles.ghost} style={{ transform: `translate(${screen.x}px, ${screen.y}px)` }}>
+      <PartIcon part={carried.part} /> {carried.title}
+    </div>
+  );
+}

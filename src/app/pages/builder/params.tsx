@@ -1,0 +1,154 @@
+import { useState } from 'react';
+import { groupOf, nodesCalled, type DrawnCard } from '../../../builder/cards';
+import { setParam } from '../../../builder/edits';
+import { specOf, valuesOf } from '../../../builder/kinds';
+import { isFree, type Limits } from '../../../builder/limits';
+import { OF_WHOLE_CARD, partOf, unitOf } from '../../../builder/palette';
+import { adviceOn, conditionsOf, isRelevant, type ParamSpec } from '../../../kernel/params';
+import type { ScenarioNode } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { useDesk } from './desk';
+import { Field } from './fields';
+import { kinds } from '../../state/kinds';
+import styles from './settings.module.css';
+
+/** A kind that is not in the palette offers so many of its parameters first. */
+const MAIN = 4;
+
+interface Setting {
+  node: ScenarioNode;
+  param: string;
+  spec: ParamSpec;
+  /** Its place among the main settings, or −1. */
+  rank: number;
+  group: string;
+}
+
+/** The settings that have an effect now. References with a port are drawn, and not typed. */
+function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: string | null): Setting[] {
+  const { params, groups = {} } = specOf(kinds, node);
+  const all = Object.entries(params).filter(
+    ([, spec]) => isRelevant(spec, valuesOf(kinds, node)) && !(spec.type === 'ref' && spec.port),
+  );
+  const main =
+    partOf(node)?.main ??
+    all
+      .filter(([, { type }]) => type !== 'ref')
+      .slice(0, MAIN)
+      .map(([param]) => param);
+  return all
+    .map(([param, spec]) => {
+      const named = Object.entries(groups).find(([, names]) => names.includes(param))?.[0];
+      const above = params[conditionsOf(spec)[0]?.param ?? ''];
+      const group =
+        heading ??
+        named ??
+        (above?.type === 'switch' && main.some((one) => params[one] === above) ? above.title : 'General');
+      // Beside the number of servers, *Workers* alone reads as that number.
+      const title = param === 'workers' ? `${spec.title} per ${unitOf(partOf(node))[0]}` : spec.title;
+      return { node, param, spec: { ...spec, title }, rank: main.indexOf(param), group };
+    })
+    .filter(
+      ({ param, spec, rank }) =>
+        isFree(limits, node, param) ||
+        (rank >= 0 && spec.type === 'number' && node.params?.[param] !== undefined),
+    );
+}
+
+/** The main parameters of a card, and the rest behind one button. */
+export function Params({ card }: { card: DrawnCard }) {
+  const { limits } = useDesk();
+  const [search, setSearch] = useState<string | null>(null);
+  const firsts = [...card.members, ...card.nodes].filter(
+    (node, i, all) => all.findIndex(({ kind }) => kind === node.kind) === i,
+  );
+  const each = firsts.map((node, i) =>
+    settingsOf(node, limits, i > 0 ? (partOf(node) ?? specOf(kinds, node)).title : null).filter(
+      ({ param }) => i === 0 || !OF_WHOLE_CARD.includes(param),
+    ),
+  );
+  const main = each.flatMap((some) => some.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank));
+  const rest = each.flat().filter(({ rank }) => rank < 0);
+  const wanted = search?.trim().toLowerCase() ?? '';
+  const found = (wanted ? each.flat() : rest).filter(({ param, spec, group }) =>
+    `${param} ${spec.title} ${spec.help} ${group}`.toLowerCase().includes(wanted),
+  );
+  const keyOf = ({ node, param }: Setting): string => `${node.kind} ${param}`;
+  return (
+    <section>
+      {main.map((one) => (
+        <Param key={keyOf(one)} {...one} />
+      ))}
+      {rest.length > 0 && (
+        <Button
+          aria-expanded={search !== null}
+          onClick={({ currentTarget }) => {
+            setSearch(search === null ? '' : null);
+            requestAnimationFrame(() => {
+              currentTarget.scrollIntoView({ block: 'center' });
+            });
+          }}
+        >
+          {search === null ? `More settings (${rest.length})` : 'Fewer settings'}
+        </Button>
+      )}
+      {search !== null && (
+        <>
+          <span className={styles.field}>
+            <input
+              type="search"
+              aria-label="Find a setting"
+              placeholder="Find a setting"
+              value={search}
+              onChange={({ target }) => {
+                setSearch(target.value);
+              }}
+            />
+          </span>
+          {[...new Set(found.map(({ group }) => group))].map((title, _i, titles) => (
+            <details key={title} open={wanted !== '' || titles.length === 1}>
+              <summary>{title}</summary>
+              {found
+                .filter(({ group }) => group === title)
+                .map((one) => (
+                  <Param key={keyOf(one)} {...one} explains />
+                ))}
+            </details>
+          ))}
+          {found.length === 0 && <p>No setting has these words.</p>}
+        </>
+      )}
+    </section>
+  );
+}
+
+function Param({ node, param, spec, explains }: Setting & { explains?: boolean }) {
+  const { scenario, limits, apply } = useDesk();
+  const values = valuesOf(kinds, node);
+  const value = values[param] ?? spec.default;
+  if (!isFree(limits, node, param)) {
+    return (
+      <div className={styles.row} title="Fixed in this challenge">
+        <span>{spec.title}</span>{' '}
+        <b>
+          {value.toLocaleString('en')} {spec.type === 'number' && spec.unit}
+        </b>
+      </div>
+    );
+  }
+  const other = nodesCalled(scenario, groupOf(node)).find(
+    (one) => one.kind === node.kind && valuesOf(kinds, one)[param] !== value,
+  );
+  const differs =
+    other && `${other.id} has ${String(valuesOf(kinds, other)[param]) || 'none'}. A new value holds for all.`;
+  const note =
+    differs ?? adviceOn(spec, value, values)[0] ?? (explains || param === 'keys' ? spec.help : undefined);
+  return (
+    <Field
+      spec={spec}
+      value={value}
+      note={note}
+      set={(to) => apply(setParam(kinds, scenario, groupOf(node), param, to))}
+    />
+  );
+}

@@ -1,0 +1,38 @@
+import type { DrawnLink } from '../../../builder/links';
+import { routeOn, setRoute } from '../../../builder/routes';
+import { useDesk } from './desk';
+import { NumberField, TextField } from './fields';
+
+const SHARE = {
+  title: 'Share',
+  help: 'So many of these requests take the route. Shares that add up to more than 100 % count as weights.',
+  unit: '%',
+  min: 0,
+  max: 100,
+};
+
+/** The settings of a route in the bar of its link. */
+export function RouteFields({ link }: { link: DrawnLink }) {
+  const { scenario, apply } = useDesk();
+  const route = routeOn(scenario, link);
+  if (!route) return null;
+  const set = (some: typeof route): string | null => apply(setRoute(scenario, link, some));
+  return (
+    <>
+      <TextField
+        title="Operations"
+        placeholder="all"
+        note="read, write, or the “Operation” of clients, such as checkout."
+        value={route.only?.join(' ') ?? ''}
+        set={(text) => set({ only: text.match(/[^\s,]+/g) ?? undefined })}
+      />
+      <NumberField
+        spec={SHARE}
+        value={route.share && route.share * 100}
+        placeholder="100"
+        set={(value) => set({ share: value / 100 })}
+        clear={() => set({ share: undefined })}
+      />
+    </>
+  );
+}

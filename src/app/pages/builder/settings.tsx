@@ -1,0 +1,162 @@
+import { CopyPlus, Trash2, X } from 'lucide-react';
+import type { DrawnCard } from '../../../builder/cards';
+import { copy } from '../../../builder/copying';
+import { noteOf, rename, setNote } from '../../../builder/edits';
+import { specOf } from '../../../builder/kinds';
+import { isGiven } from '../../../builder/limits';
+import { setCount, setZones, zonesOf } from '../../../builder/members';
+import { sentencesOf } from '../../../builder/operations';
+import { unitOf } from '../../../builder/palette';
+import { trapOf } from '../../../builder/traps';
+import { choice } from '../../../kernel/params';
+import { LIMITS } from '../../../scenario/schema';
+import { IconButton } from '../../../ui/button';
+import { pasteParts, removeSelected } from './acts';
+import { select, useDesk } from './desk';
+import { Field, NumberField, TextField } from './fields';
+import { kinds } from '../../state/kinds';
+import { Fixes, Words } from './line';
+import { Params } from './params';
+import { PartIcon } from './part-icon';
+import styles from './settings.module.css';
+
+const COUNT = {
+  help: 'So many run side by side.',
+  unit: '',
+  min: 1,
+  max: LIMITS.nodes,
+  integer: true,
+  high: `a system can have ${LIMITS.nodes} nodes.`,
+};
+const ZONES = ['east', 'west', 'north'];
+
+/** The panel of the selected cards. */
+export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
+  const desk = useDesk();
+  const card = cards.length === 1 ? cards[0] : undefined;
+  const names = cards.map(({ name }) => name);
+  return (
+    <section className={styles.panel} aria-label="Settings" data-settings>
+      <header className={styles.head}>
+        {card && <PartIcon part={card.part} kind={card.front.kind} />}
+        <h2>{card ? (card.part ?? specOf(kinds, card.front)).title : `${cards.length} parts`}</h2>
+        {!cards.some(({ front }) => isGiven(desk.limits, front)) && (
+          <>
+            <IconButton
+              look="ghost"
+              label="Duplicate"
+              icon={<CopyPlus size={16} />}
+              onClick={() => {
+                pasteParts(desk, copy(desk.scenario, names));
+              }}
+            />
+            <IconButton
+              look="ghost"
+              label="Delete"
+              icon={<Trash2 size={16} />}
+              onClick={() => {
+                removeSelected(desk);
+              }}
+            />
+          </>
+        )}
+        <IconButton
+          look="ghost"
+          label="Close"
+          icon={<X size={16} />}
+          onClick={() => {
+            select();
+          }}
+        />
+      </header>
+      {/* Its place stays when it is renamed, and so does the focus. */}
+      {card ? (
+        <OfCard key={desk.scenario.nodes.indexOf(card.front)} card={card} />
+      ) : (
+        <p>{names.join(', ')}</p>
+      )}
+    </section>
+  );
+}
+
+function OfCard({ card }: { card: DrawnCard }) {
+  const { scenario, limits, apply } = useDesk();
+  const { name, front, part, count } = card;
+  const [, many] = unitOf(part);
+  const trap = trapOf(kinds, scenario, name);
+  const setName = (text: string): string | null => {
+    const wish = text.replace(/\s+/g, '-');
+    const problem = apply(rename(kinds, scenario, name, wish));
+    if (problem === null) select(wish);
+    return problem;
+  };
+  return (
+    <>
+      <p>{isGiven(limits, front) ? `${name} is given by the challenge.` : part?.help}</p>
+      {!isGiven(limits, front) && (
+        <section>
+          <TextField title="Name" value={name} set={setName} />
+          <NumberField
+            spec={{ ...COUNT, title: many.charAt(0).toUpperCase() + many.slice(1) }}
+            value={count}
+            set={(to) => apply(setCount(kinds, scenario, name, to))}
+          />
+          {(!limits || limits.zones?.[0]) && <Zones card={card} />}
+          <TextField
+            title="Note"
+            placeholder="none"
+            value={noteOf(card)}
+            set={(text) => apply(setNote(scenario, name, text))}
+          />
+        </section>
+      )}
+      {trap && (
+        <div className={styles.trap}>
+          <p>
+            <Words text={`${trap.says} ${trap.hint}`} />
+          </p>
+          <Fixes finding={trap} />
+        </div>
+      )}
+      {front.operations && (
+        <section aria-label="Operations">
+          {Object.entries(front.operations).map(([title, ways]) => (
+            <div key={title}>
+              <h3>{title}</h3>
+              {sentencesOf(ways).map((sentence, i) => (
+                <p key={i}>{sentence}</p>
+              ))}
+            </div>
+          ))}
+        </section>
+      )}
+      <Params card={card} />
+    </>
+  );
+}
+
+function Zones({ card }: { card: DrawnCard }) {
+  const { scenario, limits, apply } = useDesk();
+  const own = zonesOf(scenario).filter((zone) => !ZONES.includes(zone));
+  const zones = limits?.zones ?? (own.length > 1 ? zonesOf(scenario) : [...own, ...ZONES]);
+  const value = zonesOf(card).join(', ');
+  const spreads = zones.map((_zone, i) => zones.slice(0, i + 1).join(', '));
+  const options = [...new Set(['', ...zones, ...spreads, value])].map((one) => ({
+    value: one,
+    title: one || 'none',
+    help: '',
+  }));
+  const spec = choice({
+    title: 'Zones',
+    help: 'Its servers are spread over these places. A whole zone can fail.',
+    options,
+    default: '',
+  });
+  return (
+    <Field
+      spec={spec}
+      value={value}
+      set={(to) => apply(setZones(scenario, card.name, to === '' ? [] : String(to).split(', ')))}
+    />
+  );
+}

@@ -1,0 +1,104 @@
+import { cardsOf } from '../../../builder/cards';
+import { BUSY } from '../../../builder/overload';
+import { costOf, PRICED_CORES } from '../../../builder/cost';
+import { loadsOf } from '../../../builder/load';
+import { zonesOf } from '../../../builder/members';
+import { PALETTE } from '../../../builder/palette';
+import { counted } from '../../../scenario/wording';
+import { cssPercent, formatPercent } from '../../../ui/format';
+import { select, useDesk } from './desk';
+import { NumberField } from './fields';
+import { kinds } from '../../state/kinds';
+import styles from './settings.module.css';
+
+const SHOWN_LOADS = 6;
+const PRICE = { help: 'For each server, in a month.', unit: '€', min: 0, max: 1_000_000 };
+const ZONE_DELAY = {
+  title: 'Delay between zones',
+  help: 'It is added to each link from one zone to another.',
+  unit: 'ms',
+  min: 0,
+  max: 600_000,
+};
+
+const KEYS = [
+  ['Enter', 'on a port, then on a part: a link'],
+  ['Arrows', 'to the next part; with Shift it moves'],
+  ['F2', 'name and settings'],
+  ['Delete', 'removes a part or a link'],
+  ['Ctrl C, V', 'copy and paste; Shift-click selects more'],
+  ['Ctrl Z, Y', 'undo and redo'],
+] as const;
+
+/** The panel of the whole drawing: its load and its cost. */
+export function Summary() {
+  const { scenario, apply } = useDesk();
+  const { prices, zoneLatencyMs = 0 } = scenario;
+  const loads = loadsOf(kinds, scenario).slice(0, SHOWN_LOADS);
+  return (
+    <section className={styles.panel} aria-label="Load and cost">
+      <section>
+        <h2>Cost of {counted(cardsOf(scenario).length, 'part')}</h2>
+        <p>
+          <b className={styles.figure}>{Math.round(costOf(scenario, prices)).toLocaleString('en')}</b> € a
+          month
+        </p>
+        <details>
+          <summary>Change prices</summary>
+          <p>They are round numbers for teaching. That of a service is for {PRICED_CORES} cores.</p>
+          {PALETTE.filter(({ family }) => family).map(({ id, title, price }) => (
+            <NumberField
+              key={id}
+              spec={{ ...PRICE, title }}
+              value={prices?.[id] ?? price}
+              set={(to) => apply({ ok: true, value: { ...scenario, prices: { ...prices, [id]: to } } })}
+            />
+          ))}
+        </details>
+      </section>
+      <section>
+        <h2>How full the parts would be</h2>
+        {loads.map(({ name, share }) => (
+          <button
+            key={name}
+            type="button"
+            className={styles.load}
+            data-busy={share >= BUSY || undefined}
+            onClick={() => {
+              select(name);
+            }}
+          >
+            {name} <b>{formatPercent(share)}</b>
+            <span>
+              <i style={{ width: cssPercent(Math.min(1, share)) }} />
+            </span>
+          </button>
+        ))}
+        <p>
+          {loads.length > 0
+            ? 'Estimated, with warm caches and no rate limits. A run measures it.'
+            : 'Estimated once requests reach a service or a database.'}
+        </p>
+      </section>
+      {zonesOf(scenario).length > 1 && (
+        <section>
+          <NumberField
+            spec={ZONE_DELAY}
+            value={zoneLatencyMs}
+            set={(to) => apply({ ok: true, value: { ...scenario, zoneLatencyMs: to } })}
+          />
+        </section>
+      )}
+      <section>
+        <details>
+          <summary>Keyboard shortcuts</summary>
+          {KEYS.map(([key, does]) => (
+            <p key={key}>
+              <b>{key}</b> {does}
+            </p>
+          ))}
+        </details>
+      </section>
+    </section>
+  );
+}

@@ -1,0 +1,103 @@
+import { callFacts } from '../../../builder/link-settings';
+import { keyOf, type DrawnLink } from '../../../builder/links';
+import { routeWords } from '../../../builder/routes';
+import type { Scenario } from '../../../scenario/types';
+import { formatPercent } from '../../../ui/format';
+import styles from './canvas.module.css';
+import { turnTo, useDesk, useDoing } from './desk';
+import { usePointer } from './dragging';
+import { kinds } from '../../state/kinds';
+import { pathThrough, pointOf, spotAt, type Layout } from './layout';
+
+/** What sets a link apart, the most telling first. */
+function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
+  const facts = callFacts(kinds, scenario, link);
+  const { share, timeoutMs, attempts, connections, optional, sideBySide } = facts?.settings ?? {};
+  return [
+    routeWords(scenario, link)?.replace(/( of|,) /g, '$1\n'),
+    facts?.carries !== 'all' && facts?.carries,
+    share !== undefined && formatPercent(share),
+    timeoutMs && `timeout ${timeoutMs} ms`,
+    attempts && `${attempts} ×`,
+    optional && 'optional',
+    sideBySide && 'parallel',
+    connections && `max ${connections}`,
+  ].filter((word) => typeof word === 'string');
+}
+
+const choose = (link: DrawnLink) => (): void => {
+  turnTo({ link });
+};
+
+interface Props {
+  layout: Layout;
+  chosen: DrawnLink | undefined;
+}
+
+export function Wires({ layout, chosen }: Props) {
+  return (
+    <svg className={styles.wires} aria-hidden="true">
+      {layout.links.map(({ link, path }) => (
+        <g
+          key={keyOf(link)}
+          data-type={link.type}
+          data-chosen={link === chosen || undefined}
+          onClick={choose(link)}
+        >
+          <path d={path} />
+          <path d={path} />
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+/** A button on each link, which opens its bar. */
+export function Handles({ layout, chosen }: Props) {
+  const { scenario } = useDesk();
+  return layout.links.map(({ link, middle }) => {
+    const words = wordsOf(scenario, link);
+    return (
+      <button
+        key={keyOf(link)}
+        type="button"
+        className={styles.handle}
+        style={{ left: middle.x, top: middle.y }}
+        title={words.join(', ') || 'Settings of this link'}
+        aria-label={[`Link from ${link.from} to ${link.to}`, ...words].join(', ')}
+        aria-expanded={link === chosen}
+        onClick={choose(link)}
+      >
+        {/* Two lines fit between two cards. */}
+        <span>{words.at(0)?.replace('timeout ', 'timeout\n')}</span>
+      </button>
+    );
+  });
+}
+
+/** What follows the pointer: the link that is being drawn, or the place where a card would go. */
+export function Preview({ layout }: { layout: Layout }) {
+  const { point, carried } = usePointer();
+  const linking = useDoing((doing) => doing.linking);
+  const mark = point && carried && spotAt(layout, point).mark;
+  if (mark)
+    return (
+      <div
+        className={styles.mark}
+        style={{ translate: `${mark.x}px ${mark.y}px`, width: mark.width, height: mark.height }}
+      />
+    );
+  const card = layout.cards.find((one) => one.card.name === linking?.card);
+  if (!card || !point) return null;
+  const port = card.ports.find(({ id }) => id === linking?.port);
+  return (
+    <svg className={styles.drawn} aria-hidden="true">
+      <path
+        d={pathThrough(
+          port ? [pointOf(card, port), point] : [point, pointOf(card, card.inlet)],
+          layout.isTurned,
+        )}
+      />
+    </svg>
+  );
+}

@@ -1,0 +1,21 @@
+import { useShown } from '../builder/desk';
+import { FileDrop } from '../../features/commands/file-drop';
+import { withCode } from '../../state/loading/on-demand';
+
+function take(files: readonly File[]): void {
+  const page = location.hash;
+  void withCode(
+    'The code that opens files',
+    () => import('../../features/commands/scenario-file'),
+    ({ openAtChallenge }) =>
+      openAtChallenge(files, (design) => {
+        if (location.hash === page) useShown.getState().picture?.desk.replace(design);
+      }),
+    `${files[0]?.name ?? 'The file'} could not be opened.`,
+  );
+}
+
+/** Makes a dropped scenario the design. The verdict tells what the challenge does not allow in it. */
+export function DesignDrop() {
+  return <FileDrop take={take} says="Drop a scenario to make it your design" />;
+}

@@ -1,0 +1,17 @@
+import { useCallback } from 'react';
+import { resultPath } from '../../../challenges/result';
+import type { Challenge } from '../../../challenges/types';
+import type { Scenario } from '../../../scenario/types';
+import { HandInWork } from '../../features/guide/hand-in';
+import { saveAsFile } from '../../features/share/actions';
+
+export function HandIn({ challenge, design }: { challenge: Challenge; design: Scenario }) {
+  const pathOf = useCallback(
+    (name: string, atSec: number) => resultPath(challenge, { name, atSec, design }),
+    [challenge, design],
+  );
+  const save = (): void => {
+    saveAsFile(design);
+  };
+  return <HandInWork what="design" pathOf={pathOf} onSave={save} />;
+}

@@ -1,0 +1,47 @@
+/** What the browser keeps for each challenge. It is read before each change, so that two tabs lose nothing else. */
+import { markOf } from '../../../challenges/result';
+import type { Challenge } from '../../../challenges/types';
+import { checkScenario } from '../../../scenario/schema';
+import type { Scenario } from '../../../scenario/types';
+import { followStored, readForm, recall, remember, type Form } from '../../state/storage/storage';
+
+const FORM: Form = { subject: 'design', version: 1, migrations: {} };
+const nameOf = (challenge: Challenge): string => `faultline.challenge.${markOf(challenge)}`;
+
+interface Kept {
+  design: Scenario | null;
+  /** The number of hints that are shown. */
+  hints: number;
+  /** The lowest cost that has passed. */
+  best: number | null;
+}
+
+export function keptFor(challenge: Challenge): Kept {
+  const { design, hints, best } = recall(nameOf(challenge), FORM);
+  const checked = checkScenario(design);
+  return {
+    design: checked.ok ? checked.value : null,
+    hints: typeof hints === 'number' ? hints : 0,
+    best: typeof best === 'number' ? best : null,
+  };
+}
+
+export function keepFor(challenge: Challenge, change: Partial<Kept>): void {
+  const name = nameOf(challenge);
+  remember(name, FORM, { ...recall(name, FORM), ...change });
+}
+
+/**
+ * Tells when another tab or a backup changes a field, so that an open challenge does not write over it.
+ * @returns a function that ends it
+ */
+export function followKept(challenge: Challenge, field: keyof Kept, take: (kept: Kept) => void): () => void {
+  const name = nameOf(challenge);
+  const fieldIn = (text: string | null): string | undefined => {
+    const read = readForm(text ?? '', FORM);
+    return read.ok ? JSON.stringify(read.value[field]) : undefined;
+  };
+  return followStored(name, ({ key, oldValue, newValue }) => {
+    if (key === name && fieldIn(oldValue) !== fieldIn(newValue)) take(keptFor(challenge));
+  });
+}

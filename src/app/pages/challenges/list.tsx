@@ -1,0 +1,40 @@
+import { Link } from 'wouter';
+import { CHALLENGES } from '../../../challenges/list/index';
+import { euros } from '../../../challenges/words';
+import { Button } from '../../../ui/button';
+import { pickScenarioFile } from '../../features/commands/pick-file';
+import { useProgress } from '../../features/progress/store';
+import { CoursePage } from './course-page';
+import { keptFor } from './kept';
+
+export function ChallengeList({ problem }: { problem?: string }) {
+  useProgress();
+  const entries = CHALLENGES.map((challenge) => {
+    const { id, title, brief, budget } = challenge;
+    const { best, design } = keptFor(challenge);
+    const note = best === null ? `Budget ${euros(budget)}` : `Passed for ${euros(best)}`;
+    return {
+      href: `/challenges/${id}`,
+      title,
+      summary: brief,
+      note,
+      isBegun: Boolean(design),
+      isPassed: best !== null,
+    };
+  });
+  return (
+    <CoursePage
+      title="Challenges"
+      lead="Draw a system that meets the targets within the budget. Then we try to break it, thirty times."
+      problem={problem}
+      entries={entries}
+      drop="Drop the file of a challenge"
+    >
+      <p>
+        To make your own, run <Link href="/build">a system</Link>, break it, and choose <i>Share</i>, then{' '}
+        <i>Make a challenge of this</i>. Results go into the <Link href="/class">table of a class</Link>.
+      </p>
+      <Button onClick={pickScenarioFile}>Open a challenge file…</Button>
+    </CoursePage>
+  );
+}

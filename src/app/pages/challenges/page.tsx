@@ -1,0 +1,32 @@
+import { useEffect, useState } from 'react';
+import { useLocation } from 'wouter';
+import type { Checked } from '../../../patterns/reading/checked';
+import { TipProvider } from '../../../ui/tip-provider';
+import { part } from '../../state/loading/part';
+import { askedBy, type Asked } from './address';
+import { ChallengeList } from './list';
+
+const Solving = part('The challenge', async () => (await import('./solving')).Solving);
+
+/** The list of challenges, or one of them in the builder. */
+export function ChallengesPage() {
+  const [path] = useLocation();
+  const [read, setRead] = useState<{ path: string; asked: Checked<Asked> }>();
+  useEffect(() => {
+    let isNewest = true;
+    void askedBy(path).then((asked) => {
+      if (isNewest) setRead({ path, asked });
+    });
+    return () => {
+      isNewest = false;
+    };
+  }, [path]);
+  if (/^\/challenges\/?$/.test(path)) return <ChallengeList />;
+  if (read?.path !== path) return null;
+  if (!read.asked.ok) return <ChallengeList problem={read.asked.problem} />;
+  return (
+    <TipProvider>
+      <Solving key={path} {...read.asked.value} />
+    </TipProvider>
+  );
+}

@@ -1,0 +1,211 @@
+import { ArrowRight, Lightbulb } from 'lucide-react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { navigate } from 'wouter/use-hash-location';
+import { designOf } from '../../../challenges/design';
+import { closingWords } from '../../../challenges/means';
+import { CHALLENGES } from '../../../challenges/list/index';
+import { SEEDS, type Challenge, type Verdict } from '../../../challenges/types';
+import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
+import { costOf } from '../../../builder/cost';
+import type { Scenario } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { kinds } from '../../state/kinds';
+import { Scroller } from '../builder/scroller';
+import styles from './challenges.module.css';
+import { useVerdict, type Judging } from '../../state/run/judge-challenge';
+import { followKept, keepFor, keptFor } from './kept';
+import { THE_CHECK, unbroken } from './outcome';
+import { Budget, Rules, Targets, type Watch } from './targets';
+
+interface PanelProps {
+  challenge: Challenge;
+  home: string;
+  design: Scenario;
+  judging: Judging;
+  /** All seeds are asked for, and not only the first. */
+  isWhole: boolean;
+  /** The main button, unless the line has it. */
+  button: ReactNode;
+  watch: Watch;
+  /** Further buttons. */
+  children: ReactNode;
+}
+
+/** The task, and how far the design meets it. */
+export function Panel(props: PanelProps) {
+  const { challenge, home, design, judging, watch, children } = props;
+  const { title, brief, task, trials, targets, rules, budget, untilSec, hints, reference } = challenge;
+  const [shown, setShown] = useState(() => keptFor(challenge).hints);
+  useEffect(
+    () =>
+      followKept(challenge, 'hints', (kept) => {
+        setShown(kept.hints);
+      }),
+    [challenge],
+  );
+  const tried = judging.verdict?.seeds ? judging.verdict : null;
+  const all = targets.length + rules.length + 1;
+  const place = CHALLENGES.indexOf(challenge) + 1;
+  const lastHint = useRef<HTMLParagraphElement>(null);
+  const hint = (): void => {
+    setShown(shown + 1);
+    keepFor(challenge, { hints: shown + 1 });
+    requestAnimationFrame(() => lastHint.current?.scrollIntoView({ block: 'center' }));
+  };
+  return (
+    <aside className={styles.panel} aria-label="Challenge">
+      <Scroller>
+        <header>
+          <p className={styles.row}>
+            <span>Challenge{place > 0 && ` ${place} of ${CHALLENGES.length}`}</span>
+            {tried && !tried.broken.stored && (
+              <span>
+                {tried.passes ? all : Math.max(0, all - reasonsOf(challenge, tried).length)} of {all} met
+              </span>
+            )}
+          </p>
+          <h2>{title}</h2>
+          <p>
+            {unbroken(brief)} <b>{task && unbroken(task)}</b>
+          </p>
+          {trials.map((trial, i) => (
+            <p key={i} title={trial.inputs.join(', ')}>
+              <b>Trial of {untilSec} s:</b> {unbroken(trial.title)}.
+            </p>
+          ))}
+        </header>
+        {tried?.passes && <Afterwards challenge={challenge} verdict={tried} home={home} />}
+        <Targets challenge={challenge} verdict={tried} watch={watch} />
+        <Budget cost={tried?.cost ?? costOf(design)} budget={budget} />
+        {rules.length > 0 && <Rules challenge={challenge} verdict={tried} />}
+        <section>
+          {tried?.notes.map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+          <div aria-live="polite" className={styles.hints}>
+            {hints.slice(0, shown).map((text, i) => (
+              <p key={i} ref={lastHint}>
+                <b>Hint {i + 1}.</b> {unbroken(text)}
+              </p>
+            ))}
+          </div>
+          <div className={styles.buttons}>
+            {children}
+            {reference &&
+              !tried?.passes &&
+              ((hints.length > 0 && shown >= hints.length) || keptFor(challenge).best !== null) && (
+                <ToReference home={home} />
+              )}
+          </div>
+        </section>
+      </Scroller>
+      <Foot {...props}>
+        {shown < hints.length && !tried?.passes && (
+          <Button onClick={hint}>
+            <Lightbulb size={14} aria-hidden="true" /> Hint
+          </Button>
+        )}
+      </Foot>
+    </aside>
+  );
+}
+
+function Foot({ judging: { verdict, isDone }, isWhole, button, children }: PanelProps) {
+  const final = isWhole && isDone ? verdict : null;
+  return (
+    <footer>
+      <p role="status" className={final ? (final.passes ? styles.good : styles.bad) : undefined}>
+        {final ? [verdictWords(final), ...final.problems.slice(0, 3)].join(' ') : THE_CHECK}
+      </p>
+      {isWhole && !isDone && (
+        <progress aria-label="Rounds that were played" max={SEEDS} value={verdict?.seeds ?? 0} />
+      )}
+      <div className={styles.buttons}>
+        {button}
+        {children}
+      </div>
+    </footer>
+  );
+}
+
+interface MainProps extends Pick<PanelProps, 'challenge' | 'judging' | 'isWhole'> {
+  check: () => void;
+  stop: () => void;
+}
+
+export function MainButton({ challenge, judging: { verdict, isDone }, isWhole, check, stop }: MainProps) {
+  const place = CHALLENGES.indexOf(challenge);
+  const next = place < 0 ? undefined : CHALLENGES[place + 1];
+  const isBusy = isWhole && !isDone;
+  const goOn = (): void => {
+    navigate(`/challenges/${next?.id ?? ''}`);
+  };
+  return (
+    <Button look={isBusy ? 'plain' : 'primary'} onClick={verdict?.passes ? goOn : isBusy ? stop : check}>
+      {verdict?.passes ? (
+        <>
+          {next ? 'Next challenge' : 'All challenges'} <ArrowRight size={14} aria-hidden="true" />
+        </>
+      ) : isBusy ? (
+        'Stop'
+      ) : (
+        'Check my design'
+      )}
+    </Button>
+  );
+}
+
+function ToReference({ home }: { home: string }) {
+  if (location.hash.endsWith('/reference')) return null;
+  return (
+    <Button
+      onClick={() => {
+        navigate(`${home}/reference`);
+      }}
+    >
+      Show the reference
+    </Button>
+  );
+}
+
+function Afterwards({ challenge, verdict, home }: { challenge: Challenge; verdict: Verdict; home: string }) {
+  const { next, reference } = challenge;
+  const { means, lesson } = useMemo(
+    () => closingWords(kinds, challenge, verdict.scenario),
+    [challenge, verdict],
+  );
+  const design = useMemo(() => {
+    const made = challenge.reference && designOf(kinds, challenge, challenge.reference);
+    return made?.ok ? made.value : null;
+  }, [challenge]);
+  // Only runs tell what a system with spare members costs.
+  const varies = design?.nodes.some(({ present }) => present === false);
+  const measured = useVerdict(challenge, varies ? design : null, SEEDS).verdict?.cost;
+  const cost = design && !varies ? costOf(design) : measured;
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    section.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <section ref={section} className={styles.passed}>
+      <h3>Passed for {euros(verdict.cost)}</h3>
+      {cost !== undefined && (
+        <p>
+          The reference costs {euros(cost)}.{verdict.cost < cost && ' This design is cheaper.'}
+        </p>
+      )}
+      <p>{means.replaceAll(' × ', '\u00a0×\u00a0')}</p>
+      {lesson && (
+        <p>
+          <b>{lesson}</b>
+        </p>
+      )}
+      {next && (
+        <p>
+          An interviewer would ask next: <b>{next}</b>
+        </p>
+      )}
+      {reference && <ToReference home={home} />}
+    </section>
+  );
+}

@@ -1,0 +1,173 @@
+import { ChevronLeft } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { Link, useLocation } from 'wouter';
+import { designOf } from '../../../challenges/design';
+import { markOf } from '../../../challenges/result';
+import { SEEDS, type TrialRun } from '../../../challenges/types';
+import { costOf } from '../../../builder/cost';
+import { US_PER_S } from '../../../kernel/time';
+import type { Scenario } from '../../../scenario/types';
+import { parseInput } from '../../../scenario/words';
+import { Button } from '../../../ui/button';
+import { askToKeep } from '../../state/storage/persistence';
+import { Builder } from '../builder/builder';
+import { clearDesk } from '../builder/desk';
+import { noteStep } from '../../state/undo';
+import { kinds } from '../../state/kinds';
+import { openSystem, type RunFrom } from '../../state/own-system';
+import { WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import type { Asked } from './address';
+import styles from './challenges.module.css';
+import { DesignDrop } from './design-drop';
+import { HandIn } from './hand-in';
+import { useVerdict } from '../../state/run/judge-challenge';
+import { followKept, keepFor, keptFor } from './kept';
+import { ChallengeList } from './list';
+import { outcomeOf, unbroken } from './outcome';
+import { MainButton, Panel } from './panel';
+import { Cost } from './targets';
+
+/** A challenge in the builder. */
+export function Solving(asked: Asked) {
+  const { challenge, guest } = asked;
+  const [start] = useState(() =>
+    designOf(kinds, challenge, guest === 'reference' ? challenge.reference : {}),
+  );
+  return start.ok ? <Drawing {...asked} start={start.value} /> : <ChallengeList problem={start.problem} />;
+}
+
+/** Plays a run of a design on the page of own systems. */
+function visit(
+  design: Scenario,
+  run: TrialRun | null | undefined,
+  atSec: number,
+  path: string,
+  challenge: RunFrom['challenge'],
+): void {
+  const inputs = run?.inputs
+    .map((text, i) => parseInput(text, `i${i + 1}`))
+    .flatMap((read) => (read.ok ? read.value : []));
+  const back = { title: 'Back to the challenge', path };
+  openSystem(design, { from: { seed: run?.seed, inputs, atUs: atSec * US_PER_S, back, challenge } });
+}
+
+function GuestBanner({ guest, onLeave }: { guest: NonNullable<Asked['guest']>; onLeave: () => void }) {
+  return (
+    <>
+      <p>
+        {guest === 'reference' ? (
+          'The reference'
+        ) : (
+          <>
+            The design of <bdi>{guest.name}</bdi>
+          </>
+        )}
+        . Changes here are not kept.
+      </p>
+      <Button size="small" onClick={onLeave}>
+        Go to my design
+      </Button>
+    </>
+  );
+}
+
+function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario }) {
+  const [path, go] = useLocation();
+  const [design, setDesign] = useState(() =>
+    guest === 'reference' ? start : (guest?.design ?? keptFor(challenge).design ?? start),
+  );
+  /** The design that gets all seeds. Any other gets one. */
+  const [checked, setChecked] = useState<Scenario | null>(guest && design);
+  const id = `challenge ${guest ? path : markOf(challenge)}`;
+  const isWhole = checked === design;
+  const judging = useVerdict(challenge, design, isWhole ? SEEDS : 1);
+  const { verdict } = judging;
+  const isWide = useMedia(WIDE);
+  useEffect(() => {
+    document.title = `${challenge.title} · Faultline`;
+    if (verdict?.passes && !guest)
+      keepFor(challenge, { best: Math.min(verdict.cost, keptFor(challenge).best ?? Infinity) });
+  }, [challenge, verdict, guest]);
+  useEffect(
+    () =>
+      followKept(challenge, 'design', (kept) => {
+        if (kept.design && !guest) setDesign(kept.design);
+      }),
+    [challenge, guest],
+  );
+  const change = (next: Scenario): void => {
+    setDesign(next);
+    if (guest) return;
+    keepFor(challenge, { design: next });
+    askToKeep();
+  };
+  const check = (): void => {
+    clearDesk();
+    // After a failure of the workers, a copy starts them again.
+    const next = judging.failure === null ? design : { ...design };
+    setDesign(next);
+    setChecked(next);
+  };
+  const watch = (run: TrialRun | null | undefined, atSec: number): void => {
+    const take = (mended: Scenario): void => {
+      noteStep(id, design, mended);
+      change(mended);
+    };
+    // The design of a guest is not kept, so it takes no mends.
+    const isHinted = !guest && keptFor(challenge).hints >= challenge.hints.length;
+    visit(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take });
+  };
+  const stop = (): void => {
+    setChecked(null);
+  };
+  const button = <MainButton {...{ challenge, judging, isWhole, check, stop }} />;
+  const goHome = (): void => {
+    go(home);
+  };
+  const banner = guest && <GuestBanner guest={guest} onLeave={goHome} />;
+  return (
+    <>
+      <Builder
+        id={id}
+        scenario={design}
+        onChange={change}
+        limits={challenge}
+        banner={
+          banner ??
+          (!isWide && (
+            <p>
+              <b>{challenge.title}.</b> {unbroken(challenge.task ?? challenge.brief)} The targets are below.
+            </p>
+          ))
+        }
+        actions={isWide && <Cost cost={verdict?.cost ?? costOf(design)} budget={challenge.budget} />}
+        title={
+          <Link href="/challenges" className={styles.up}>
+            <ChevronLeft size={16} aria-hidden="true" /> Challenges
+          </Link>
+        }
+        onRun={() => {
+          watch(verdict?.targets[0]?.worst, 1);
+        }}
+        outcome={{ ...outcomeOf(challenge, judging, isWhole), button: !isWide && button }}
+        panel={
+          <Panel {...{ challenge, home, design, judging, isWhole, watch }} button={isWide && button}>
+            {!guest && <HandIn challenge={challenge} design={design} />}
+            {!guest && (
+              <Button
+                look="ghost"
+                onClick={() => {
+                  change(start);
+                }}
+              >
+                Start again
+              </Button>
+            )}
+          </Panel>
+        }
+      />
+      <DesignDrop />
+    </>
+  );
+}

@@ -1,0 +1,122 @@
+/** The targets, the budget and the rules of a challenge, each with its figure. */
+import { Check, Minus, Play, X } from 'lucide-react';
+import { RULES, type Challenge, type TrialRun, type Verdict } from '../../../challenges/types';
+import { unitOf } from '../../../challenges/verdict';
+import { euros, figureWords, numberWords, spanWords } from '../../../challenges/words';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import styles from './challenges.module.css';
+import { unbroken } from './outcome';
+
+export type Watch = (run: TrialRun, atSec: number) => void;
+
+interface Props {
+  challenge: Challenge;
+  /** Null while nothing was run. */
+  verdict: Verdict | null;
+}
+
+const toneOf = (isMet: boolean | null) => (isMet === null ? undefined : isMet ? styles.good : styles.bad);
+
+function Mark({ isMet }: { isMet: boolean | null }) {
+  const [Icon, label] = isMet === null ? [Minus, 'Not measured'] : isMet ? [Check, 'Met'] : [X, 'Missed'];
+  return <Icon size={14} role="img" aria-label={label} className={toneOf(isMet)} />;
+}
+
+export function Targets({ challenge, verdict, watch }: Props & { watch: Watch }) {
+  return challenge.targets.map((target, i) => {
+    const measured = verdict?.targets[i];
+    // Answers without data are quick, and prove nothing.
+    const isHollow = verdict?.broken.stored !== undefined && !measured?.worst?.miss;
+    const { worst = null, each = [] } = (isHollow ? undefined : measured) ?? {};
+    const miss = worst?.miss;
+    return (
+      <section key={i}>
+        <h3>{unbroken([target.says, spanWords(target)].filter(Boolean).join(', '))}</h3>
+        <p className={classes(styles.figure, toneOf(worst && !miss))}>
+          <strong>{worst ? (worst.value === null ? '–' : numberWords(target, worst.value)) : '?'}</strong>{' '}
+          {worst?.value === null ? 'no answers' : unitOf(target)} {worst && <Mark isMet={!miss} />}
+        </p>
+        {isHollow && <p>It counts once reads and writes reach a store.</p>}
+        {each.length > 0 && (
+          <div className={styles.chips}>
+            <p>Is it met when the trouble hits…</p>
+            {each.map((run) => (
+              <button
+                key={run.about}
+                type="button"
+                data-missed={run.miss ? true : undefined}
+                title={`${figureWords(target, run.value)} in round ${run.seed}. Watch this run.`}
+                onClick={() => {
+                  watch(run, run.miss?.opensAtSec ?? 1);
+                }}
+              >
+                <Mark isMet={!run.miss} /> {run.about}: {run.miss ? 'no' : 'yes'}
+              </button>
+            ))}
+          </div>
+        )}
+        {miss && (
+          <>
+            <p>
+              <b>{verdict?.passes ? 'One round may fail.' : unbroken(miss.cause)}</b>{' '}
+              {challenge.trials.length > 1 &&
+                unbroken(`Trial: ${challenge.trials[worst.trial]?.title ?? ''}.`)}
+            </p>
+            <Button
+              size="small"
+              onClick={() => {
+                watch(worst, miss.opensAtSec);
+              }}
+            >
+              <Play size={12} aria-hidden="true" /> Watch it go wrong
+            </Button>
+          </>
+        )}
+      </section>
+    );
+  });
+}
+
+/** For the bar at the top, where it stays in sight. */
+export function Cost({ cost, budget }: { cost: number; budget: number }) {
+  return (
+    <span className={classes(styles.cost, toneOf(cost <= budget))}>
+      {euros(cost)} of {euros(budget)}
+    </span>
+  );
+}
+
+export function Budget({ cost, budget }: { cost: number; budget: number }) {
+  return (
+    <section>
+      <h3>At most {euros(budget)} a month</h3>
+      <div className={toneOf(cost <= budget)}>
+        <div className={styles.row}>
+          <span className={styles.figure}>
+            <strong>{cost.toLocaleString('en')}</strong> €
+          </span>
+          {euros(Math.abs(budget - cost))} {cost <= budget ? 'to spare' : 'too much'}
+        </div>
+        <div className={styles.meter}>
+          <span style={{ width: `${(100 * cost) / Math.max(1, budget, cost)}%` }} />
+        </div>
+      </div>
+    </section>
+  );
+}
+
+export function Rules({ challenge, verdict }: Props) {
+  return (
+    <section>
+      {challenge.rules.map((rule) => (
+        <p key={rule} className={styles.rule}>
+          <Mark isMet={verdict && !verdict.broken[rule]} />{' '}
+          <span>
+            {RULES[rule]}. <b>{verdict?.broken[rule]}</b>
+          </span>
+        </p>
+      ))}
+    </section>
+  );
+}

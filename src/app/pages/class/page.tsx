@@ -1,0 +1,174 @@
+import { FileUp, Target, X } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { Link } from 'wouter';
+import { labEntries } from '../../../labs/index';
+import { counted } from '../../../scenario/wording';
+import { Button } from '../../../ui/button';
+import { FileDrop } from '../../features/commands/file-drop';
+import { openAtClass } from '../../features/commands/scenario-file';
+import { withCode } from '../../state/loading/on-demand';
+import { goToLab } from '../../features/share/go-to-lab';
+import { BrandMark } from '../shell/brand-mark';
+import { Notices } from '../shell/notices';
+import { ThemeButton } from '../shell/theme-button';
+import styles from './class.module.css';
+import { useReading } from './read';
+import { useClass } from '../../state/class';
+import { Table } from './table';
+
+/** The page of a teacher: the way to a task, and the table of the results that come back. */
+export function ClassPage() {
+  const { text, files } = useClass();
+  const { tables, unread, notes, done } = useReading(text, files);
+  const results = tables.reduce((sum, { rows }) => sum + rows.length, 0);
+  useEffect(() => {
+    document.title = 'Results of a class · Faultline';
+  }, []);
+  return (
+    <div className={styles.page}>
+      <header className={styles.head}>
+        <Link href="/">
+          <BrandMark /> Faultline
+        </Link>
+        <ThemeButton />
+      </header>
+      <main className={styles.main}>
+        <h1>Teach a class</h1>
+        <div className={styles.steps}>
+          <SetTask />
+          <Paste />
+        </div>
+        <p role="status" className={styles.status}>
+          {done !== null && (
+            <>
+              <progress aria-label="Judged so far" value={done} /> Running each result again…
+            </>
+          )}
+          {done === null && results + unread.length > 0 && (
+            <>
+              {counted(results, 'result')} read
+              {tables.length > 1 && `, of ${tables.length} different guides`}.{' '}
+              {unread.length > 0 && <b className={styles.bad}>{unread.length} not read.</b>} {notes.join(' ')}
+            </>
+          )}
+        </p>
+        {unread.length > 0 && (
+          <section className={styles.unread} aria-label="Not read" tabIndex={0}>
+            <h2>Not read</h2>
+            <ul>
+              {unread.map((sentence, i) => (
+                <li key={i}>{sentence}</li>
+              ))}
+            </ul>
+          </section>
+        )}
+        {tables.map((table, i) => (
+          <Table key={i} table={table} />
+        ))}
+      </main>
+      <FileDrop take={(files) => void openAtClass(files)} says="Drop the files with the results" />
+      <Notices />
+    </div>
+  );
+}
+
+function openMaker(): void {
+  void withCode(
+    'The maker of guides',
+    () => import('../../state/dialogs'),
+    ({ openGuideMaker }) => {
+      openGuideMaker();
+    },
+    'The maker of guides could not be opened.',
+  );
+}
+
+function SetTask() {
+  const [lab, setLab] = useState('load-balancing');
+  return (
+    <section>
+      <h2>1. Set a task</h2>
+      <p>
+        Choose a lab and a goal, such as “No request may fail. Turn any knob.” You get a link for your
+        students. Each sends you a link back, with their name and answers. Or send them a{' '}
+        <Link href="/challenges">challenge</Link>, or an <Link href="/code">exercise</Link> for their own
+        code.
+      </p>
+      <div className={styles.row}>
+        <select
+          aria-label="Lab"
+          value={lab}
+          onChange={({ target }) => {
+            setLab(target.value);
+          }}
+        >
+          {labEntries
+            .toSorted((a, b) => a.title.localeCompare(b.title))
+            .map(({ id, title }) => (
+              <option key={id} value={id}>
+                {title}
+              </option>
+            ))}
+        </select>
+        <Button
+          onClick={() => {
+            goToLab(lab, openMaker);
+          }}
+        >
+          <Target size={14} aria-hidden="true" /> Set a task in this lab
+        </Button>
+      </div>
+    </section>
+  );
+}
+
+function Paste() {
+  const { text, files } = useClass();
+  const field = useRef<HTMLInputElement>(null);
+  return (
+    <section>
+      <h2>2. Read the results</h2>
+      <textarea
+        aria-label="Results"
+        rows={3}
+        wrap="off"
+        spellCheck={false}
+        placeholder="Paste all results here, as they came: mails, a chat, a form."
+        value={text}
+        onChange={({ target }) => {
+          useClass.setState({ text: target.value });
+        }}
+      />
+      <div className={styles.row}>
+        <input
+          ref={field}
+          type="file"
+          multiple
+          hidden
+          onChange={({ currentTarget }) => {
+            void openAtClass([...(currentTarget.files ?? [])]);
+            currentTarget.value = '';
+          }}
+        />
+        <Button onClick={() => field.current?.click()}>
+          <FileUp size={14} aria-hidden="true" /> Choose files…
+        </Button>
+        <p>
+          {files.length > 1
+            ? counted(files.length, 'file')
+            : (files[0]?.name ?? 'Or drop them here. Nothing leaves this browser.')}
+        </p>
+        {(text !== '' || files.length > 0) && (
+          <Button
+            look="ghost"
+            onClick={() => {
+              useClass.setState({ text: '', files: [] });
+            }}
+          >
+            <X size={14} aria-hidden="true" /> Clear
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,111 @@
+/** Reads the results of a class, and has a worker of its own judge them. */
+import { useEffect, useState } from 'react';
+import { challengeTables } from '../../../challenges/class';
+import {
+  CLASS_LIMITS,
+  gather,
+  judgePile,
+  TOO_LARGE,
+  unjudged,
+  type Source,
+} from '../../../run/grading/class-results';
+import { tableOf, type ClassTable } from '../../../scenario/class-table';
+import { judgeIn, poolOfTwo } from '../../state/run/judge-challenge';
+import type { WorkerPool } from '../../state/run/worker-pool';
+
+export interface Reading {
+  tables: ClassTable[];
+  unread: string[];
+  notes: string[];
+  /** The share that is judged, while that goes on. */
+  done: number | null;
+}
+
+const NOTHING: Reading = { tables: [], unread: [], notes: [], done: null };
+/** Reading begins when nothing has been typed for so long. */
+const READ_AFTER_MS = 200;
+
+async function sourceOf(file: File): Promise<Source> {
+  const { name } = file;
+  if (file.size > CLASS_LIMITS.bytes) return { name, problem: TOO_LARGE };
+  try {
+    return { name, bytes: new Uint8Array(await file.arrayBuffer()) };
+  } catch {
+    return { name, problem: 'it cannot be read. If it is a folder, drop the files in it' };
+  }
+}
+
+async function read(
+  sources: Source[],
+  pool: WorkerPool,
+  onWay: (done: number) => void,
+  signal: AbortSignal,
+): Promise<Reading> {
+  const gathered = await gather(sources);
+  const { piles, unread, notes } = gathered;
+  const [client] = pool.clients;
+  const tables: ClassTable[] = [];
+  for (const [i, pile] of piles.entries()) {
+    const { lab, guide } = pile;
+    if (!client) break;
+    try {
+      const results = await judgePile(
+        pile,
+        {
+          rights: () => client.request('rights', 0, { lab, guide }),
+          tryGoal: (index, knobs) => client.request('tryGoal', 0, { lab, guide, index, knobs }),
+        },
+        (share) => {
+          onWay((i + share) / piles.length);
+        },
+      );
+      tables.push(tableOf(results));
+    } catch (error) {
+      unread.push(unjudged(pile, error));
+    }
+  }
+  tables.push(
+    ...(await challengeTables(gathered, (challenge, design) => judgeIn(pool, challenge, design), onWay)),
+  );
+  if (gathered.exercises.length > 0)
+    tables.push(...(await (await import('../exercise/class')).codeTables(gathered, onWay, signal)));
+  return { tables, unread, notes, done: null };
+}
+
+export function useReading(text: string, files: readonly File[]): Reading {
+  const [reading, setReading] = useState(NOTHING);
+  const isEmpty = text.trim() === '' && files.length === 0;
+  useEffect(() => {
+    if (isEmpty) return undefined;
+    let pool: WorkerPool | null = null;
+    const ending = new AbortController();
+    const { signal } = ending;
+    const onWay = (done: number): void => {
+      if (!signal.aborted) setReading((now) => ({ ...now, done }));
+    };
+    const begin = async (): Promise<Reading> => {
+      onWay(0);
+      const own = (pool = poolOfTwo());
+      const sources = [{ name: 'Pasted text', text }, ...(await Promise.all(files.map(sourceOf)))];
+      return read(sources, own, onWay, signal).finally(() => {
+        own.end();
+      });
+    };
+    const timer = setTimeout(() => {
+      void begin()
+        .catch(() => ({
+          ...NOTHING,
+          unread: ['The lab of these results could not be loaded. Reload the page, and paste them again.'],
+        }))
+        .then((all) => {
+          if (!signal.aborted) setReading(all);
+        });
+    }, READ_AFTER_MS);
+    return () => {
+      ending.abort();
+      clearTimeout(timer);
+      pool?.end();
+    };
+  }, [text, files, isEmpty]);
+  return isEmpty ? NOTHING : reading;
+}

@@ -1,0 +1,136 @@
+/** The results of one guide, by student and question. */
+import { Check, FileDown, Minus, X } from 'lucide-react';
+import { useState } from 'react';
+import { csvOfTables, type Cell, type ClassTable, type Row } from '../../../scenario/class-table';
+import { nameFor } from '../../../scenario/file-names';
+import { dateWords } from '../../../scenario/guide-result';
+import { counted } from '../../../scenario/wording';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { saveBlob } from '../../../ui/save-file';
+import styles from './class.module.css';
+
+const ICONS = { good: Check, bad: X, skipped: Minus };
+const OUTCOMES = { good: 'One point', bad: 'No point', skipped: 'Left out' };
+
+export function Table({ table }: { table: ClassTable }) {
+  const { title, columns, rows, students, findings, remarks } = table;
+  /** The column whose points come first: an index, `points`, or none for the order of the names. */
+  const [order, setOrder] = useState<number | 'points' | null>(null);
+  const rank = (row: Row): number =>
+    order === null
+      ? 0
+      : order === 'points'
+        ? row.points
+        : Number(!row.isReplaced && row.cells[order]?.outcome === 'good');
+  const sorter = (by: typeof order, words: string) => (
+    <button
+      type="button"
+      title="Sort by this column"
+      onClick={() => {
+        setOrder(by);
+      }}
+    >
+      {words}
+      <span aria-hidden="true">{order === by && ' ↓'}</span>
+    </button>
+  );
+  const save = (): void => {
+    saveBlob(
+      new Blob([csvOfTables([table])], { type: 'text/csv' }),
+      `${nameFor(title) || 'class'}.results.csv`,
+    );
+  };
+  const mean = columns.reduce((sum, { good }) => sum + good, 0) / students;
+  return (
+    <section className={styles.results} aria-label={`Results of ${title}`}>
+      <div className={styles.row}>
+        <h2>
+          {title} <span>{counted(students, 'student')}</span>
+        </h2>
+        <Button look="primary" onClick={save}>
+          <FileDown size={14} aria-hidden="true" /> Save as CSV
+        </Button>
+      </div>
+      {findings.map((finding, i) => (
+        <p key={i} className={styles.finding}>
+          {finding}
+        </p>
+      ))}
+      {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
+      <div className={styles.scrolls} tabIndex={0} role="group" aria-label={`Table of ${title}`}>
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{sorter(null, 'Student')}</th>
+              <th scope="col">{sorter('points', 'Points')}</th>
+              {columns.map(({ label, says, right }, i) => (
+                <th key={i} scope="col" className={styles.asked}>
+                  {sorter(i, label)}
+                  <span>{says}</span>
+                  {right !== '' && <small>Right answer: {right}</small>}
+                </th>
+              ))}
+              <th scope="col">Date</th>
+            </tr>
+            <tr className={styles.sums}>
+              <th scope="row">Whole class</th>
+              <td>mean {mean.toFixed(1)}</td>
+              {columns.map(({ kind, good }, i) => (
+                <td key={i}>
+                  {good} of {students} {{ Question: 'right', Task: 'done', Goal: 'met it' }[kind]}
+                </td>
+              ))}
+              <td />
+            </tr>
+          </thead>
+          <tbody>
+            {rows
+              .toSorted((a, b) => rank(b) - rank(a))
+              .map((row) => (
+                <Student key={rows.indexOf(row)} row={row} />
+              ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  );
+}
+
+function Student({ row: { name, atSec, place, path, points, cells, isReplaced } }: { row: Row }) {
+  const shown = <bdi>{name || 'No name'}</bdi>;
+  return (
+    <tr className={classes(isReplaced && styles.replaced)}>
+      <th scope="row">
+        {path === null ? (
+          shown
+        ) : (
+          <a href={`#${path}`} target="_blank" rel="noreferrer" title="Open this result in a new tab">
+            {shown}
+          </a>
+        )}
+        {name === '' && <small>{place}</small>}
+        {isReplaced && <small>earlier result, not counted</small>}
+      </th>
+      <td className={styles.short}>
+        {points} of {cells.length}
+      </td>
+      {cells.map((cell, i) => (
+        <Mark key={i} cell={cell} />
+      ))}
+      <td className={styles.short}>{atSec === null ? '–' : dateWords(atSec)}</td>
+    </tr>
+  );
+}
+
+function Mark({ cell: { outcome, says, knobs } }: { cell: Cell }) {
+  const Icon = ICONS[outcome];
+  return (
+    <td>
+      <span className={classes(styles.mark, outcome !== 'skipped' && styles[outcome])}>
+        <Icon size={16} role="img" aria-label={OUTCOMES[outcome]} /> {says}
+      </span>
+      {knobs !== '' && <small>{knobs}</small>}
+    </td>
+  );
+}

@@ -1,0 +1,144 @@
+import { ExternalLink, Pause, Play } from 'lucide-react';
+import { useEffect, useLayoutEffect } from 'react';
+import { Button, IconButton } from '../../../ui/button';
+import { BeatButton } from '../../features/beats/beat-button';
+import { useBeatPlace } from '../../state/beats/store';
+import { ActionButtons } from '../../diagram/canvas/action-buttons';
+import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { formatSince } from '../../../ui/format';
+import { goToStop, nextStop, previousStop } from '../../features/guide/player';
+import { isLed, useGuide } from '../../state/guide';
+import { BreakButton } from '../../features/narration/break-button';
+import { CureButton } from '../../features/narration/cure-button';
+import { imposeTheme } from '../../state/storage/prefs';
+import { controller } from '../../state/run/controller';
+import { healRefusal } from '../../state/run/open-clips';
+import { useLab } from '../../state/run/store';
+import { withForm } from '../../state/address';
+import { useShare } from '../../state/share';
+import { LiveRegion } from '../shell/live-region';
+import { Notices } from '../shell/notices';
+import { ReplayPlace } from '../../features/why/replay-places';
+import { WhySection } from '../../features/why/why-section';
+import styles from './embed.module.css';
+import { talkToParent } from './messages';
+import { Room } from './room';
+import { Words } from './words';
+
+/** A lab in a frame of another page: the picture, the line, and one row of buttons. */
+export function Embed({ options }: { options: readonly string[] }) {
+  useOptions(options);
+  const isLocked = options.includes('locked');
+  const isGuided = useGuide(isLed);
+  return (
+    <main className={styles.embed}>
+      <Room isLocked={isLocked} />
+      <div className={styles.below}>
+        <Words isLocked={isLocked} />
+        <div className={styles.buttons}>
+          <Time />
+          {!isLocked && <Breaking />}
+          <span className={styles.ways}>
+            <Button
+              look="ghost"
+              onClick={() => {
+                location.reload();
+              }}
+            >
+              Reset
+            </Button>
+            <a href={withForm(location.href, [])} target="_blank" rel="noopener">
+              Open in Faultline <ExternalLink size={14} aria-hidden="true" />
+            </a>
+          </span>
+        </div>
+        {!isGuided && <ReplayPlace />}
+      </div>
+      <div className={styles.over}>
+        <Notices />
+        <WhySection />
+      </div>
+      <LiveRegion />
+    </main>
+  );
+}
+
+function useOptions(options: readonly string[]): void {
+  const hasArrived = useShare((share) => share.hasArrived);
+  const theme = options.find((option) => option === 'dark' || option === 'light');
+  const speed = Number(options.find((option) => option.startsWith('speed-'))?.slice('speed-'.length));
+  const isPaused = options.includes('paused');
+  useLayoutEffect(() => {
+    if (theme) imposeTheme(theme);
+  }, [theme]);
+  useEffect(() => {
+    if (!hasArrived) return;
+    if (isPaused) controller.pause();
+    if (speed > 0) controller.setSpeed(speed);
+    return talkToParent();
+  }, [hasArrived, isPaused, speed]);
+}
+
+/** Play and the clock, or the stops of a guide. */
+function Time() {
+  const { guide, index, phase } = useGuide();
+  const isPlaying = useLab(({ life }) => life === 'running');
+  const clock = useLab(({ position }) => formatSince(position.us));
+  if (!guide) {
+    return (
+      <>
+        <IconButton
+          label={isPlaying ? 'Pause' : 'Play'}
+          icon={isPlaying ? <Pause size={16} /> : <Play size={16} />}
+          onClick={() => {
+            controller.togglePlay();
+          }}
+        />
+        <span className={styles.clock}>{clock}</span>
+      </>
+    );
+  }
+  if (phase === 'astray') return <Button onClick={() => void goToStop(index)}>Back to the guide</Button>;
+  const { length } = guide.stops;
+  const asks = (guide.stops[index]?.question ?? guide.stops[index]?.task) !== undefined;
+  return (
+    <>
+      <Button refusal={index === 0 ? 'This is the first stop.' : null} onClick={() => void previousStop()}>
+        Back
+      </Button>
+      <Button
+        look={asks ? 'plain' : 'primary'}
+        refusal={index === length - 1 ? 'This is the last stop.' : null}
+        onClick={() => void nextStop()}
+      >
+        Next
+      </Button>
+      <span>
+        {index + 1} of {length}
+      </span>
+    </>
+  );
+}
+
+function Breaking() {
+  const hasGuide = useGuide(({ guide }) => guide !== null);
+  const { isOffered, staged, isCalm, isBusy } = useBeatPlace();
+  const isHealed = useLab((state) => healRefusal(state) !== null);
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const selection = useLab((state) => state.selection);
+  if (!isAtThing && selection && selection.kind !== 'message')
+    return (
+      <div className={styles.actions}>
+        <ActionButtons about={selection} />
+      </div>
+    );
+  if (hasGuide) return null;
+  // The frame does not name the beats, so it offers no way back to them after another act.
+  if (isOffered && (staged || isCalm || isBusy))
+    return (
+      <span className={styles.break}>
+        <BeatButton staysInLab />
+      </span>
+    );
+  return <span className={styles.break}>{isHealed ? <BreakButton /> : <CureButton />}</span>;
+}

@@ -1,0 +1,40 @@
+/** Gives the run an input that the page around the frame has sent in words. */
+import { firstBreak } from '../../../scenario/first-break';
+import type { Lab } from '../../../scenario/types';
+import { awaitMoment } from '../../features/narration/breaks';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { wordsOfBreak } from '../../features/share/embed-offers';
+
+/** An input for a role waits for somebody to have it: so often, and so long each time. */
+const WAITS = { times: 100, us: 100_000 };
+
+/** @returns the reason why it was refused; null when it is done */
+export async function giveInput(does: string): Promise<string | null> {
+  await controller.comeBack?.();
+  const { lab } = useLab.getState();
+  const text = lab && does.trim().toLowerCase() === 'break' ? await awaitFirstBreak(lab) : does;
+  if (text === null) return 'This lab has no first break: name an input, such as "crash s1".';
+  const [before, wasPlaying] = [controller.place(), controller.playing];
+  let read = await controller.ask('typedAct', { text });
+  let waits = 0;
+  for (; waits < WAITS.times && read?.ok === false && read.isVacant && canLead(); waits++) {
+    await controller.runUntil((controller.place()?.position.us ?? 0) + WAITS.us);
+    read = await controller.ask('typedAct', { text });
+  }
+  if (read?.ok) await controller.act(read.value);
+  else if (before && waits > 0) await controller.seek(before.position.us, before.position.events);
+  if (wasPlaying && waits > 0) controller.play();
+  if (!read) return 'The simulator did not take the input. Send it again.';
+  return read.ok ? null : read.problem;
+}
+
+function canLead(): boolean {
+  return Object.values(useLab.getState().faces).some(({ leads }) => leads !== undefined);
+}
+
+async function awaitFirstBreak(lab: Lab): Promise<string | null> {
+  const first = firstBreak(lab);
+  await awaitMoment(lab.firstBreakWhen);
+  return first && wordsOfBreak(lab, first);
+}

@@ -1,0 +1,57 @@
+/** A click in a frame takes the keys from the page around it. So the frame hands the keys of a remote back. */
+import { select, useLab } from '../../state/run/store';
+
+/** Keys that no control of the frame uses, with the numbers by which reveal.js knows them. */
+const ALWAYS = new Map([
+  ['PageUp', 33],
+  ['PageDown', 34],
+  ['b', 66],
+  ['.', 190],
+]);
+/** A control keeps these when the visitor has come to it by Tab. */
+const SHARED = new Map([
+  ['Escape', 27],
+  [' ', 32],
+  ['End', 35],
+  ['Home', 36],
+  ['ArrowLeft', 37],
+  ['ArrowUp', 38],
+  ['ArrowRight', 39],
+  ['ArrowDown', 40],
+]);
+const KEEPS_ALL = 'input, textarea, select';
+
+/** @returns a function that ends it */
+export function handKeysTo(post: (message: unknown) => void): () => void {
+  let isByTab = true;
+  const onPointerDown = (): void => {
+    isByTab = false;
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key, shiftKey } = event;
+    const focused = document.activeElement;
+    if (key === 'Tab') isByTab = true;
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    const isUsed = (isByTab && focused !== document.body) || document.querySelector('[role="menu"]') !== null;
+    const isTyped = focused?.matches(KEEPS_ALL) === true && !key.startsWith('Page');
+    const code = ALWAYS.get(key) ?? (isUsed ? undefined : SHARED.get(key));
+    if (code === undefined || isTyped) return;
+    event.stopPropagation();
+    // Space would press the button that was clicked last.
+    if (!isUsed && focused instanceof HTMLElement) focused.blur();
+    if (key === 'Escape' && useLab.getState().selection) {
+      select(null);
+      return;
+    }
+    post({ faultline: 'key', key, shiftKey });
+    post(
+      JSON.stringify({ method: 'triggerKey', args: [key === ' ' && shiftKey ? ALWAYS.get('PageUp') : code] }),
+    );
+  };
+  window.addEventListener('pointerdown', onPointerDown, true);
+  window.addEventListener('keydown', onKeyDown, true);
+  return () => {
+    window.removeEventListener('pointerdown', onPointerDown, true);
+    window.removeEventListener('keydown', onKeyDown, true);
+  };
+}

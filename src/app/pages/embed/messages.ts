@@ -1,0 +1,139 @@
+/** The messages between an embedded lab and the page around it. `docs/embedding.md` describes them. */
+import { US_PER_S } from '../../../kernel/time';
+import { MOMENT_LIMITS } from '../../../scenario/moment';
+import { goToStop, nextStop, previousStop } from '../../features/guide/player';
+import { isLed, useGuide } from '../../state/guide';
+import { textOf } from '../../features/narration/hold';
+import { controller } from '../../state/run/controller';
+import { takeStep } from '../../state/run/steps';
+import { notify, useLab } from '../../state/run/store';
+import { fieldsOf, type Fields } from '../../state/storage/storage';
+import { useNeeded } from '../../state/embed-height';
+import { giveInput } from './inputs';
+import { handKeysTo } from './keys';
+
+const MOST_SEC = MOMENT_LIMITS.us / US_PER_S;
+
+function stateNow(): Fields {
+  const { labId, life, position, told } = useLab.getState();
+  const { guide, index } = useGuide.getState();
+  return {
+    faultline: 'state',
+    lab: labId,
+    playing: life === 'running',
+    seconds: position.us / US_PER_S,
+    events: position.events,
+    line: told && textOf(told),
+    stop: guide ? index + 1 : null,
+    stops: guide?.stops.length ?? 0,
+  };
+}
+
+/** @returns the reason why the command was refused; null when it is done */
+async function obey({ faultline: command, seconds, back, to, does, play }: Fields): Promise<string | null> {
+  if (command === 'play') controller.play();
+  else if (command === 'pause') controller.pause();
+  else if (command === 'step') await takeStep('event', back === true);
+  else if (command === 'seek') return seek(seconds);
+  else if (command === 'stop') return goTo(to, play === true);
+  else if (command === 'input') return input(does, play === true);
+  else if (command !== 'state') return '“faultline” must be play, pause, seek, step, stop, input or state.';
+  return null;
+}
+
+async function seek(seconds: unknown): Promise<string | null> {
+  if (typeof seconds !== 'number' || !(seconds >= 0 && seconds <= MOST_SEC))
+    return `“seconds” of seek must be a number from 0 to ${MOST_SEC}.`;
+  const us = Math.round(seconds * US_PER_S);
+  controller.pause();
+  await (us > useLab.getState().headUs ? controller.runUntil(us) : controller.seek(us));
+  return null;
+}
+
+async function input(does: unknown, plays: boolean): Promise<string | null> {
+  const says =
+    typeof does === 'string' ? await giveInput(does) : '“does” of input must be a text, such as "crash s1".';
+  // Somebody has clicked a link, and looks at the frame.
+  if (says !== null) notify(says, 'warn');
+  // A guide plays by itself.
+  else if (plays && !isLed(useGuide.getState())) controller.play();
+  return says;
+}
+
+/** The stop at which the guide stands or to which it plays, from 1. It stays while the visitor tries something else. */
+let heading = 0;
+
+/** Follows a deck: plays to the next stop, and jumps to any other. */
+async function leadTo(to: number): Promise<void> {
+  if (to === heading) return;
+  const { index, phase } = useGuide.getState();
+  await (to === index + 2 && phase !== 'playing' ? nextStop() : goToStop(to - 1));
+}
+
+async function goTo(to: unknown, plays: boolean): Promise<string | null> {
+  const count = useGuide.getState().guide?.stops.length;
+  if (count === undefined) return 'There are no stops without a guide: add /guide/tour to the address.';
+  if (to === 'next') await nextStop();
+  else if (to === 'previous') await previousStop();
+  else if (typeof to === 'number' && Number.isInteger(to) && to >= 1 && to <= count)
+    await (plays ? leadTo(to) : goToStop(to - 1));
+  else return `“to” of stop must be next, previous, or a whole number from 1 to ${count}.`;
+  return null;
+}
+
+/**
+ * Obeys the page around the frame, one command after the other, and tells it of every change. Any origin may hear
+ * that: an embedded lab shows only what its address says, and none of the visitor's runs.
+ * @returns a function that ends it
+ */
+export function talkToParent(): () => void {
+  if (window.parent === window) return () => undefined;
+  const post = (message: unknown): void => {
+    window.parent.postMessage(message, '*');
+  };
+  let sent = '';
+  const tellNews = (): void => {
+    const state = stateNow();
+    if (JSON.stringify(state) !== sent) post(state);
+    sent = JSON.stringify(state);
+  };
+  const tellSize = (): void => {
+    const { height } = useNeeded.getState();
+    if (height > 0) post({ faultline: 'size', height });
+  };
+  let obeys = false;
+  const tellMove = (): void => {
+    const { guide, index, phase } = useGuide.getState();
+    const to = index + (phase === 'playing' ? 2 : 1);
+    if (!guide || phase === 'astray' || to === heading) return;
+    if (heading > 0 && !obeys) post({ faultline: 'moved', to });
+    heading = to;
+  };
+  let last = Promise.resolve();
+  const onMessage = ({ source, data }: MessageEvent): void => {
+    const message = fieldsOf(data);
+    if (source !== window.parent || !('faultline' in message)) return;
+    last = last.then(async () => {
+      obeys = true;
+      const says = await obey(message);
+      obeys = false;
+      post({ ...(says === null ? stateNow() : { faultline: 'error', says }), id: message.id });
+    });
+  };
+  window.addEventListener('message', onMessage);
+  const ends = [
+    useLab.subscribe(tellNews),
+    useGuide.subscribe(tellNews),
+    useGuide.subscribe(tellMove),
+    useNeeded.subscribe(tellSize),
+    handKeysTo(post),
+  ];
+  tellNews();
+  tellMove();
+  post({ faultline: 'ready', stops: useGuide.getState().guide?.stops.length ?? 0 });
+  tellSize();
+  return () => {
+    window.removeEventListener('message', onMessage);
+    for (const end of ends) end();
+  };
+}

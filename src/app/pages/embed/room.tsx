@@ -1,0 +1,90 @@
+import { ArrowDown } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { Button } from '../../../ui/button';
+import { ActionMenu } from '../../diagram/canvas/action-menu';
+import { ChosenMessage } from '../../diagram/canvas/letter';
+import { useSize } from '../../../ui/use-size';
+import { Guard } from '../../state/loading/guard';
+import { Missing } from '../../state/loading/missing';
+import { useLab } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import { useOpeningCards } from '../../views/opening';
+import { useShownViews } from '../../views/use-shown-views';
+import styles from './embed.module.css';
+import { FittedPicture } from '../../views/fitted-picture';
+import { GOOD_HEIGHT, need } from '../../state/embed-height';
+
+/** The picture of an embedded lab. It tells how high the frame must be, so that nothing scrolls. */
+export function Room({ isLocked }: { isLocked: boolean }) {
+  const room = useRef<HTMLDivElement>(null);
+  const picture = useRef<HTMLDivElement>(null);
+  const [roomSize, size] = [useSize(room), useSize(picture)];
+  const { open, opening } = useShownViews();
+  const cards = useOpeningCards(opening);
+  const missing = useLab((state) => state.missing);
+  const isOpen = useLab(({ opened }) => opened !== null);
+  const awaitsGuide = useShare((share) => share.awaitsGuide);
+  const isShown = isOpen && !awaitsGuide;
+  const [isScrolled, setScrolled] = useState(false);
+  const hasMore = !isScrolled && size && roomSize && size.height > roomSize.height;
+  useEffect(() => {
+    // At a new width the parts find their places first.
+    const timer = setTimeout(() => {
+      if (isShown && room.current && picture.current) tellNeed(room.current, picture.current);
+    }, 150);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [isShown, roomSize, size]);
+  return (
+    <div
+      ref={room}
+      className={styles.room}
+      role="group"
+      aria-label="Picture"
+      tabIndex={isLocked ? 0 : -1}
+      onScroll={({ currentTarget }) => {
+        setScrolled(currentTarget.scrollTop > 0);
+      }}
+    >
+      <div
+        ref={picture}
+        inert={isLocked}
+        className={styles.picture}
+        // The wheel scrolls the page, and does not zoom the picture.
+        onWheelCapture={(event) => {
+          event.stopPropagation();
+        }}
+      >
+        {missing && <Missing {...missing} />}
+        {size && size.width > 0 && isShown && (
+          <Guard what="The picture">
+            <FittedPicture width={size.width} open={open} opening={opening} cards={cards} />
+          </Guard>
+        )}
+      </div>
+      {hasMore && (
+        <div className={styles.more}>
+          <Button
+            size="small"
+            onClick={() => room.current?.scrollBy({ top: roomSize.height, behavior: 'smooth' })}
+          >
+            More below <ArrowDown size={14} aria-hidden="true" />
+          </Button>
+        </div>
+      )}
+      <ActionMenu />
+      <ChosenMessage />
+    </div>
+  );
+}
+
+function tellNeed(room: HTMLElement, picture: HTMLElement): void {
+  const below = room.nextElementSibling?.getBoundingClientRect().height ?? 0;
+  // For a moment the picture takes no more than it must.
+  picture.style.flexGrow = '0';
+  const least = picture.offsetHeight;
+  picture.style.flexGrow = '';
+  const fills = picture.querySelector('[data-fills]') !== null;
+  need(window.innerWidth, Math.max(least, fills ? GOOD_HEIGHT : 0) + below + 1);
+}

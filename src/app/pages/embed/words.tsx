@@ -1,0 +1,60 @@
+import { useEffect } from 'react';
+import { useInvitation } from '../../state/beats/store';
+import { Asking } from '../../features/guide/asking';
+import { scoreOf, verdictOf } from '../../features/guide/result';
+import { useGuide, type AtStop } from '../../state/guide';
+import { VerdictLine } from '../../features/guide/verdict-line';
+import { followLine, useHeldLine } from '../../features/narration/held-line';
+import { textOf } from '../../features/narration/hold';
+import { useLab } from '../../state/run/store';
+import styles from './embed.module.css';
+
+/** The line, or all that the stop of a guide says and asks. */
+export function Words({ isLocked }: { isLocked: boolean }) {
+  useEffect(followLine, []);
+  const { guide, index, phase } = useGuide();
+  const told = useHeldLine(({ held }) => held?.told && textOf(held.told));
+  const title = useLab(({ lab }) => lab?.scenario.title);
+  const invitation = useInvitation()?.is;
+  const stop = phase === 'astray' ? undefined : guide?.stops[index];
+  return (
+    <div className={styles.words}>
+      {guide && stop ? (
+        <OfStop guide={guide} index={index} stop={stop} isLocked={isLocked} />
+      ) : (
+        <h1>{told ?? invitation ?? title ?? 'Loading…'}</h1>
+      )}
+    </div>
+  );
+}
+
+function OfStop({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
+  const { guide, index, stop } = at;
+  const state = useGuide();
+  const { question } = stop;
+  if (state.phase === 'playing') {
+    const guessed = question?.answers[state.guesses[index] ?? -1];
+    return (
+      <div>
+        <h1>{question?.asks ?? stop.task?.says ?? stop.caption}</h1>
+        <p className={styles.text}>{guessed ? `Your guess: ${guessed.text}` : 'Watch what follows.'}</p>
+      </div>
+    );
+  }
+  const verdict = verdictOf(guide, index - 1, state);
+  const hasTried =
+    Object.keys(state.guesses).length + state.done.length + Object.keys(state.tries).length > 0;
+  // Visitors of a locked frame break nothing: *Next* does the task.
+  const { task, goal } = isLocked ? { task: undefined, goal: undefined } : stop;
+  return (
+    <>
+      <div>
+        {verdict && <VerdictLine verdict={verdict} />}
+        <h1>{stop.caption}</h1>
+        {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
+        {hasTried && index === guide.stops.length - 1 && <p>Your result: {scoreOf(guide, state)}.</p>}
+      </div>
+      {(question ?? task ?? goal) !== undefined && <Asking {...at} stop={{ ...stop, task, goal }} />}
+    </>
+  );
+}

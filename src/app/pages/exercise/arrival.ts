@@ -1,0 +1,109 @@
+/** Opens an exercise with the code that its address asks for: that of a link, the draft, or the starter. */
+import type { Exercise } from '../../../exercises/list';
+import { UNTIL_US } from '../../../nodes/own-code/rules';
+import { CODE_LAB, type Program } from '../../../scenario/types';
+import type { SetFrame } from '../../features/film/shot';
+import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
+import { controller } from '../../state/run/controller';
+import { notify, useLab } from '../../state/run/store';
+import { formOf, pathOf } from '../../state/address';
+import { linkedCode } from '../../features/share/linked-code';
+import { useShare } from '../../state/share';
+import { WIDE } from '../../state/sheet';
+import { useStoryChart } from '../../charts/story-chart/shot';
+import { useWhy } from '../../state/why/store';
+import { keptCode, starterFor } from './drafts';
+import { guardDraft } from './editing';
+import { stopCheck } from './run-check';
+import { CALM, useCode } from '../../state/exercise';
+import { followFindings, leaveRun, watch } from './watching';
+
+/** A frame of another page does not get the visitor's draft. */
+function ownCode(exercise: Exercise): Program {
+  if (formOf(location.hash)[0] !== 'embed') return keptCode(exercise.id) ?? starterFor(exercise);
+  const film = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as SetFrame) : null;
+  return film?.shot.lab.scenario.programs?.main ?? { language: 'js', source: exercise.starter };
+}
+
+async function arrive(exercise: Exercise): Promise<void> {
+  const { hash } = location;
+  const read = await linkedCode(hash, exercise.id);
+  if (hash !== location.hash || !pathOf(hash).startsWith(`/${CODE_LAB}${exercise.id}`)) return;
+  const linked = read?.ok ? read.value : null;
+  const program = linked?.program ?? ownCode(exercise);
+  stopCheck();
+  useCode.setState(({ visit }) => ({
+    exercise,
+    program,
+    linked,
+    visit: visit + 1,
+    check: null,
+    tab: linked?.moment ? 'run' : 'code',
+  }));
+  const { seed, log } = linked?.moment ?? { ...CALM, log: null };
+  const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
+  await watch({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
+  // The desk and the verdict say what the link holds. Its banner is needed only for a warning.
+  useShare.setState(({ arrival }) => ({ arrival: arrival?.warning ? arrival : null }));
+  if (read?.ok === false) notify(read.problem, 'bad');
+}
+
+/** *Inspect* is open while a node is selected, unless another tool is. */
+function followSelection(): () => void {
+  let hasOpened = false;
+  return useLab.subscribe(({ selection }, before) => {
+    if (selection === before.selection) return;
+    if (
+      selection?.kind === 'node' &&
+      matchMedia(WIDE).matches &&
+      usePrefs.getState().tools.every((id) => id === 'more')
+    ) {
+      hasOpened = true;
+      openTool('inspect');
+    } else if (!selection && hasOpened) {
+      hasOpened = false;
+      closeTool('inspect');
+    }
+  });
+}
+
+/** The causes stand in the tool *More*. When they go, the editor gets its room back. */
+function followWhy(): () => void {
+  return useWhy.subscribe(({ chain }, before) => {
+    if (before.chain && !chain) closeTool('more');
+  });
+}
+
+/** The chart ends with the run or its failure, and names the moment of the cause. */
+function fitChart(): () => void {
+  const end = useCode.subscribe(({ watched }, before) => {
+    if (watched === before.watched) return;
+    const { atUs = UNTIL_US, cause } = watched?.failure ?? {};
+    useStoryChart.setState({
+      focus: { untilUs: atUs, flag: cause && { atUs: cause.atUs, text: 'that moment' } },
+    });
+  });
+  return () => {
+    end();
+    useStoryChart.setState({ focus: null });
+  };
+}
+
+/** @returns a function that leaves the exercise */
+export function enterExercise(exercise: Exercise): () => void {
+  const follow = (): void => void arrive(exercise);
+  const ends = [guardDraft(exercise.id), followFindings(), followSelection(), followWhy(), fitChart()];
+  // A tool that a lab has left open would hide the task.
+  if (formOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
+  controller.prepare();
+  follow();
+  window.addEventListener('hashchange', follow);
+  return () => {
+    window.removeEventListener('hashchange', follow);
+    stopCheck();
+    leaveRun();
+    for (const end of ends) end();
+    useShare.setState({ hasArrived: false });
+    useCode.setState({ exercise: null, check: null, watched: null });
+  };
+}

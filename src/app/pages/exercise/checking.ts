@@ -1,0 +1,46 @@
+/** Has workers in the background check a program. */
+import { check } from '../../../exercises/check';
+import { exerciseOf } from '../../../exercises/list';
+import { scenarioOf } from '../../../exercises/scenario';
+import type { Checking, CheckOptions, CheckPlan, CheckThread, Failure } from '../../../exercises/types';
+import { fittingWorkers } from '../../state/programs/pool-limit';
+import { poolSize, WorkerPool } from '../../state/run/worker-pool';
+
+const MOST_WORKERS = 8;
+
+interface Options extends CheckOptions {
+  /** Ends the workers at once, also within a run. */
+  signal?: AbortSignal;
+  /** Gets the failure of each seed, before it is shrunk. */
+  onFailure?: (failure: Failure) => void;
+}
+
+/** Rejects with a sentence when a worker fails or the watchdog ends one, and after the signal. */
+export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Promise<Checking> {
+  const { signal, onFailure } = options;
+  const exercise = exerciseOf(plan.exercise);
+  const fitting = fittingWorkers(exercise && scenarioOf(exercise, plan.program));
+  const problems: string[] = [];
+  // The run on screen is paused, so its core is free too.
+  const pool = new WorkerPool(Math.min(MOST_WORKERS, fitting, poolSize() + 1), (problem) =>
+    problems.push(problem),
+  );
+  const end = (): void => {
+    pool.end();
+  };
+  signal?.addEventListener('abort', end);
+  const threads = pool.clients.map((client): CheckThread => async (job) => {
+    const answer = await client.request('checkJob', 0, { job });
+    if (answer.failure && !job.inputs && !job.moves) onFailure?.(answer.failure);
+    return answer;
+  });
+  try {
+    await Promise.all(pool.clients.map((client) => client.request('openCheck', 0, { plan })));
+    return await check(plan, threads, options);
+  } catch (cause) {
+    throw problems.length > 0 ? new Error(problems[0], { cause }) : cause;
+  } finally {
+    signal?.removeEventListener('abort', end);
+    end();
+  }
+}

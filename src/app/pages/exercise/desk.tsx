@@ -1,0 +1,263 @@
+/** The left half: the task, the editor, and *Check*. */
+import { ChevronDown, Play } from 'lucide-react';
+import { useRef, useState } from 'react';
+import { Link } from 'wouter';
+import type { Exercise } from '../../../exercises/list';
+import { Button } from '../../../ui/button';
+import type { MenuGroup, MenuItem } from '../../../ui/menu';
+import { saveItem } from '../../features/backup/actions';
+import { usePersistence } from '../../state/storage/persistence';
+import { saveBlob } from '../../../ui/save-file';
+import { MenuButton } from '../../state/loading/menus';
+import { part } from '../../state/loading/part';
+import { ToolPanel } from '../../features/panels/tool-panel';
+import { closeTool, usePrefs } from '../../state/storage/prefs';
+import { timeOfDay } from '../../features/share/words';
+import { WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import { WhySection } from '../../features/why/why-section';
+import { useWhy } from '../../state/why/store';
+import { isDraftUnstored, isSameCode, keptCode, otherCode, starterFor } from './drafts';
+import { edit, replaceCode, takeFiles, takeLinkedCode } from './editing';
+import { runCalmly, runCheck } from './run-check';
+import { useCode } from '../../state/exercise';
+import { Api, Hints, Messages, Task } from './task';
+
+const Editor = part('The editor', async () => (await import('./editor')).Editor, { waiting: <PlainCode /> });
+
+function PlainCode() {
+  return <pre tabIndex={0}>{useCode(({ program }) => program.source)}</pre>;
+}
+
+const HELPS = ['A hint', 'What node can do'] as const;
+const LANGUAGES = { js: 'JavaScript', ts: 'TypeScript' };
+
+export function Desk({ exercise }: { exercise: Exercise }) {
+  const visit = useCode((code) => code.visit);
+  const isWide = useMedia(WIDE);
+  // A tool takes the place of the task, so that the picture keeps its size.
+  const tools = usePrefs((prefs) => prefs.tools);
+  const tool = isWide ? tools.at(-1) : undefined;
+  // In a low window the editor gets the room of messages that the code already handles.
+  const knowsMessages = useMedia('(max-height: 799px)') && Boolean(exercise.startsFrom);
+  const hasCauses = useWhy(({ chain }) => chain !== null);
+  // The cause of a failure is sought in the code, and code from a link is there to be read.
+  const isAtWork = useCode(({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause));
+  // There is one main button. Until the code changes, it is that of the verdict.
+  const isTold = useCode(
+    ({ check, watched, program }) =>
+      (check?.now?.verdict === 'passed' || Boolean(watched?.failure?.cause)) &&
+      isSameCode(program, (check ?? watched)?.program ?? program),
+  );
+  const [wantsTask, setWantsTask] = useState<boolean>();
+  const [help, setHelp] = useState<(typeof HELPS)[number] | null>(null);
+  const hasTask = !tool && !(help && isWide) && (wantsTask ?? !isAtWork);
+  return (
+    <section className="code-desk" aria-label="Task and code">
+      <div className="code-row">
+        <h2>{exercise.title}</h2>
+        <Button
+          look="ghost"
+          size="small"
+          aria-expanded={hasTask}
+          onClick={() => {
+            if (tool) tools.forEach(closeTool);
+            setHelp(null);
+            setWantsTask(!hasTask);
+          }}
+        >
+          {hasTask ? 'Fold the task' : 'Show the task'}
+        </Button>
+        <CodeMenu exercise={exercise} />
+      </div>
+      {tool === 'more' && hasCauses ? (
+        <div className="code-why">
+          <WhySection />
+        </div>
+      ) : tool ? (
+        <div className="code-tool">
+          <ToolPanel key={tool} id={tool} />
+        </div>
+      ) : (
+        <section className="code-prose" aria-label="Task" tabIndex={0}>
+          {hasTask ? <Task exercise={exercise} /> : <p>{exercise.summary}</p>}
+          <Messages key={String(hasTask)} exercise={exercise} isOpen={hasTask && !knowsMessages} />
+        </section>
+      )}
+      <Origin id={exercise.id} />
+      <div className="code-editor">
+        <Editor key={visit} />
+      </div>
+      <div className="code-row code-foot">
+        <Button
+          look={isTold && isWide ? undefined : 'primary'}
+          data-main-button
+          aria-keyshortcuts="Control+Enter Meta+Enter"
+          onClick={() => void runCheck()}
+        >
+          <Play size={16} aria-hidden="true" /> Check
+        </Button>
+        <span>Ctrl + Enter</span>
+        {HELPS.map((title) => (
+          <Button
+            key={title}
+            look={help === title ? 'chosen' : 'ghost'}
+            aria-expanded={help === title}
+            onClick={() => {
+              setHelp(help === title ? null : title);
+            }}
+          >
+            {title}
+          </Button>
+        ))}
+      </div>
+      {help && (
+        <section
+          key={help}
+          ref={bringInSight}
+          className="code-prose code-help"
+          aria-label={help}
+          tabIndex={0}
+        >
+          {help === 'A hint' ? <Hints exercise={exercise} /> : <Api />}
+        </section>
+      )}
+    </section>
+  );
+}
+
+function bringInSight(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Says so when the code in the editor is not stored. */
+function Origin({ id }: { id: string }) {
+  const linked = useCode((code) => code.linked);
+  const isUnstored = useCode(() => isDraftUnstored(id));
+  if (!linked)
+    return (
+      isUnstored && (
+        <div className="code-origin">
+          <p>This browser has not stored your code.</p>
+          <Button
+            size="small"
+            onClick={() => {
+              save(id);
+            }}
+          >
+            Save as a file
+          </Button>
+        </div>
+      )
+    );
+  return (
+    <div className="code-origin">
+      <p>
+        <b>Code from a link</b>
+        {linked.name && (
+          <>
+            , by <bdi>{linked.name}</bdi>
+          </>
+        )}
+        . Changes here are not kept.
+      </p>
+      <Button size="small" onClick={takeLinkedCode}>
+        Make it my draft
+      </Button>
+      <Link href={`/code/${id}`}>Go to my draft</Link>
+    </div>
+  );
+}
+
+function save(id: string): void {
+  const { source, language } = useCode.getState().program;
+  saveBlob(new Blob([source]), `${id}.${language}`);
+}
+
+function fromBackups(id: string): MenuItem[] {
+  return otherCode(id).map(({ name, program, savedAtMs }) => ({
+    id: name,
+    title: 'Take the code from a backup',
+    note: `Saved at ${timeOfDay(savedAtMs, Date.now())}`,
+    run: () => {
+      replaceCode(program, 'This is the code from the backup.');
+    },
+  }));
+}
+
+function CodeMenu({ exercise }: { exercise: Exercise }) {
+  const language = useCode(({ program }) => program.language);
+  const field = useRef<HTMLInputElement>(null);
+  const isPromised = usePersistence();
+  const groups = (): MenuGroup[] => {
+    const replaced = keptCode(exercise.id, 'replaced');
+    return [
+      {
+        title: 'Language',
+        items: (['js', 'ts'] as const).map((id) => ({
+          id,
+          title: LANGUAGES[id],
+          note: id === 'ts' ? 'Types are removed, not checked.' : undefined,
+          chosen: { of: 'one', is: id === language },
+          run: () => {
+            edit({ language: id });
+          },
+        })),
+      },
+      {
+        title: 'Code',
+        items: [
+          { id: 'run', title: 'Run it without faults', run: runCalmly },
+          { id: 'open', title: 'Open a file…', run: () => field.current?.click() },
+          {
+            id: 'save',
+            title: 'Save as a file',
+            run: () => {
+              save(exercise.id);
+            },
+          },
+          {
+            id: 'starter',
+            title: 'Back to the starter',
+            run: () => {
+              replaceCode(starterFor(exercise), 'This is the starter again.');
+            },
+          },
+          {
+            id: 'replaced',
+            title: 'Bring back the replaced code',
+            disabled: !replaced,
+            run: () => {
+              if (replaced) replaceCode(replaced, 'The earlier code is back.');
+            },
+          },
+          ...fromBackups(exercise.id),
+        ],
+      },
+      { title: 'Stored in this browser', items: [saveItem(isPromised)] },
+    ];
+  };
+  return (
+    <>
+      <MenuButton
+        align="end"
+        groups={groups}
+        button={
+          <Button size="small">
+            File · {LANGUAGES[language]} <ChevronDown size={14} aria-hidden="true" />
+          </Button>
+        }
+      />
+      <input
+        ref={field}
+        type="file"
+        accept=".js,.mjs,.cjs,.ts,.mts,.cts,.json"
+        hidden
+        onChange={({ currentTarget }) => {
+          takeFiles([...(currentTarget.files ?? [])]);
+          currentTarget.value = '';
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+/** Changes of the code. Each is stored at once, unless the code came by a link. */
+import { readCodeFile } from '../../../exercises/code-file';
+import { CODE_LAB, type Program } from '../../../scenario/types';
+import { askToKeep } from '../../state/storage/persistence';
+import { withCode } from '../../state/loading/on-demand';
+import { notify } from '../../state/run/store';
+import { isDraftUnstored, isSameCode, keepCode, keptCode } from './drafts';
+import { useCode } from '../../state/exercise';
+
+const ABOUT = 'code';
+/** Far more than a node may have, in any encoding. */
+const READ_BYTES = 1 << 20;
+
+export function edit(change: Partial<Program>): void {
+  const { exercise, linked, program: before } = useCode.getState();
+  const program = { ...before, ...change };
+  if (exercise && !linked) {
+    keepCode(exercise.id, program);
+    askToKeep();
+  }
+  useCode.setState({ program });
+}
+
+/** Replaces all of the code. The old one can be brought back, also after a reload. */
+export function replaceCode(program: Program, says: string, before = useCode.getState().program): void {
+  const { exercise, linked, visit } = useCode.getState();
+  if (exercise && !linked && !isSameCode(before, program)) keepCode(exercise.id, before, 'replaced');
+  edit(program);
+  const run = (): void => {
+    if (useCode.getState().visit === visit) replaceCode(before, 'The earlier code is back.');
+  };
+  notify(says, 'calm', { title: 'Undo', run }, ABOUT);
+}
+
+export function takeLinkedCode(): void {
+  const { exercise, program } = useCode.getState();
+  if (!exercise) return;
+  history.replaceState(null, '', `#/${CODE_LAB}${exercise.id}`);
+  useCode.setState({ linked: null });
+  replaceCode(program, 'This code is now your draft.', keptCode(exercise.id) ?? program);
+}
+
+async function openCodeFile(file: File, more: string): Promise<void> {
+  const bytes =
+    file.size > READ_BYTES
+      ? 'is too large: a node may have 64 KB'
+      : await file.arrayBuffer().catch(() => 'cannot be read');
+  const read =
+    typeof bytes === 'string'
+      ? { ok: false as const, problem: `${file.name} ${bytes}.` }
+      : readCodeFile(file.name, new Uint8Array(bytes));
+  if (read.ok) replaceCode(read.value, `Opened ${file.name}.${more}`);
+  else notify(read.problem, 'bad', undefined, ABOUT);
+}
+
+/** Recordings, scenarios and results open as on every page. Any other file is taken as code. */
+export function takeFiles(files: readonly File[]): void {
+  const file = files.find(({ name }) => !/(?<!\.[jt]s)\.(json|mmd|mermaid|md|txt|eml)$/i.test(name));
+  if (file)
+    void openCodeFile(file, files.length > 1 ? ' A node is one file, so the others were left out.' : '');
+  else
+    void withCode(
+      'The code that opens files',
+      () => import('../../features/commands/scenario-file'),
+      ({ openFiles }) => openFiles(files),
+      'The file could not be opened.',
+    );
+}
+
+/** All tabs show one draft, so none writes over the work of another. @returns a function that ends it */
+export function guardDraft(id: string): () => void {
+  const listening = new AbortController();
+  const { signal } = listening;
+  const follow = (event: Event): void => {
+    const { exercise, linked, program } = useCode.getState();
+    const kept = keptCode(id);
+    if (exercise?.id !== id || linked || !kept || isSameCode(kept, program)) return;
+    useCode.setState({ program: kept });
+    // The event of a backup comes from this page, which says itself what came back.
+    if (event.isTrusted) notify('Another tab has changed this code.', 'calm', undefined, ABOUT);
+  };
+  for (const type of ['storage', 'focus', 'pageshow']) window.addEventListener(type, follow, { signal });
+  const warn = (event: Event): void => {
+    if (isDraftUnstored(id)) event.preventDefault();
+  };
+  window.addEventListener('beforeunload', warn, { signal });
+  return () => {
+    listening.abort();
+  };
+}

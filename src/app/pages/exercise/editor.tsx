@@ -1,0 +1,84 @@
+/** Keeps CodeMirror and the store in step. */
+import { isolateHistory } from '@codemirror/commands';
+import { javascriptLanguage, typescriptLanguage } from '@codemirror/lang-javascript';
+import { Compartment, EditorState, Transaction } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { useLab } from '../../state/run/store';
+import { WIDE } from '../../state/sheet';
+import { edit } from './editing';
+import { markedLines, marking } from './editor-marks';
+import { SETUP } from './editor-setup';
+import { useCode } from '../../state/exercise';
+import { findingIn } from './watching';
+
+const GRAMMARS = { js: javascriptLanguage, ts: typescriptLanguage };
+const grammar = new Compartment();
+
+/** Undo and the cursor survive a look at the other tab of a phone, or at the stage. */
+let left: { visit: number; state: EditorState } | null = null;
+
+function tell(transactions: readonly Transaction[], view: EditorView): void {
+  view.update(transactions);
+  if (transactions.some((one) => one.docChanged && !one.annotation(Transaction.remote)))
+    edit({ source: view.state.doc.toString() });
+}
+
+function showCode(view: EditorView): void {
+  const { source, language } = useCode.getState().program;
+  const { state } = view;
+  if (!state.doc.eq(state.toText(source)))
+    view.dispatch({
+      changes: { from: 0, to: state.doc.length, insert: source },
+      annotations: [Transaction.remote.of(true), isolateHistory.of('full')],
+    });
+  if (grammar.get(state) !== GRAMMARS[language])
+    view.dispatch({ effects: grammar.reconfigure(GRAMMARS[language]) });
+}
+
+function showMarks(view: EditorView): void {
+  const { watched, program } = useCode.getState();
+  const failure =
+    watched?.program.source === program.source && (findingIn(useLab.getState()) ?? watched.failure);
+  view.dispatch({ effects: marking(view.state.doc, failure ? [failure, failure.cause ?? []].flat() : []) });
+}
+
+function mount(parent: HTMLDivElement): () => void {
+  const { visit, program } = useCode.getState();
+  const state =
+    left?.visit === visit
+      ? left.state
+      : EditorState.create({ doc: program.source, extensions: [SETUP, markedLines, grammar.of([])] });
+  const view = new EditorView({ parent, state, dispatchTransactions: tell });
+  showCode(view);
+  showMarks(view);
+  // A tool or a hint takes room from the editor. The marked line stays in sight.
+  const resized = new ResizeObserver(() => {
+    const { value, from } = view.state.field(markedLines).iter();
+    if (value && !view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'center' }) });
+  });
+  if (matchMedia(WIDE).matches) resized.observe(parent);
+  const ends = [
+    useCode.subscribe((now, before) => {
+      if (now.program !== before.program) showCode(view);
+      if (now.watched !== before.watched) showMarks(view);
+    }),
+    useLab.subscribe((now, before) => {
+      if (now.invariants[0]?.brokenAtUs !== before.invariants[0]?.brokenAtUs) showMarks(view);
+    }),
+  ];
+  return () => {
+    for (const end of ends) end();
+    resized.disconnect();
+    left = { visit, state: view.state };
+    view.destroy();
+  };
+}
+
+export function Editor() {
+  return (
+    <>
+      <div ref={mount} className="code-mirror" />
+      <small id="code-keys">Esc, then Tab leaves the editor</small>
+    </>
+  );
+}

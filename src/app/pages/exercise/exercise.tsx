@@ -1,0 +1,118 @@
+import { Tabs } from 'radix-ui';
+import { useEffect } from 'react';
+import type { Exercise } from '../../../exercises/list';
+import { CODE_LAB } from '../../../scenario/types';
+import { Group, Panel, Separator } from '../../../ui/panels';
+import { FileDrop } from '../../features/commands/file-drop';
+import { Guard } from '../../state/loading/guard';
+import { useLab } from '../../state/run/store';
+import { RunPage } from '../running';
+import { Failure } from '../shell/failure';
+import { usePanelSizes } from '../shell/panel-sizes';
+import { Phone } from '../shell/phone';
+import { useSheet, WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import { RunColumn } from '../shell/workbench';
+import { enterExercise } from './arrival';
+// As text, because all modules of styles are one file, which every lab loads.
+import css from './styles/index.css?inline';
+import { Desk } from './desk';
+import { takeFiles } from './editing';
+import { runCheck } from './run-check';
+import { CourseMenu, Steps } from './steps';
+import { useCode } from '../../state/exercise';
+import { Verdict } from './verdict';
+
+export function ExercisePage({ exercise }: { exercise: Exercise }) {
+  const { id, title } = exercise;
+  const isOpen = useCode((code) => code.exercise === exercise);
+  useEffect(() => enterExercise(exercise), [exercise]);
+  useEffect(() => {
+    document.title = `${title} · Write your own node · Faultline`;
+  }, [title]);
+  if (!isOpen) return null;
+  return (
+    <>
+      <style>{css}</style>
+      <RunPage
+        labId={CODE_LAB + id}
+        own={{ name: <CourseMenu current={id} />, steps: <Steps current={id} /> }}
+        drop={<FileDrop take={takeFiles} says="Drop a file of code or a recording to open it" />}
+      >
+        <Halves exercise={exercise} />
+      </RunPage>
+    </>
+  );
+}
+
+function checkByKey(event: KeyboardEvent): void {
+  if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+  if (document.querySelector('[role="dialog"]:not([data-sheet])')) return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (!event.repeat) void runCheck();
+}
+
+function showTab(tab: string): void {
+  useCode.setState({ tab: tab === 'run' ? 'run' : 'code' });
+}
+
+/** Code and run: side by side, or as two tabs. */
+function Halves({ exercise }: { exercise: Exercise }) {
+  const isWide = useMedia(WIDE);
+  const tab = useCode((code) => code.tab);
+  const sheet = useSheet(({ open }) => open);
+  const failure = useLab((state) => state.failure);
+  const sizes = usePanelSizes('faultline.code', ['desk', 'run']);
+  useEffect(() => {
+    window.addEventListener('keydown', checkByKey, true);
+    return () => {
+      window.removeEventListener('keydown', checkByKey, true);
+    };
+  }, []);
+  useEffect(() => {
+    if (sheet !== null) showTab('run');
+  }, [sheet]);
+  const line = <Verdict exercise={exercise} />;
+  const Run = isWide ? RunColumn : Phone;
+  const run = (
+    <Guard what="The run">
+      {failure === null ? (
+        <Run line={line} />
+      ) : (
+        <div className="code-failed">
+          <Failure text={failure} />
+          {line}
+        </div>
+      )}
+    </Guard>
+  );
+  if (isWide)
+    return (
+      <Group className="code-halves" orientation="horizontal" {...sizes}>
+        <Panel id="desk" defaultSize="40%" minSize="340px">
+          <Desk exercise={exercise} />
+        </Panel>
+        <Separator aria-label="Resize the editor" />
+        <Panel id="run" minSize="520px">
+          {run}
+        </Panel>
+      </Group>
+    );
+  return (
+    <Tabs.Root className="code-tabs" value={tab} onValueChange={showTab}>
+      <Tabs.List aria-label="Code or run">
+        <Tabs.Trigger value="code">Code</Tabs.Trigger>
+        <Tabs.Trigger value="run">Run</Tabs.Trigger>
+      </Tabs.List>
+      <Tabs.Content value="code" tabIndex={-1}>
+        <main>
+          <Desk exercise={exercise} />
+        </main>
+      </Tabs.Content>
+      <Tabs.Content value="run" tabIndex={-1}>
+        {run}
+      </Tabs.Content>
+    </Tabs.Root>
+  );
+}

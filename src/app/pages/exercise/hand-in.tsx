@@ -1,0 +1,16 @@
+import { useCallback } from 'react';
+import { codeResultPath } from '../../../exercises/result';
+import type { CheckPlan } from '../../../exercises/types';
+import { saveBlob } from '../../../ui/save-file';
+import { HandInWork } from '../../features/guide/hand-in';
+
+export function HandIn({ exercise, program: { language, source } }: CheckPlan) {
+  const pathOf = useCallback(
+    (name: string, atSec: number) => codeResultPath({ exercise, program: { language, source }, name, atSec }),
+    [exercise, language, source],
+  );
+  const save = (): void => {
+    saveBlob(new Blob([source]), `${exercise}.${language}`);
+  };
+  return <HandInWork what="code" pathOf={pathOf} onSave={save} />;
+}

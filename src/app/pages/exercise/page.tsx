@@ -1,0 +1,15 @@
+import { useLocation } from 'wouter';
+import { exerciseOf } from '../../../exercises/list';
+import { ExercisePage } from './exercise';
+import { ExerciseList } from './list';
+
+/** The course, or one of its exercises. */
+export function CodePage() {
+  const [path] = useLocation();
+  const id = path.split('/')[2] ?? '';
+  const exercise = exerciseOf(id);
+  if (exercise) return <ExercisePage key={id} exercise={exercise} />;
+  return (
+    <ExerciseList problem={id && `There is no exercise called “${id.slice(0, 60)}”. Pick one of these.`} />
+  );
+}

@@ -1,0 +1,98 @@
+/** The button *Check*: it leads from the code in the editor to a verdict and its run. */
+import { labOf } from '../../../exercises/lab';
+import type { Checking, CheckOptions, Failure } from '../../../exercises/types';
+import { forgetHung, noteHung } from '../../state/programs/hung';
+import { exerciseTick, tick } from '../../features/progress/store';
+import { controller } from '../../state/run/controller';
+import { select, useLab } from '../../state/run/store';
+import { checkInWorkers } from './checking';
+import { keepFailure, keptFailures } from './drafts';
+import { edit } from './editing';
+import { CALM, isCalm, useCode, type Check } from '../../state/exercise';
+import { isUntouched, watch } from './watching';
+
+let running: AbortController | null = null;
+
+function change(part: Partial<Check>): void {
+  useCode.setState(({ check }) => ({ check: check && { ...check, ...part } }));
+}
+
+export function stopCheck(): void {
+  running?.abort();
+  change({ isRunning: false });
+}
+
+/** @param more further seeds, after a pass */
+export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>): Promise<void> {
+  const { exercise, program, linked, watched } = useCode.getState();
+  if (!exercise) return;
+  const { id } = exercise;
+  const { scenario } = labOf(exercise, program);
+  edit({});
+  stopCheck();
+  forgetHung(scenario);
+  void controller.comeBack?.();
+  controller.pause();
+  select(null);
+  useLab.setState({ step: null });
+  const { signal } = (running = new AbortController());
+  const failures = new Map<number, Failure>();
+  useCode.setState({ check: { program, isRunning: true, now: null, problem: null, failures }, tab: 'run' });
+  let told: Failure | null = null;
+  const onChange = (now: Checking): void => {
+    if (signal.aborted) return;
+    change({ now });
+    const { failure, phase } = now;
+    // The run opens at once, and once more when it is shrunk.
+    if (!failure || failure === told || (told && phase === 'shrinking')) return;
+    if (!linked && !isCalm(failure)) keepFailure(id, failure);
+    if (!told || isUntouched(told)) void watch({ program, trial: failure, failure });
+    told = failure;
+  };
+  const onFailure = (failure: Failure): void => void failures.set(failure.seed, failure);
+  try {
+    const kept = more ? [] : linked ? linkedFailures() : keptFailures(id);
+    const { verdict } = await checkInWorkers(
+      { exercise: id, program },
+      { ...more, kept, runsAll: !more, signal, onChange, onFailure },
+    );
+    if (signal.aborted) return;
+    change({ isRunning: false });
+    if (verdict === 'passed' && !linked) tick([exerciseTick(id)]);
+    const isLooking = useCode.getState().watched !== watched;
+    if (verdict !== 'failed' && !more && !isLooking)
+      await watch({ program, trial: CALM, failure: null }, 'ended');
+  } catch (error) {
+    if (signal.aborted) return;
+    const problem = error instanceof Error ? error.message : String(error);
+    noteHung(scenario, problem);
+    change({ isRunning: false, problem });
+  }
+}
+
+/** Nothing is stored of code from a link, so its kept failure is the one on screen. */
+function linkedFailures() {
+  const failure = useCode.getState().watched?.failure;
+  return failure && !isCalm(failure) ? [failure] : [];
+}
+
+/** Opens the run of a seed in the strip. */
+export function watchSeed(seed: number): void {
+  const { check } = useCode.getState();
+  const drawn = check?.now?.trials[seed - check.now.firstSeed];
+  if (!drawn) return;
+  const own = check.failures.get(seed) ?? null;
+  const failure = own && check.now?.failure?.seed === seed ? check.now.failure : own;
+  void watch({ program: check.program, trial: failure ?? drawn, failure }, failure ? 'paused' : 'playing');
+}
+
+/** Plays the code of the editor without faults, and without a check. */
+export function runCalmly(): void {
+  const { exercise, program } = useCode.getState();
+  if (!exercise) return;
+  edit({});
+  stopCheck();
+  forgetHung(labOf(exercise, program).scenario);
+  useCode.setState({ tab: 'run', check: null });
+  void watch({ program, trial: CALM, failure: null }, 'playing');
+}

@@ -1,0 +1,92 @@
+import { memo, useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import type { Checking } from '../../../exercises/types';
+import { useSize } from '../../../ui/use-size';
+import { watchSeed } from './run-check';
+
+const WORDS = { waits: 'not run', held: 'no failure', failed: 'fails', unsure: 'no verdict' };
+/** Up to so many failures stand out. More of them would drown the verdict. */
+const FEW = 15;
+
+/** A cell for each seed. It is one stop of Tab, and arrow keys move within it. */
+export function SeedStrip({ now: { seeds, firstSeed }, shown }: { now: Checking; shown: number | null }) {
+  const box = useRef<HTMLDivElement>(null);
+  const width = useSize(box)?.width ?? 0;
+  const columns = width > 640 && seeds.length > 25 ? 50 : width > 400 ? 25 : 20;
+  const [focused, setFocused] = useState(0);
+  const row = Math.floor(seeds.findLastIndex((is) => is !== 'waits') / columns);
+  useEffect(() => {
+    const strip = box.current;
+    const cell = strip?.querySelectorAll('button')[row * columns];
+    if (cell && !strip.matches(':hover, :focus-within'))
+      strip.scrollTop = cell.offsetTop - cell.offsetHeight - 3;
+  }, [row, columns]);
+  const move = (event: KeyboardEvent): void => {
+    const by = {
+      ArrowLeft: -1,
+      ArrowRight: 1,
+      ArrowUp: -columns,
+      ArrowDown: columns,
+      Home: -Infinity,
+      End: Infinity,
+    }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    box.current?.querySelectorAll('button')[Math.max(0, Math.min(seeds.length - 1, focused + by))]?.focus();
+  };
+  return (
+    <div
+      ref={box}
+      className="code-seeds"
+      data-few={seeds.filter((is) => is === 'failed').length <= FEW}
+      role="toolbar"
+      aria-label="Seeds"
+      style={{ gridTemplateColumns: `auto repeat(${columns}, 1fr)` }}
+      onKeyDown={move}
+    >
+      {seeds.map((is, index) => (
+        <Cell
+          key={index}
+          {...{ is, index, setFocused }}
+          seed={firstSeed + index}
+          isFirst={index % columns === 0}
+          isShown={firstSeed + index === shown}
+          isStop={index === focused}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface CellProps {
+  is: keyof typeof WORDS;
+  index: number;
+  seed: number;
+  isFirst: boolean;
+  isShown: boolean;
+  isStop: boolean;
+  setFocused: (index: number) => void;
+}
+
+const Cell = memo(function Cell({ is, index, seed, isFirst, isShown, isStop, setFocused }: CellProps) {
+  const name = `Seed ${seed}: ${WORDS[is]}`;
+  return (
+    <>
+      {isFirst && <span aria-hidden="true">{seed}</span>}
+      <button
+        type="button"
+        title={name}
+        aria-label={name}
+        aria-current={isShown}
+        aria-disabled={is === 'waits'}
+        data-is={is}
+        tabIndex={isStop ? 0 : -1}
+        onFocus={() => {
+          setFocused(index);
+        }}
+        onClick={() => {
+          watchSeed(seed);
+        }}
+      />
+    </>
+  );
+});

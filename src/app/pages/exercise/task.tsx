@@ -1,0 +1,103 @@
+/** The words beside the editor. */
+import { useState } from 'react';
+import { Link } from 'wouter';
+import type { Exercise } from '../../../exercises/list';
+import { Button } from '../../../ui/button';
+import { labTitle } from '../../features/share/title';
+import { API } from './api';
+import { unbroken } from './words';
+
+/** Code stands between backticks. */
+function Prose({ text }: { text: string }) {
+  return text.split('`').map((piece, i) => (i % 2 === 0 ? unbroken(piece) : <code key={i}>{piece}</code>));
+}
+
+export function Task({ exercise: { task, lab, paper } }: { exercise: Exercise }) {
+  return (
+    <>
+      {task.split('\n\n').map((text) => (
+        <p key={text}>
+          <Prose text={text} />
+        </p>
+      ))}
+      <p>
+        The lab on this idea: <Link href={`/${lab}`}>{labTitle(lab)}</Link>
+        {paper && (
+          <>
+            {' '}
+            ·{' '}
+            <a href={paper.url} target="_blank" rel="noreferrer">
+              {paper.title}
+            </a>
+          </>
+        )}
+      </p>
+    </>
+  );
+}
+
+export function Messages({ exercise: { messages }, isOpen }: { exercise: Exercise; isOpen: boolean }) {
+  return (
+    <details open={isOpen}>
+      <summary>Messages and answers</summary>
+      <ul>
+        {messages.map(({ ask, answer, note = '' }) => (
+          <li key={ask}>
+            <code>{ask}</code> <code>→ {answer}</code>{' '}
+            <span>
+              <Prose text={note} />
+            </span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+export function Hints({ exercise: { hints } }: { exercise: Exercise }) {
+  const [shown, setShown] = useState(1);
+  return (
+    <>
+      {hints.slice(0, shown).map((text, i) => (
+        <p key={text} role="status">
+          <b>Hint {i + 1}.</b> <Prose text={text} />
+        </p>
+      ))}
+      {shown < hints.length && (
+        <p>
+          <Button
+            size="small"
+            onClick={() => {
+              setShown(shown + 1);
+            }}
+          >
+            Another hint
+          </Button>
+        </p>
+      )}
+    </>
+  );
+}
+
+export function Api() {
+  return (
+    <>
+      <p>Every node runs your file from its first line, also after a crash. There are no imports.</p>
+      <dl>
+        {API.map(([name, parameters, says]) => (
+          <div key={name}>
+            <dt>
+              <code>
+                <b>{name}</b>
+                {parameters}
+              </code>
+            </dt>
+            <dd>
+              <Prose text={says} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}

@@ -1,0 +1,243 @@
+/** Below the picture: the result of the check. While the learner steps or acts, the line of the labs speaks. */
+import { ArrowRight, Rewind, Square, StepBack } from 'lucide-react';
+import { useLocation } from 'wouter';
+import { exercises, type Exercise } from '../../../exercises/list';
+import type { Checking } from '../../../exercises/types';
+import { counted } from '../../../scenario/wording';
+import { Button } from '../../../ui/button';
+import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { formatWithUnit } from '../../../ui/format';
+import { SpeakingLine } from '../../features/narration/speaking-line';
+import { Words } from '../../features/narration/words';
+import { useHistory } from '../../state/run/history';
+import { takeStep } from '../../state/run/steps';
+import { useLab } from '../../state/run/store';
+import { WIDE } from '../../state/sheet';
+import { isSameCode } from './drafts';
+import { HandIn } from './hand-in';
+import { runCheck, stopCheck, watchSeed } from './run-check';
+import { SeedStrip } from './seed-strip';
+import { isCalm, useCode, type Check, type Finding } from '../../state/exercise';
+import { explain, goToCause, goToFailure, watch } from './watching';
+import { captionOf, faultsOf, leadOf, partsOf, runsMade, standingOf, unbroken } from './words';
+
+const MORE_SEEDS = 1_000;
+
+/** On a phone a check hides the editor, which had the focus. */
+function takeFocus(verdict: HTMLElement | null): void {
+  if (
+    useCode.getState().check?.isRunning &&
+    !matchMedia(WIDE).matches &&
+    document.activeElement?.role !== 'tab'
+  )
+    verdict?.focus({ preventScroll: true });
+}
+
+export function Verdict({ exercise }: { exercise: Exercise }) {
+  const { check, watched, program } = useCode();
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const isLooking = useLab(
+    ({ step, selection }) =>
+      step !== null || (!isAtThing && selection !== null && selection.kind !== 'message'),
+  );
+  const hasActed = useHistory(({ past }) => past.length > 0);
+  const isOpening = useLab(({ opened, failure }) => !opened && failure === null) && !check?.problem;
+  const now = check?.now;
+  const own = watched && (!check || isSameCode(check.program, watched.program)) ? watched : null;
+  const failure = check?.problem ? null : (own?.failure ?? now?.failure);
+  const cause = useLab(({ position }) => (failure?.cause?.events === position.events ? failure.cause : null));
+  const standing = standingOf(check, exercise);
+  const isOlder = !isSameCode(program, (check ?? watched)?.program ?? program);
+  const older = watched && !isSameCode(program, watched.program) && (
+    <span className="code-older">The picture shows older code</span>
+  );
+  const stop = check?.isRunning && (
+    <Button onClick={stopCheck}>
+      <Square size={14} aria-hidden="true" /> Stop the check
+    </Button>
+  );
+  if (isLooking || hasActed)
+    return (
+      <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Verdict">
+        {older}
+        <div className="code-brief">
+          <p>{unbroken(cause?.says ?? failure?.says ?? standing)}</p>
+          {stop}
+          <StepBackButton />
+          {(failure ?? check) && (
+            <Button onClick={() => void goToFailure()}>
+              Back to the {own?.failure ? 'failure' : 'result'}
+            </Button>
+          )}
+        </div>
+        <SpeakingLine />
+      </section>
+    );
+  const hasStrip = now && (runsMade(now) > 0 || (check.isRunning && !(failure && isCalm(failure))));
+  return (
+    <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Verdict">
+      {older}
+      {isOpening && <span className="code-opening">Opening the run…</span>}
+      <div className="code-head">
+        <p
+          role="status"
+          aria-busy={check?.isRunning === true && !failure}
+          data-is={
+            check?.problem ? 'problem' : isOlder ? 'open' : failure ? 'failed' : (now?.verdict ?? 'open')
+          }
+        >
+          {failure ? (
+            <>
+              <b>{leadOf(failure)}</b> <Words parts={partsOf(failure)} />{' '}
+              {failure.cause && <Words parts={partsOf({ ...failure, says: failure.cause.says })} />}
+            </>
+          ) : (
+            standing
+          )}
+        </p>
+        {now && !failure && <Figures now={now} />}
+      </div>
+      <div className="code-buttons">
+        {failure && failure === own?.failure && <Ways failure={failure} isOlder={isOlder} />}
+        {check && <OtherRun check={check} />}
+        {now?.verdict === 'passed' && <Passed exercise={exercise} now={now} isOlder={isOlder} />}
+        {stop}
+        {hasStrip && <Tally now={now} caption={captionOf(check, own)} />}
+      </div>
+      {now?.failure?.kind === 'limit' && <Figures now={now} />}
+      {hasStrip && <SeedStrip now={now} shown={own && !isCalm(own.trial) ? own.trial.seed : null} />}
+      {failure?.atUs === 0 && <small>Mend the code, and check again.</small>}
+      {!check && !failure && (
+        <small>
+          If a run fails, it opens here at that moment. You can also press play, and crash a node or cut a
+          link by hand.
+        </small>
+      )}
+    </section>
+  );
+}
+
+function Tally({ now, caption }: { now: Checking; caption: string }) {
+  const failed = now.seeds.filter((is) => is === 'failed').length;
+  return (
+    <p className="code-tally">
+      {failed > 0 && (
+        <strong>
+          <b>{failed}</b> of {counted(runsMade(now), 'seed')} {failed === 1 ? 'breaks' : 'break'} it
+        </strong>
+      )}{' '}
+      {caption}
+    </p>
+  );
+}
+
+/** The figures of the run without faults, beside their limits. */
+function Figures({ now }: { now: Checking }) {
+  if (now.figures.length === 0) return null;
+  return (
+    <ul className="code-numbers" aria-label="Figures without faults">
+      {now.figures.map(({ id, title, unit, value, limit, isMinimum }) => (
+        <li key={id} data-bad={isMinimum ? value < limit : value > limit}>
+          <span>
+            <b>{formatWithUnit(value, unit)}</b> ({isMinimum ? 'at least' : 'limit'}{' '}
+            {formatWithUnit(limit, unit)})
+          </span>{' '}
+          {title}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function StepBackButton({ refusal }: { refusal?: string | null }) {
+  return (
+    <Button refusal={refusal} onClick={() => void takeStep('step', true)}>
+      <StepBack size={16} aria-hidden="true" /> Step back
+    </Button>
+  );
+}
+
+/** The ways from a failure to its cause. */
+function Ways({ failure, isOlder }: { failure: Finding; isOlder: boolean }) {
+  const isThere = useLab(({ opened, position }) => !opened || position.events === failure.events);
+  const refusal = useLab(({ opened }) => (opened ? null : 'The run is being opened.'));
+  const { cause, atUs, line } = failure;
+  return (
+    <>
+      {cause && (
+        <Button
+          className={isOlder ? undefined : 'code-go'}
+          refusal={refusal}
+          onClick={() => void goToCause(cause)}
+        >
+          <Rewind size={16} aria-hidden="true" /> Go to that moment
+        </Button>
+      )}
+      {line > 0 && !cause && (
+        <Button
+          className="code-narrow"
+          onClick={() => {
+            useCode.setState({ tab: 'code' });
+          }}
+        >
+          Go to line {line}
+        </Button>
+      )}
+      {atUs > 0 && isThere && <StepBackButton refusal={refusal} />}
+      {atUs > 0 && failure.kind !== 'limit' && (
+        <Button refusal={refusal} onClick={() => void explain(failure)}>
+          Why?
+        </Button>
+      )}
+      {!isThere && <Button onClick={() => void goToFailure()}>Back to the failure</Button>}
+    </>
+  );
+}
+
+/** The run that the verdict is about, while another one is on screen. */
+function OtherRun({ check: { now, program, isRunning } }: { check: Check }) {
+  const shown = useCode(({ watched }) => watched?.failure);
+  const unsure = now?.verdict === 'unsure' ? now.seeds.indexOf('unsure') : -1;
+  if (now && unsure >= 0)
+    return (
+      <Button
+        onClick={() => {
+          watchSeed(now.firstSeed + unsure);
+        }}
+      >
+        Watch seed {now.firstSeed + unsure}
+      </Button>
+    );
+  const failure = now?.failure;
+  if (!failure || failure === shown || (isRunning && now.phase === 'shrinking')) return null;
+  return (
+    <Button onClick={() => void watch({ program, trial: failure, failure })}>
+      {shown?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with {faultsOf(failure)}
+    </Button>
+  );
+}
+
+function Passed({ exercise, now, isOlder }: { exercise: Exercise; now: Checking; isOlder: boolean }) {
+  const [, go] = useLocation();
+  const { program, linked } = useCode();
+  const next = exercises.at(exercise.number);
+  if (isOlder) return <Button onClick={() => void runCheck()}>Check the new code</Button>;
+  return (
+    <>
+      <Button
+        className="code-go"
+        onClick={() => {
+          go(next ? `/code/${next.id}` : '/code');
+        }}
+      >
+        {next ? `Next: ${next.title}` : 'All exercises'} <ArrowRight size={16} aria-hidden="true" />
+      </Button>
+      <Button
+        onClick={() => void runCheck({ firstSeed: now.firstSeed + now.seeds.length, seeds: MORE_SEEDS })}
+      >
+        1,000 more runs
+      </Button>
+      {!linked && <HandIn exercise={exercise.id} program={program} />}
+    </>
+  );
+}

@@ -1,0 +1,122 @@
+/** Puts runs of an exercise on screen, and goes to the moments of a failure. */
+import { labOf } from '../../../exercises/lab';
+import { UNTIL_US } from '../../../nodes/own-code/rules';
+import type { Verdict } from '../../../nodes/own-code/shown';
+import { createLog } from '../../../run/history/log';
+import { CODE_LAB } from '../../../scenario/types';
+import { useDialogs } from '../../state/dialogs';
+import { controller } from '../../state/run/controller';
+import { useHistory } from '../../state/run/history';
+import { startOf } from '../../state/run/place';
+import { showStep } from '../../state/run/steps';
+import { select, useLab, type LabState } from '../../state/run/store';
+import { useTrouble } from '../../state/run/find-failure';
+import { enterLab } from '../../features/share/open';
+import { useShare } from '../../state/share';
+import { askWhy } from '../../state/why/ask-why';
+import { useWhy } from '../../state/why/store';
+import { useCode, type Finding, type Watched } from '../../state/exercise';
+
+let openings = 0;
+
+/** Undo must not lead to a run of other code. */
+export function leaveRun(): void {
+  openings++;
+  controller.leave();
+  useHistory.setState({ past: [], future: [] });
+  useTrouble.setState({ says: null });
+}
+
+/** Opens a run: paused at its failure or its start, playing from its start, at its end, or at the moment of the address. */
+export async function watch(
+  watched: Watched,
+  how: 'paused' | 'playing' | 'ended' | 'linked' = 'paused',
+): Promise<void> {
+  const { exercise } = useCode.getState();
+  if (!exercise) return;
+  leaveRun();
+  const opening = openings;
+  const alive = (): boolean => opening === openings;
+  useCode.setState({ watched });
+  const { program, trial, failure } = watched;
+  const lab = labOf(exercise, program);
+  const log = createLog(trial.inputs);
+  const spec = { ...startOf(lab, {}).spec, seed: trial.seed, log };
+  const stop = how === 'ended' ? { atUs: UNTIL_US, events: Number.MAX_SAFE_INTEGER } : failure;
+  const at = stop && { branch: log.current, us: stop.atUs, events: stop.events };
+  const start = how === 'linked' ? undefined : { spec, at, playing: how === 'playing' };
+  await enterLab(CODE_LAB + exercise.id, lab, alive, null, { start });
+  if (!alive()) return;
+  useShare.setState({ hasArrived: true });
+  if (how === 'playing')
+    controller.whenPast(UNTIL_US, () => {
+      if (!isChangedByHand()) controller.pause();
+    });
+}
+
+const isChangedByHand = (): boolean => useHistory.getState().past.length > 0;
+
+/** Tells whether a failure is on screen as it was opened, so that nobody misses it when it is replaced. */
+export function isUntouched(failure: Finding): boolean {
+  const { opened, life, position, step, selection } = useLab.getState();
+  const { chain, replay } = useWhy.getState();
+  if (useCode.getState().watched?.failure !== failure) return false;
+  const hasMoved = opened !== null && (life !== 'paused' || position.events !== failure.events);
+  return (
+    !hasMoved && !isChangedByHand() && !(step ?? selection ?? chain ?? replay ?? useDialogs.getState().open)
+  );
+}
+
+/** The failure that the run has had up to its playhead. */
+export function findingIn({
+  invariants: [promise],
+  spec,
+  log,
+}: Pick<LabState, 'invariants' | 'spec' | 'log'>): Finding | null {
+  if (!promise?.shows || promise.brokenAtUs < 0 || !spec) return null;
+  const { says, nodes, line, cause, sketch } = promise.shows.picture as Verdict['picture'];
+  const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
+  return {
+    seed: spec.seed,
+    inputs,
+    says,
+    nodes,
+    line,
+    cause: cause ?? undefined,
+    sketch: sketch ?? undefined,
+    atUs: promise.brokenAtUs,
+    events: promise.brokenAtEvent,
+  };
+}
+
+/** A run that no check has made, such as that of a link, tells its failure itself. @returns what ends it */
+export function followFindings(): () => void {
+  return useLab.subscribe((state) => {
+    const { watched } = useCode.getState();
+    if (!watched || watched.failure || isChangedByHand()) return;
+    const failure = findingIn(state);
+    if (!failure) return;
+    useCode.setState({ watched: { ...watched, trial: failure, failure } });
+    if (state.life === 'running') void goToFailure();
+  });
+}
+
+/** Goes back to the run as it was opened, and there to its failure. */
+export async function goToFailure(): Promise<void> {
+  const { watched } = useCode.getState();
+  await controller.comeBack?.();
+  select(null);
+  if (watched && isChangedByHand()) await watch(watched);
+  else if (watched?.failure) await controller.seek(watched.failure.atUs, watched.failure.events);
+  useLab.setState({ step: null });
+}
+
+export async function goToCause({ atUs, events }: NonNullable<Finding['cause']>): Promise<void> {
+  await controller.seek(atUs, events);
+  await showStep('event', null);
+}
+
+export async function explain({ events }: Finding): Promise<void> {
+  await goToFailure();
+  await askWhy({ about: 'event', event: events });
+}

@@ -1,0 +1,35 @@
+import { Check, Code } from 'lucide-react';
+import { TITLES } from '../../../exercises/titles';
+import { doneLabs, exerciseTick, useProgress } from '../../features/progress/store';
+import styles from './doors.module.css';
+
+/** The door to the exercises, with a stop for each. */
+export function CodeDoor() {
+  useProgress();
+  const done = doneLabs();
+  return (
+    <nav className={styles.code} aria-label="Exercises">
+      <a href="#/code">
+        <Code size={22} aria-hidden="true" />
+        <span>
+          <b>Write your own</b> Code a node; find the seed that breaks it
+        </span>
+      </a>
+      <ol>
+        {TITLES.map(({ id, title }, index) => {
+          const isDone = done.includes(exerciseTick(id));
+          return (
+            <li key={id} data-passed={isDone}>
+              <a
+                href={`#/code/${id}`}
+                aria-label={`Exercise ${index + 1}: ${title}${isDone ? ', passed' : ''}`}
+              >
+                <i>{isDone ? <Check size={14} strokeWidth={3} /> : index + 1}</i> {title}
+              </a>
+            </li>
+          );
+        })}
+      </ol>
+    </nav>
+  );
+}

@@ -1,0 +1,118 @@
+import { Search } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { navigate } from 'wouter/use-hash-location';
+import { labEntries } from '../../../labs/index';
+import { Missing } from '../../state/loading/missing';
+import { part } from '../../state/loading/part';
+import { useLoaded } from '../../features/panels/use-loaded';
+import { useMedia } from '../../../ui/use-media';
+import { Doors } from './doors';
+import styles from './gallery.module.css';
+import { Head } from './head';
+import { Drop, ProgressBar } from './later';
+import { LabMap } from './map';
+import { FIRST_LAB, Still } from './still';
+
+async function loadPlaying() {
+  const { Playing } = await import('../running');
+  for (const other of [Drop, ProgressBar]) void other.preload();
+  return Playing;
+}
+
+const Playing = part('The running system', loadPlaying, {
+  waiting: <Still />,
+  frame: (trouble) => <Still>{trouble}</Still>,
+});
+
+/** In narrower windows the picture has the height of its lab, and another one would move the map under the pointer. */
+const BESIDE = '(min-width: 1000px)';
+/** With less of the picture in sight, nobody would see another lab play. */
+const IN_SIGHT_PX = 200;
+
+const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./searching'));
+
+/** The front page: one running system to break, and the map of all labs. A search takes the place of the system. */
+export function Gallery({ notice }: { notice?: string }) {
+  const [typed, setTyped] = useState('');
+  const [wanted, setWanted] = useState('');
+  const [labId, setLabId] = useState(FIRST_LAB);
+  const isBeside = useMedia(BESIDE);
+  const page = useRef<HTMLDivElement>(null);
+  const front = useRef<HTMLDivElement>(null);
+  const loaded = useLoaded(wanted, loadSearch);
+  const search = loaded.state === 'there' ? loaded.value : null;
+  const text = typed.trim();
+  const hits = text === '' ? undefined : search?.searchLabs(text);
+  useEffect(() => {
+    document.title = 'Faultline';
+  }, []);
+  const openBest = async (): Promise<void> => {
+    // When the search does not come, its place says so.
+    const best = (await loadSearch(text).catch(() => null))?.bestPath(text);
+    if (best) navigate(best);
+  };
+  return (
+    <div ref={page} className={styles.gallery}>
+      <Head>
+        <nav className={styles.ways} aria-label="Your own systems">
+          <a href="#/build">Build your own</a>
+          <a href="#/challenges">Challenges</a>
+          <a href="#/code">Write code</a>
+        </nav>
+        <label className={styles.search}>
+          <Search size={16} aria-hidden="true" />
+          <input
+            type="search"
+            placeholder={`Search ${labEntries.length} labs${isBeside ? ' by name, product or symptom' : ''}`}
+            aria-label="Search labs"
+            value={typed}
+            onFocus={() => {
+              setWanted('search');
+            }}
+            onChange={(event) => {
+              setTyped(event.target.value);
+              setWanted('search');
+              page.current?.scrollTo({ top: 0 });
+            }}
+            onKeyDown={({ key, nativeEvent }) => {
+              if (key === 'Enter' && !nativeEvent.isComposing) void openBest();
+              if (key === 'Escape') setTyped('');
+            }}
+          />
+        </label>
+      </Head>
+      <main className={styles.main}>
+        {notice !== undefined && (
+          <p className={styles.notice} role="alert">
+            {notice}
+          </p>
+        )}
+        {text === '' ? (
+          <div ref={front} className={styles.front}>
+            <h1>Break distributed systems on purpose</h1>
+            <Playing labId={labId} />
+          </div>
+        ) : (
+          <div className={styles.found}>
+            <h1 className="visually-hidden">Search</h1>
+            {loaded.state === 'failed' && <Missing what="The search" {...loaded} />}
+            {search && hits && <search.Found text={text} hits={hits} />}
+          </div>
+        )}
+        <LabMap
+          matches={hits?.map(({ lab }) => lab.id) ?? null}
+          onRest={(id) => {
+            if (isBeside && (front.current?.getBoundingClientRect().bottom ?? 0) > IN_SIGHT_PX) setLabId(id);
+          }}
+        />
+        <Doors />
+        <div className={styles.progress}>
+          <ProgressBar />
+        </div>
+        <p className={styles.credit}>
+          The topologies are drawn with <a href="https://reactflow.dev">React Flow</a>.
+        </p>
+      </main>
+    </div>
+  );
+}

@@ -1,0 +1,132 @@
+import { ArrowRight, Pause, Play } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { Link } from 'wouter';
+import { labEntries } from '../../../labs/index';
+import type { Told } from '../../../protocol/messages';
+import type { Opening } from '../../../scenario/types';
+import { Button, IconButton } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { Canvas } from '../../diagram/canvas/canvas';
+import { BreakButton } from '../../features/narration/break-button';
+import { followLine, useHeldLine } from '../../features/narration/held-line';
+import { Missing } from '../../state/loading/missing';
+import { Trouble } from '../../state/loading/trouble';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { LiveRegion } from '../shell/live-region';
+import { WIDE } from '../../state/sheet';
+import { useMedia } from '../../../ui/use-media';
+import { VIEWS } from '../../views/views';
+import styles from './gallery.module.css';
+import { play } from './play';
+import { Still } from './still';
+
+/** A lab that runs in the gallery: its picture, the button of its first break, and then the line about what followed. */
+export function Playing({ labId }: { labId: string }) {
+  const [round, setRound] = useState(0);
+  useEffect(() => play(labId), [labId, round]);
+  useEffect(followLine, []);
+  const lab = useLab((state) => (state.opened && state.labId === labId ? state.lab : null));
+  const missing = useLab((state) => state.missing);
+  const failure = useLab((state) => state.failure);
+  const told = useHeldLine(({ held }) => held?.told);
+  const [height, setHeight] = useState(0);
+  const [hasRun, setHasRun] = useState(false);
+  if (lab && !hasRun) setHasRun(true);
+  const entry = labEntries.find(({ id }) => id === labId);
+  const again = (): void => {
+    setRound(round + 1);
+  };
+  const trouble = missing ? (
+    <Missing {...missing} />
+  ) : (
+    failure !== null && <Trouble says={failure} again={again} />
+  );
+  if (trouble) return <Still>{trouble}</Still>;
+  if (!hasRun) return <Still />;
+  return (
+    <>
+      <section className={styles.says} aria-label="What happens">
+        {lab && told && <Telling told={told} labId={labId} again={again} />}
+        {lab && !told && (
+          <>
+            <p>{lab.invitation ? `${lab.invitation.is} ${lab.invitation.try}` : entry?.summary}</p>
+            <div className={classes(styles.buttons, styles.break)}>
+              <BreakButton isFirst />
+            </div>
+          </>
+        )}
+        <LiveRegion />
+      </section>
+      <div className={styles.picture} style={{ ['--picture' as string]: `${Math.ceil(height)}px` }}>
+        {/* Only to look at: the wheel and the finger scroll the page, and a click opens the lab. */}
+        <Link href={`/${labId}`} className={styles.canvas} tabIndex={-1} aria-hidden="true">
+          <div inert>{lab && <Picture opening={lab.opening} onHeight={setHeight} />}</div>
+        </Link>
+        <Caption title={entry?.title} isOpen={lab !== null} />
+      </div>
+    </>
+  );
+}
+
+/** The larger part of the lab's first picture. A view needs a wide window; in its place the canvas has all cards. */
+function Picture({
+  opening: { view, cards, beside } = {},
+  onHeight,
+}: {
+  opening?: Opening;
+  onHeight: (height: number) => void;
+}) {
+  const isWide = useMedia(WIDE);
+  const View = view && (view.share >= 0.5 || beside) ? VIEWS[view.id] : undefined;
+  return View && isWide ? <View /> : <Canvas cards={View ? null : cards} onHeight={onHeight} />;
+}
+
+function Caption({ title, isOpen }: { title?: string; isOpen: boolean }) {
+  const isPaused = useLab(({ life }) => isOpen && life === 'paused');
+  const state = isPaused ? 'paused' : 'running in your browser';
+  return (
+    <p className={styles.caption}>
+      <b>{title}</b> · {isOpen ? state : 'loading'}
+      <IconButton
+        look="ghost"
+        label={isPaused ? 'Play' : 'Pause'}
+        icon={isPaused ? <Play size={14} /> : <Pause size={14} />}
+        onClick={() => {
+          controller.togglePlay();
+        }}
+      />
+    </p>
+  );
+}
+
+/** The button that had the focus is gone. */
+function takeFocus(link: HTMLAnchorElement | null): void {
+  if (document.activeElement === document.body) link?.focus({ preventScroll: true });
+}
+
+function Telling({ told, labId, again }: { told: Told; labId: string; again: () => void }) {
+  return (
+    <>
+      <p className={styles.told}>
+        {told.parts.map(({ text, link }, i) =>
+          link ? (
+            <b key={i} className={classes('asked' in link && told.tone === 'bad' && styles.bad)}>
+              {text}
+            </b>
+          ) : (
+            text
+          ),
+        )}
+      </p>
+      <div className={styles.buttons}>
+        <Link href={`/${labId}`} ref={takeFocus}>
+          Open this lab <ArrowRight size={18} aria-hidden="true" />
+        </Link>
+        <Button look="ghost" onClick={again}>
+          Start over
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import { useEffect } from 'react';
+import { Link } from 'wouter';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import gallery from '../gallery/gallery.module.css';
+import { Head } from '../gallery/head';
+import story from '../../features/panels/story.module.css';
+import { closeTool, usePrefs } from '../../state/storage/prefs';
+import { roundOf, ROUTE_ROUND } from '../../features/progress/answers';
+import { ProgressBar } from '../../features/progress/progress-bar';
+import { useProgress } from '../../features/progress/store';
+import { Asking } from '../../features/interview/asking';
+import { turnTo } from '../../features/interview/turn';
+import styles from '../../features/interview/interview.module.css';
+import { Setup } from './setup';
+import { Summary } from '../../features/interview/summary';
+
+/** The interview over a route: the choice of a round, its questions, and its summary. */
+export function InterviewPage() {
+  useProgress();
+  useEffect(() => {
+    document.title = 'Interview · Faultline';
+    // After a visit to a lab, its tool would else be open in every lab.
+    if (usePrefs.getState().tools.includes('interview')) closeTool('interview');
+  }, []);
+  const last = roundOf(ROUTE_ROUND);
+  const round = last?.isClosed === true ? null : last;
+  return (
+    <div className={gallery.gallery}>
+      <Head>
+        <Link href="/">All labs</Link>
+      </Head>
+      <main className={classes(story.story, styles.page)}>
+        {!round ? (
+          <>
+            <Setup last={last?.topic} />
+            <footer>
+              <ProgressBar />
+            </footer>
+          </>
+        ) : round.at < round.steps.length ? (
+          <Asking key={round.at} id={ROUTE_ROUND} round={round} isInLab={false} />
+        ) : (
+          <Summary id={ROUTE_ROUND} round={round} isInLab={false}>
+            <Button
+              onClick={() => {
+                turnTo(ROUTE_ROUND, { ...round, isClosed: true });
+              }}
+            >
+              Choose a new round
+            </Button>
+          </Summary>
+        )}
+      </main>
+    </div>
+  );
+}

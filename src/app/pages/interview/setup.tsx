@@ -1,0 +1,106 @@
+import { ArrowRight } from 'lucide-react';
+import { useState } from 'react';
+import { ROUTES } from '../../../labs/routes';
+import { Button } from '../../../ui/button';
+import { Thumb } from '../../features/thumbnails/index';
+import { Missing } from '../../state/loading/missing';
+import { useLoaded } from '../../features/panels/use-loaded';
+import { marksOf, ROUTE_ROUND } from '../../features/progress/answers';
+import { Heading } from '../../features/interview/heading';
+import { turnTo } from '../../features/interview/turn';
+import styles from '../../features/interview/interview.module.css';
+import { loadTopic, titleOf, TOPICS } from '../../features/interview/questions';
+import { choose, roundWith } from '../../features/interview/round';
+
+const LENGTHS = [5, 10, 20, Infinity];
+const MINUTES_EACH = 2;
+/** The number of labs that a topic names. */
+const NAMED = 3;
+
+/** The choice of a route and a length. @param last the topic of the round before */
+export function Setup({ last }: { last?: string }) {
+  const [topic, setTopic] = useState(TOPICS.find(({ id }) => id === last)?.id ?? ROUTES[0].id);
+  const [wanted, setWanted] = useState(10);
+  const loaded = useLoaded(topic, loadTopic);
+  const questions = loaded.state === 'there' ? loaded.value : null;
+  const most = questions?.length ?? Infinity;
+  const length = wanted < most ? wanted : Infinity;
+  const start = async (): Promise<void> => {
+    // When the questions do not come, their place says so.
+    const all = questions ?? (await loadTopic(topic).catch(() => null));
+    const chosen = all && choose(all, wanted, ({ lab, words }) => marksOf(lab).get(words));
+    if (chosen) turnTo(ROUTE_ROUND, roundWith(topic, chosen));
+  };
+  return (
+    <>
+      <Heading>Prepare an interview</Heading>
+      <p>
+        Answer a question, compare with a good answer, and see it run. Easy questions come first, and those
+        you did not know come back.
+      </p>
+      <fieldset className={styles.choices}>
+        <legend>Route</legend>
+        {TOPICS.map(({ id, title, labs }) => (
+          <label key={id}>
+            <input
+              type="radio"
+              name="topic"
+              checked={id === topic}
+              onChange={() => {
+                setTopic(id);
+              }}
+            />
+            <span>
+              <b>{title}</b>{' '}
+              {id === 'all'
+                ? `${labs.length} labs`
+                : `${labs.slice(0, NAMED).map(titleOf).join(', ')} and ${labs.length - NAMED} more`}
+              <Marked labs={labs} />
+            </span>
+            {id !== 'all' && <Thumb labId={labs[0] ?? ''} />}
+          </label>
+        ))}
+      </fieldset>
+      <fieldset className={styles.choices} data-short>
+        <legend>Length</legend>
+        {LENGTHS.filter((one) => one < most || one === Infinity).map((one) => {
+          const count = Math.min(one, most);
+          return (
+            <label key={one}>
+              <input
+                type="radio"
+                name="length"
+                checked={one === length}
+                onChange={() => {
+                  setWanted(one);
+                }}
+              />
+              <span>
+                <b>{one < Infinity ? `${one} questions` : `All ${questions ? String(most) : ''}`}</b>{' '}
+                {count < Infinity && `about ${count * MINUTES_EACH} min`}
+              </span>
+            </label>
+          );
+        })}
+      </fieldset>
+      {loaded.state === 'failed' && <Missing what="The list of questions" {...loaded} />}
+      <div className={styles.marks}>
+        <Button look="primary" onClick={() => void start()}>
+          Start the round <ArrowRight size={18} aria-hidden="true" />
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function Marked({ labs }: { labs: readonly string[] }) {
+  const marks = labs.flatMap((lab) => [...marksOf(lab).values()]);
+  const known = marks.filter(({ is }) => is === 'knew').length;
+  if (marks.length === 0) return null;
+  return (
+    <span className={styles.marked}>
+      {known > 0 && <span data-mark="knew">{known} known </span>}
+      {known < marks.length && <span data-mark="again">{marks.length - known} to ask again</span>}
+    </span>
+  );
+}

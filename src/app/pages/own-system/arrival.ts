@@ -1,0 +1,55 @@
+/** Finds the system that the address asks for: that of a link, the one that this tab had open, or the newest. */
+import { OWN_LAB } from '../../../scenario/types';
+import type { SetFrame } from '../../features/film/shot';
+import { formOf, pathOf } from '../../state/address';
+import { codeOf, readLink } from '../../features/share/link';
+import { readSystemLink, SYSTEM_PATH } from '../../features/share/system-link';
+import { openOwnMoment } from '../../features/open-system/open';
+import { keptSystem } from '../../state/storage/systems';
+import { openKept, openNewest, openSystem, useOwn } from '../../state/own-system';
+
+/** The number of opened systems when the page was last left. A higher one was opened on the way here. */
+let leftAt = 0;
+
+/** @returns why a link was not opened, or null */
+export async function followOwnAddress(): Promise<string | null> {
+  const path = pathOf(location.hash);
+  const code = codeOf(location.hash, OWN_LAB);
+  if (code !== null) {
+    const read = await readLink(OWN_LAB, code);
+    if (!read.ok) return read.problem;
+    await openOwnMoment(read.value, 'The link', true);
+  } else if (path.startsWith(SYSTEM_PATH)) {
+    const read = await readSystemLink(path);
+    if (!read.ok) return read.problem;
+    openSystem(read.value, { isLinked: true });
+  } else if (window.frameElement?.hasAttribute('data-film')) {
+    openSystem((window.frameElement as SetFrame).shot.lab.scenario, { isLinked: true });
+  }
+  return null;
+}
+
+/** The entry of the browser's history names the open system, so that a reload and *Back* return to it. */
+export function openUnlessOpen(): void {
+  if (useOwn.getState().opened > leftAt) return;
+  const { system, isEditing } = { ...(history.state as Partial<Record<string, unknown>> | null) };
+  const kept = typeof system === 'string' ? keptSystem(system) : null;
+  const opening = { isEditing: isEditing !== false && formOf(location.hash).length === 0, isLinked: true };
+  if (kept) openKept(kept, opening);
+  else openNewest(opening);
+}
+
+/** @returns a function that ends it */
+export function noteInHistory(): () => void {
+  const note = (): void => {
+    const { system, isEditing } = useOwn.getState();
+    const state = { system: system.id, isEditing };
+    if (JSON.stringify(state) !== JSON.stringify(history.state)) history.replaceState(state, '');
+  };
+  note();
+  const end = useOwn.subscribe(note);
+  return () => {
+    end();
+    leftAt = useOwn.getState().opened;
+  };
+}

@@ -1,0 +1,53 @@
+import { useMemo, useState } from 'react';
+import { Button } from '../../../ui/button';
+import { ReportButton } from '../../features/resilience/report-button';
+import { Builder } from '../builder/builder';
+import { goingOn } from './going-on';
+import { ShareButton } from './share-button';
+import { Starts } from './starts';
+import { changeScenario, runSystem, useOwn } from '../../state/own-system';
+import { TitleMenu } from './title-menu';
+
+/** The open system while it is edited. */
+export function Editor() {
+  const {
+    system: { id, scenario },
+    left,
+  } = useOwn();
+  const [before] = useState(scenario);
+  const next = useMemo(() => left && goingOn(left, before, scenario), [left, before, scenario]);
+  const banner = next && scenario.nodes.length > 0 && (
+    <>
+      <p role="status">{next.says}</p>
+      {next.from && (
+        <Button
+          size="small"
+          onClick={() => {
+            runSystem();
+          }}
+        >
+          Run from the start
+        </Button>
+      )}
+    </>
+  );
+  return (
+    <Builder
+      id={id}
+      scenario={scenario}
+      onChange={changeScenario}
+      onRun={() => {
+        runSystem(next?.from);
+      }}
+      title={<TitleMenu />}
+      actions={
+        <>
+          {scenario.nodes.length > 0 && <ReportButton />}
+          <ShareButton scenario={scenario} />
+        </>
+      }
+      empty={<Starts />}
+      banner={banner}
+    />
+  );
+}

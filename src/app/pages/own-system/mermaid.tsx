@@ -1,0 +1,63 @@
+import { useState } from 'react';
+import { fromMermaid, type Imported } from '../../../builder/mermaid/from-mermaid';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { kinds } from '../../state/kinds';
+import { Guesses } from '../../features/mermaid/guesses';
+import styles from './own.module.css';
+
+const EXAMPLE = `flowchart LR
+  users --> lb[Load balancer] --> api[API x3]
+  api --> cache[(Redis)] & db[(Orders)]`;
+
+/** Asks for a flowchart, shows the guesses, and opens it as a new system. */
+export function FromMermaid({ onClose }: { onClose: () => void }) {
+  const [text, setText] = useState('');
+  const [problem, setProblem] = useState<string | null>(null);
+  const [guessed, setGuessed] = useState<Imported | null>(null);
+  const chart = text.trim() === '' ? EXAMPLE : text;
+  if (guessed)
+    return (
+      <Guesses
+        text={chart}
+        guessed={guessed}
+        onBack={() => {
+          setGuessed(null);
+        }}
+        onDrawn={onClose}
+      />
+    );
+  return (
+    <Dialog title="Start from a Mermaid flowchart" onClose={onClose}>
+      <form
+        className={styles.mermaid}
+        onSubmit={(event) => {
+          event.preventDefault();
+          const read = fromMermaid(kinds, chart);
+          setProblem(read.ok ? null : read.problem);
+          if (read.ok) setGuessed(read.value);
+        }}
+      >
+        <p>
+          Words such as <i>cache</i>, <i>queue</i> or <i>Postgres</i> say which part a box is. You see the
+          guesses before anything is drawn.
+        </p>
+        <textarea
+          aria-label="Flowchart"
+          rows={10}
+          wrap="off"
+          spellCheck={false}
+          placeholder={EXAMPLE}
+          value={text}
+          onChange={({ target }) => {
+            setText(target.value);
+          }}
+        />
+        {problem !== null && <p role="alert">{problem}</p>}
+        <Button look="primary" type="submit">
+          {text.trim() === '' ? 'Read this example' : 'Read it'}
+        </Button>
+      </form>
+    </Dialog>
+  );
+}

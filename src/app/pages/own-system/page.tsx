@@ -1,0 +1,61 @@
+import { useEffect, useState } from 'react';
+import { TipProvider } from '../../../ui/tip-provider';
+import { ReportHost } from '../../features/commands/dialog-host';
+import { FileDrop } from '../../features/commands/file-drop';
+import { part } from '../../state/loading/part';
+import { notify } from '../../state/run/store';
+import { formOf } from '../../state/address';
+import shell from '../shell/shell.module.css';
+import { followOwnAddress, noteInHistory, openUnlessOpen } from './arrival';
+import styles from './own.module.css';
+import { Running } from './running';
+import { useOwn } from '../../state/own-system';
+
+const Editor = part('The builder', async () => (await import('./editor')).Editor);
+
+/** The page of an own system: the builder, or its run as a lab. */
+export function OwnPage() {
+  const [arrival, setArrival] = useState<{ problem: string | null }>();
+  const { isEditing, opened, runs, system } = useOwn();
+  useEffect(() => {
+    let end: (() => void) | undefined;
+    let isOpen = true;
+    const follow = (): void =>
+      void followOwnAddress().then((problem) => {
+        if (!isOpen) return;
+        openUnlessOpen();
+        end ??= noteInHistory();
+        if (problem !== null) notify(problem, 'bad');
+        setArrival({ problem });
+      });
+    follow();
+    window.addEventListener('hashchange', follow);
+    return () => {
+      isOpen = false;
+      end?.();
+      window.removeEventListener('hashchange', follow);
+    };
+  }, []);
+  const { title } = system.scenario;
+  useEffect(() => {
+    document.title = `${title} · Faultline`;
+  }, [title, isEditing]);
+  if (!arrival) return null;
+  if (formOf(location.hash)[0] === 'embed' && (arrival.problem !== null || isEditing)) {
+    return (
+      <p className={styles.refused} role="alert">
+        {arrival.problem ?? 'This address holds no system. Copy the code of the frame from Share.'}
+      </p>
+    );
+  }
+  if (!isEditing) return <Running key={runs} />;
+  return (
+    <TipProvider>
+      <div className={shell.page}>
+        <Editor key={opened} />
+        <FileDrop />
+        <ReportHost />
+      </div>
+    </TipProvider>
+  );
+}

@@ -1,0 +1,57 @@
+import { useEffect, useRef, useState } from 'react';
+import { LIMITS } from '../../../scenario/schema';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { useLab } from '../../state/run/store';
+import styles from './own.module.css';
+import { changeScenario, useOwn } from '../../state/own-system';
+
+function rename(title: string): void {
+  const { system, isEditing } = useOwn.getState();
+  changeScenario({ ...system.scenario, title });
+  const { lab } = useLab.getState();
+  if (lab && !isEditing) useLab.setState({ lab: { ...lab, scenario: { ...lab.scenario, title } } });
+}
+
+/** Asks for the title of the open system. */
+export function Rename({ onClose }: { onClose: () => void }) {
+  const [title, setTitle] = useState(useOwn.getState().system.scenario.title);
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    // The dialog first gives the focus to its own button.
+    const frame = requestAnimationFrame(() => {
+      field.current?.focus();
+      field.current?.select();
+    });
+    return () => {
+      cancelAnimationFrame(frame);
+    };
+  }, []);
+  return (
+    <Dialog title="Rename this system" onClose={onClose}>
+      <form
+        className={styles.rename}
+        onSubmit={(event) => {
+          event.preventDefault();
+          rename(title.trim());
+          onClose();
+        }}
+      >
+        <input
+          ref={field}
+          aria-label="Title"
+          required
+          pattern=".*\S.*"
+          maxLength={LIMITS.titleLength}
+          value={title}
+          onChange={({ target }) => {
+            setTitle(target.value);
+          }}
+        />
+        <Button look="primary" type="submit">
+          Rename
+        </Button>
+      </form>
+    </Dialog>
+  );
+}

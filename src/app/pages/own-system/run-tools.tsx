@@ -1,0 +1,60 @@
+import { ArrowLeft, Pencil } from 'lucide-react';
+import { navigate } from 'wouter/use-hash-location';
+import { Button } from '../../../ui/button';
+import { ReportButton } from '../../features/resilience/report-button';
+import { knobsNow, notify, partsOf, useLab } from '../../state/run/store';
+import { afterRun } from '../../state/run/after-run';
+import styles from './own.module.css';
+import { changeScenario, editSystem, useOwn } from '../../state/own-system';
+
+/** Knobs belong to a run. The user decides whether the drawing takes their values. */
+function edit(): void {
+  const turned = Object.entries(knobsNow(useLab.getState()))
+    .map(([target, value]) => [...partsOf(target), value] as const)
+    .filter(([name, param]) => name !== 'links' && param !== 'present')
+    // Edits that have joined the run are in the drawing already.
+    .filter(([name, param, value]) =>
+      useOwn
+        .getState()
+        .system.scenario.nodes.some(
+          ({ id, group, params }) => [id, group].includes(name) && params?.[param] !== value,
+        ),
+    );
+  editSystem();
+  const { opened } = useOwn.getState();
+  if (turned.length === 0) return;
+  const run = (): void => {
+    if (useOwn.getState().opened !== opened) return;
+    const { scenario } = useOwn.getState().system;
+    const nodes = scenario.nodes.map((node) => {
+      const own = turned.filter(([name]) => name === node.id || name === node.group);
+      const params = Object.fromEntries(own.map(([, param, value]) => [param, value]));
+      return own.length > 0 ? { ...node, params: { ...node.params, ...params } } : node;
+    });
+    changeScenario({ ...scenario, nodes });
+  };
+  afterRun(() => notify('You turned knobs in the run.', 'calm', { title: 'Keep their values', run }));
+}
+
+/** What the bar at the top has for an own system that runs. */
+export function RunTools() {
+  const back = useOwn(({ from }) => from.back);
+  return (
+    <span className={styles.main}>
+      <ReportButton />
+      {back ? (
+        <Button
+          onClick={() => {
+            navigate(back.path);
+          }}
+        >
+          <ArrowLeft size={16} aria-hidden="true" /> {back.title}
+        </Button>
+      ) : (
+        <Button onClick={edit}>
+          <Pencil size={16} aria-hidden="true" /> Edit
+        </Button>
+      )}
+    </span>
+  );
+}

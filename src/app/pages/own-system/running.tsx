@@ -1,0 +1,62 @@
+import { useEffect } from 'react';
+import { createLog } from '../../../run/history/log';
+import { labAround } from '../../../run/history/made-with';
+import { OWN_LAB } from '../../../scenario/types';
+import { useOwnPlaces } from '../../diagram/canvas/layout';
+import { useSweep } from '../../views/sweep/sweeps';
+import { useHistory } from '../../state/run/history';
+import { startOf } from '../../state/run/place';
+import { useLab } from '../../state/run/store';
+import { useTrouble } from '../../state/run/find-failure';
+import { LabPage } from '../running';
+import { formOf } from '../../state/address';
+import type { Entry } from '../../features/share/open';
+import { RunTools } from './run-tools';
+import { changeScenario, useOwn } from '../../state/own-system';
+import { TitleMenu } from './title-menu';
+
+async function load(): Promise<Entry> {
+  const { system, from } = useOwn.getState();
+  const { scenario = system.scenario, seed = scenario.seed, knobs = {}, inputs, atUs, playing } = from;
+  const lab = await labAround(scenario);
+  const usual = startOf(lab, knobs);
+  const log = createLog(inputs);
+  const at =
+    atUs === undefined ? usual.at : { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
+  const start = { spec: { ...usual.spec, seed, log }, at, playing: playing ?? true };
+  return { lab, start, brought: from.brought, onOpen: from.onOpen };
+}
+
+/** A card that is moved during the run has that place in the drawing too. */
+function followPlaces(): () => void {
+  return useOwnPlaces.subscribe((places) => {
+    if (formOf(location.hash)[0] === 'embed') return;
+    const { scenario } = useOwn.getState().system;
+    const nodes = scenario.nodes.map((node) => {
+      const place = places[node.id];
+      return place ? { ...node, at: [place.x, place.y] as const } : node;
+    });
+    changeScenario({ ...scenario, nodes });
+  });
+}
+
+/** All own systems have one lab id. What the page holds under it must not pass to the next system. */
+function forgetRun(): void {
+  useOwnPlaces.setState({}, true);
+  useHistory.setState({ past: [], future: [] });
+  useTrouble.setState({ says: null });
+  useSweep.setState({ sweep: null });
+  useLab.setState({ labId: '' });
+}
+
+/** The open system as a lab. */
+export function Running() {
+  useEffect(() => {
+    const end = followPlaces();
+    return () => {
+      end();
+      forgetRun();
+    };
+  }, []);
+  return <LabPage labId={OWN_LAB} own={{ load, name: <TitleMenu />, tools: <RunTools /> }} />;
+}

@@ -1,0 +1,36 @@
+import { Share2 } from 'lucide-react';
+import { useState } from 'react';
+import type { Scenario } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { linkIfItFits, withLinkCopied, type Linked } from '../../features/share/actions';
+import { systemLink } from '../../features/share/system-link';
+import styles from './own.module.css';
+import { ShareSystem } from './share-system';
+
+/** Shares a drawing. */
+export function ShareButton({ scenario }: { scenario: Scenario }) {
+  const [shared, setShared] = useState<Linked | null>(null);
+  return (
+    <>
+      <Button
+        look="ghost"
+        aria-label="Share"
+        refusal={scenario.nodes.length === 0 ? 'Add a part first.' : null}
+        onClick={() =>
+          void withLinkCopied(systemLink(scenario, location.href).then(linkIfItFits)).then(setShared)
+        }
+      >
+        <Share2 size={16} aria-hidden="true" /> <span className={styles.wide}>Share</span>
+      </Button>
+      {shared && (
+        <ShareSystem
+          {...shared}
+          scenario={scenario}
+          onClose={() => {
+            setShared(null);
+          }}
+        />
+      )}
+    </>
+  );
+}

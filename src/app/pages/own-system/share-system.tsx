@@ -1,0 +1,48 @@
+import { FileDown } from 'lucide-react';
+import type { Scenario } from '../../../scenario/types';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { frameCode } from '../../features/share/embed-code';
+import { saveAsFile, type Linked } from '../../features/share/actions';
+import { CopyField } from '../../features/share/copy-field';
+import styles from '../../features/share/share-dialog.module.css';
+
+/** The dialog that shares a drawing. */
+export function ShareSystem(props: Linked & { scenario: Scenario; onClose: () => void }) {
+  const { scenario, link, reason, copied, onClose } = props;
+  return (
+    <Dialog title="Share this system" onClose={onClose}>
+      {link === null ? (
+        <p className={styles.reason}>{reason}</p>
+      ) : (
+        <>
+          <p className={styles.lead}>
+            Opens a copy of <strong>{scenario.title}</strong> as it is now, running.
+          </p>
+          <CopyField name="Link to this system" what="link" text={link} copied={copied}>
+            The link contains everything: nothing is stored elsewhere.
+          </CopyField>
+          <details className={styles.files}>
+            <summary>Embed in a page or in slides</summary>
+            <CopyField name="Code of the frame" what="frame" text={frameCode(link, scenario.title)} rows={3}>
+              Paste it into the HTML of your page.
+            </CopyField>
+          </details>
+        </>
+      )}
+      <section className={styles.files} aria-label="Files">
+        <h3>{link === null ? 'As a file' : 'Or as a file'}</h3>
+        <div className={styles.buttons}>
+          <Button
+            look={link === null ? 'primary' : 'plain'}
+            onClick={() => {
+              saveAsFile(scenario);
+            }}
+          >
+            <FileDown size={14} aria-hidden="true" /> Save scenario
+          </Button>
+        </div>
+      </section>
+    </Dialog>
+  );
+}

@@ -1,0 +1,58 @@
+import { useState } from 'react';
+import { checkScenario } from '../../../scenario/schema';
+import { Button } from '../../../ui/button';
+import { part } from '../../state/loading/part';
+import styles from './own.module.css';
+import { openSystem } from '../../state/own-system';
+
+const FromMermaid = part('The dialog', async () => (await import('./mermaid')).FromMermaid);
+
+const files = import.meta.glob('../../../../docs/systems/*.scenario.json', {
+  eager: true,
+  import: 'default',
+});
+
+const EXAMPLES = Object.values(files).map((content) => {
+  const checked = checkScenario(content);
+  if (!checked.ok) throw new Error(checked.problem);
+  return checked.value;
+});
+
+/** The example systems. Each opens as a new system. */
+export function Starts() {
+  const [asksMermaid, askMermaid] = useState(false);
+  return (
+    <section className={styles.starts} aria-label="Examples">
+      <h2>Start from an example</h2>
+      <div>
+        {EXAMPLES.map((scenario) => (
+          <Button
+            key={scenario.title}
+            onClick={() => {
+              openSystem(scenario, { isEditing: true });
+            }}
+          >
+            {scenario.title}
+          </Button>
+        ))}
+        <Button
+          onClick={() => {
+            askMermaid(true);
+          }}
+        >
+          Your Mermaid flowchart…
+        </Button>
+      </div>
+      {asksMermaid && (
+        <FromMermaid
+          onClose={() => {
+            askMermaid(false);
+          }}
+        />
+      )}
+      <p>
+        Every lab has <i>Edit a copy</i>, too.
+      </p>
+    </section>
+  );
+}

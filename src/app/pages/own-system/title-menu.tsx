@@ -1,0 +1,150 @@
+import { ChevronDown } from 'lucide-react';
+import { useState } from 'react';
+import { cardsOf } from '../../../builder/cards';
+import { emptyScenario } from '../../../scenario/types';
+import { counted } from '../../../scenario/wording';
+import { Dialog } from '../../../ui/dialog';
+import type { MenuGroup, MenuItem } from '../../../ui/menu';
+import { saveItem } from '../../features/backup/actions';
+import { usePersistence } from '../../state/storage/persistence';
+import { pickScenarioFile } from '../../features/commands/pick-file';
+import { saveBlob } from '../../../ui/save-file';
+import { MenuButton } from '../../state/loading/menus';
+import { part } from '../../state/loading/part';
+import { notify } from '../../state/run/store';
+import { saveAsFile } from '../../features/share/actions';
+import { timeOfDay } from '../../features/share/words';
+import bar from '../shell/top-bar.module.css';
+import { afterRun } from '../../state/run/after-run';
+import { copyTitle } from '../../features/open-system/open';
+import styles from './own.module.css';
+import { Rename } from './rename';
+import { keptSystem, keptSystems, unreadSystems } from '../../state/storage/systems';
+import { deleteSystem, openKept, openSystem, useOwn } from '../../state/own-system';
+import { saveFlowchart } from '../../features/mermaid/with-mermaid';
+
+const Starts = part('The examples', async () => (await import('./starts')).Starts);
+const FromMermaid = part('The dialog', async () => (await import('./mermaid')).FromMermaid);
+
+type Asked = 'name' | 'mermaid' | 'example' | null;
+
+/** The title of the open system. Its menu has all that is done with systems as a whole. */
+export function TitleMenu() {
+  const title = useOwn(({ system }) => system.scenario.title);
+  const [asked, ask] = useState<Asked>(null);
+  const isPromised = usePersistence();
+  const close = (): void => {
+    ask(null);
+  };
+  return (
+    <>
+      <MenuButton
+        groups={() =>
+          [thisSystem(ask), newSystem(ask), yourSystems(isPromised)].filter(({ items }) => items.length > 0)
+        }
+        button={
+          <button type="button" className={bar.labs}>
+            <span className={styles.title}>{title.trim() || 'Untitled'}</span>
+            <ChevronDown size={16} aria-hidden="true" />
+          </button>
+        }
+      />
+      {asked === 'name' && <Rename onClose={close} />}
+      {asked === 'mermaid' && <FromMermaid onClose={close} />}
+      {asked === 'example' && (
+        <Dialog title="New system" onClose={close}>
+          <Starts />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+const item = (title: string, run: () => void, disabled = false): MenuItem => ({
+  id: title,
+  title,
+  run,
+  disabled,
+});
+
+function thisSystem(ask: (asked: Asked) => void): MenuGroup {
+  const { scenario, stamp } = useOwn.getState().system;
+  const isEmpty = scenario.nodes.length === 0;
+  const rename = (): void => {
+    ask('name');
+  };
+  const copy = (): void => {
+    openSystem({ ...scenario, title: freeTitle(copyTitle(scenario.title)) }, { isEditing: true });
+  };
+  const save = (): void => {
+    saveAsFile(scenario);
+  };
+  const remove = (): void => {
+    const run = deleteSystem();
+    // This tone stays until it is dismissed, and so does the way back.
+    afterRun(() => notify(`Deleted “${scenario.title}”.`, 'bad', { title: 'Bring it back', run }));
+  };
+  return {
+    title: '',
+    items: [
+      item('Rename…', rename),
+      item('Make a copy', copy, isEmpty),
+      item('Save as a file', save, isEmpty),
+      item('Save as Mermaid', () => void saveFlowchart(scenario), isEmpty),
+      item('Delete', remove, stamp === undefined),
+    ],
+  };
+}
+
+function newSystem(ask: (asked: Asked) => void): MenuGroup {
+  return {
+    title: 'Start another',
+    items: [
+      item('New system', () => {
+        openSystem(emptyScenario(freeTitle(emptyScenario().title)));
+      }),
+      item('Start from an example…', () => {
+        ask('example');
+      }),
+      item('Start from Mermaid…', () => {
+        ask('mermaid');
+      }),
+      item('Open a file…', pickScenarioFile),
+    ],
+  };
+}
+
+/** The title, with a number if a kept system has it already. */
+function freeTitle(wanted: string): string {
+  const taken = new Set(keptSystems().map(({ scenario }) => scenario.title));
+  let title = wanted;
+  for (let n = 2; taken.has(title); n++) title = `${wanted.slice(0, 110)} ${n}`;
+  return title;
+}
+
+function yourSystems(isPromised: boolean): MenuGroup {
+  const { system: open, isEditing } = useOwn.getState();
+  const kept = keptSystems().map((system): MenuItem => {
+    const { id, scenario, savedAtMs = 0 } = system;
+    const parts = counted(cardsOf(scenario).length, 'part');
+    return {
+      id,
+      title: scenario.title,
+      note: `${parts}, ${timeOfDay(savedAtMs, Date.now())}`,
+      chosen: { of: 'one', is: id === open.id },
+      run: () => {
+        if (system.stamp !== open.stamp) openKept(keptSystem(id) ?? system, { isEditing });
+      },
+    };
+  });
+  const unread = unreadSystems().map((text, index) => ({
+    id: `unread ${index}`,
+    title: 'A system that this page cannot read',
+    note: 'Save it as a file',
+    run: () => {
+      saveBlob(new Blob([text], { type: 'application/json' }), 'unread-system.json');
+    },
+  }));
+  const items = [...kept, ...unread];
+  return { title: 'Stored in this browser', items: items.length > 0 ? [saveItem(isPromised), ...items] : [] };
+}

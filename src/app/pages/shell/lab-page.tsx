@@ -1,0 +1,94 @@
+import { useEffect, useState, type ReactElement } from 'react';
+import { TipProvider } from '../../../ui/tip-provider';
+import { Dialogs } from '../../features/commands/dialog-host';
+import { Guard } from '../../state/loading/guard';
+import { part } from '../../state/loading/part';
+import { useLab } from '../../state/run/store';
+import { formOf } from '../../state/address';
+import { ArrivalLine, MomentBar } from '../../features/share/moment-bar';
+import type { Entry } from '../../features/share/open';
+import { labTitle } from '../../features/share/title';
+import { useArrival } from '../../features/share/use-arrival';
+import { leaveStage, useOnStage } from '../../state/stage';
+import { Failure } from './failure';
+import { LiveRegion } from './live-region';
+import { Phone } from './phone';
+import { RunLines } from './run-lines';
+import { showPanel, WIDE } from '../../state/sheet';
+import styles from './shell.module.css';
+import { TopBar, type OwnBar } from './top-bar';
+import { useMedia } from '../../../ui/use-media';
+import { Workbench } from './workbench';
+
+/** A film is drawn in a frame, too. */
+const Embed = part<{ options: readonly string[] }>('The lab', async () =>
+  window.frameElement?.hasAttribute('data-film')
+    ? (await import('../../features/film/set')).FilmSet
+    : (await import('../embed/embed')).Embed,
+);
+const Stage = part('The stage', async () => (await import('../stage/stage')).Stage);
+
+/** The page of one lab: whole, on a stage, or in a frame of another page. */
+export function LabPage({ labId, own }: { labId: string; own?: OwnBar & { load: () => Promise<Entry> } }) {
+  const [[form]] = useState(() => formOf(location.hash));
+  const problem = useArrival(labId, form !== 'embed', own?.load);
+  return <RunPage labId={labId} own={own} problem={problem} />;
+}
+
+interface RunPageProps {
+  labId: string;
+  own?: OwnBar;
+  problem?: string | null;
+  /** These replace the taker of dropped files, and all that is below the bar. */
+  drop?: ReactElement;
+  children?: ReactElement;
+}
+
+/** The page around a run, whoever opens that. */
+export function RunPage({ labId, own, problem, drop, children }: RunPageProps) {
+  const [[form, ...options]] = useState(() => formOf(location.hash));
+  const failure = useLab((state) => problem ?? state.failure);
+  const isOnStage = useOnStage(({ isOn }) => isOn) && failure === null;
+  const wide = useMedia(WIDE);
+  const title = own ? null : labTitle(labId);
+  useEffect(() => {
+    if (title !== null) document.title = `${title} · Faultline`;
+  }, [title]);
+  useEffect(() => {
+    if (form === 'stage') useOnStage.setState({ isOn: true });
+    if (form === 'interview') showPanel('interview');
+    return leaveStage;
+  }, [form]);
+  if (form === 'embed') {
+    return (
+      <TipProvider>{failure === null ? <Embed options={options} /> : <Failure text={failure} />}</TipProvider>
+    );
+  }
+  return (
+    <TipProvider>
+      <div className={styles.page}>
+        {isOnStage ? (
+          <Stage />
+        ) : (
+          <>
+            <div>
+              <Guard what="The bar at the top">
+                <TopBar labId={labId} own={own} />
+                {own && <ArrivalLine />}
+                <RunLines />
+                <MomentBar />
+              </Guard>
+            </div>
+            <Guard what="The lab">
+              {children ?? (failure !== null ? <Failure text={failure} /> : wide ? <Workbench /> : <Phone />)}
+            </Guard>
+          </>
+        )}
+        <Guard what="The dialog">
+          <LiveRegion />
+          <Dialogs drop={drop} />
+        </Guard>
+      </div>
+    </TipProvider>
+  );
+}

@@ -1,0 +1,88 @@
+import { useEffect, type ReactNode } from 'react';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { DismissButton } from '../../../ui/dismiss-button';
+import { useNewVersion } from '../../state/offline';
+import { dismissNotice, useLab, type Notice } from '../../state/run/store';
+import styles from './shell.module.css';
+
+const SHOWN_MS = 7_000;
+
+/**
+ * Messages to the user, in the bar at the top. They disappear by themselves, except error messages. A calm one gives
+ * way to any newer one.
+ */
+export function Notices({ children }: { children?: ReactNode }) {
+  const notices = useLab((state) => state.notices);
+  return (
+    <div className={styles.notices}>
+      <NewVersion />
+      {children}
+      {notices.map((notice) => (
+        <NoticeLine
+          key={notice.id}
+          notice={notice}
+          isOutdated={notice.tone === 'calm' && notice !== notices.at(-1)}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** The offer of a new version. It stays until the user answers, because it belongs to the page and not to a run. */
+function NewVersion() {
+  const takeOver = useNewVersion((state) => state.takeOver);
+  if (!takeOver) return null;
+  return (
+    <div className={classes(styles.notice, styles.calm)} role="status">
+      <span>There is a new version of Faultline.</span>
+      <Button size="small" onClick={takeOver}>
+        Use it now
+      </Button>
+      <DismissButton
+        label="Later"
+        onClick={() => {
+          useNewVersion.setState({ takeOver: null });
+        }}
+      />
+    </div>
+  );
+}
+
+function NoticeLine({ notice, isOutdated }: { notice: Notice; isOutdated: boolean }) {
+  const { id, text, tone, action } = notice;
+  useEffect(() => {
+    if (tone === 'bad') return;
+    const timer = setTimeout(
+      () => {
+        dismissNotice(id);
+      },
+      SHOWN_MS * text.split('\n').length,
+    );
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [id, text, tone]);
+  if (isOutdated) return null;
+  return (
+    <div className={classes(styles.notice, styles[tone])} role={tone === 'bad' ? 'alert' : 'status'}>
+      <span>{text}</span>
+      {action && (
+        <Button
+          size="small"
+          onClick={() => {
+            action.run();
+            dismissNotice(id);
+          }}
+        >
+          {action.title}
+        </Button>
+      )}
+      <DismissButton
+        onClick={() => {
+          dismissNotice(id);
+        }}
+      />
+    </div>
+  );
+}

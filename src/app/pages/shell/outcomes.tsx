@@ -1,0 +1,34 @@
+import { outcomesOf } from '../../../scenario/outcome';
+import { Button } from '../../../ui/button';
+import { Tip } from '../../../ui/tip';
+import { openTrouble } from '../../state/dialogs';
+import { NONE, useLab } from '../../state/run/store';
+import styles from './sidebar.module.css';
+
+/** Outcomes worth finding in the open lab. */
+export function Outcomes({ onLeave }: { onLeave?: () => void }) {
+  const declared = useLab((state) => state.lab?.outcomes) ?? NONE;
+  const promises = useLab((state) => state.opened?.invariants) ?? NONE;
+  if (outcomesOf(declared, promises).length === 0) return null;
+  const open = (outcome: string | null) => () => {
+    onLeave?.();
+    openTrouble(outcome);
+  };
+  return (
+    <section>
+      <h3 className={styles.heading}>Outcomes</h3>
+      <div className={styles.presets}>
+        {declared.map(({ id, title, help }) => (
+          <Tip key={id} text={help}>
+            <Button size="small" look="ghost" className={styles.preset} onClick={open(id)}>
+              {title}
+            </Button>
+          </Tip>
+        ))}
+        <Button size="small" className={styles.trouble} onClick={open(null)}>
+          Find a failure…
+        </Button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,33 @@
+import { useMemo } from 'react';
+import type { Layout } from '../../../ui/panels';
+import { fieldsOf, keepText, readText, tellNotKept } from '../../state/storage/storage';
+
+/** The stored sizes, if they are valid for these panels. */
+function sizesFrom(text: string | null, panels: readonly string[]): Layout | undefined {
+  try {
+    const fields = fieldsOf(JSON.parse(text ?? 'null'));
+    const sizes = panels.map((panel) => Number(fields[panel]));
+    const fit =
+      panels.length === Object.keys(fields).length && sizes.every((size) => size >= 0) && sizes.some(Boolean);
+    return fit ? (fields as Layout) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * The sizes of panels, and a function that stores new ones. Each set of panels has its own stored sizes. The format
+ * is that of the package that the first pages used for this.
+ */
+export function usePanelSizes(id: string, panelIds: readonly string[]) {
+  const panels = panelIds.join(':');
+  return useMemo(() => {
+    const name = `react-resizable-panels:${id}:${panels}`;
+    return {
+      defaultLayout: sizesFrom(readText(name), panels.split(':')),
+      onLayoutChanged: (layout: Layout): void => {
+        tellNotKept(keepText(name, JSON.stringify(layout)));
+      },
+    };
+  }, [id, panels]);
+}

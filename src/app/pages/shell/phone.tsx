@@ -1,0 +1,103 @@
+import { Dialog } from 'radix-ui';
+import { useEffect, useRef, type ReactNode } from 'react';
+import { classes } from '../../../ui/classes';
+import { useBeatPlace } from '../../state/beats/store';
+import { useSize } from '../../../ui/use-size';
+import { GuideCard } from '../../features/guide/lazy-card';
+import { isLed, useGuide } from '../../state/guide';
+import { SpeakingLine } from '../../features/narration/speaking-line';
+import { Guard } from '../../state/loading/guard';
+import { ToolContent } from '../../features/panels/tool-panel';
+import { LOW } from '../../charts/story-chart/layout';
+import { Transport } from '../../features/timeline/transport';
+import { TOOL_TITLES } from '../../state/tools';
+import { ExportMenu } from '../../features/export/export-menu';
+import { ViewArea } from '../../views/view-area';
+import { ReplayPlace } from '../../features/why/replay-places';
+import { ClientsRow } from './clients-row';
+import { showCanvas, useSheet, type SheetId } from '../../state/sheet';
+import styles from './shell.module.css';
+import { VerdictSheet } from './time-sheet';
+import { Sidebar } from './lazy-sidebar';
+
+/** The usual height of the line with its buttons. */
+const LINE_PX = 180;
+const ROOM_FOR_CHART_PX = 680;
+
+/** A narrow screen: picture, line and time from top to bottom. The line stays in sight, and a tool is a sheet below. */
+export function Phone({ line }: { line?: ReactNode }) {
+  const hasGuide = useGuide(({ guide }) => guide !== null);
+  const isGuided = useGuide(isLed);
+  const open = useSheet((state) => state.open);
+  const scroller = useRef<HTMLDivElement>(null);
+  const picture = useRef<HTMLDivElement>(null);
+  const effect = useRef<HTMLDivElement>(null);
+  const roomPx = useSize(scroller)?.height ?? Infinity;
+  const picturePx = useSize(picture)?.height ?? 0;
+  const effectPx = useSize(effect)?.height ?? 0;
+  const time = useRef<HTMLDivElement>(null);
+  const timePx = useSize(time)?.height ?? 0;
+  // With the beats, the columns of the chart stay in sight too. Its lanes and the clock come by scrolling.
+  const { isOffered } = useBeatPlace();
+  const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? LOW.bottom + 8 : 0;
+  useEffect(() => {
+    // The action bar pushes the line up, which must not hide what was tapped.
+    picture.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
+  }, [roomPx]);
+  return (
+    <div className={classes(styles.phone, open !== null && styles.withSheet)}>
+      <div
+        ref={scroller}
+        className={classes(styles.scroller, line !== undefined && styles.withVerdict)}
+        style={{ ['--effect' as string]: `${effectPx + chartPx}px` }}
+      >
+        <div ref={picture} className={styles.picture}>
+          <ViewArea tools={<ExportMenu />} />
+        </div>
+        <div
+          className={styles.below}
+          style={{ bottom: line ? 'var(--verdict-bottom, 0)' : chartPx - timePx }}
+        >
+          <div ref={effect} className={styles.effect}>
+            <Guard what="The line below the picture">
+              {hasGuide && <GuideCard />}
+              {!isGuided && !line && chartPx === 0 && picturePx + LINE_PX > roomPx && <ClientsRow />}
+              {line ? <VerdictSheet>{line}</VerdictSheet> : !isGuided && <SpeakingLine />}
+              {!isGuided && !line && <ReplayPlace />}
+            </Guard>
+          </div>
+          <div ref={time} className={styles.time}>
+            <Guard what="The timeline">{!isGuided && !line && <Transport />}</Guard>
+          </div>
+        </div>
+      </div>
+      {open !== null && <Sheet id={open} />}
+    </div>
+  );
+}
+
+/** It has no veil, and stays open while the picture is used. */
+function Sheet({ id }: { id: SheetId }) {
+  return (
+    <Dialog.Root open modal={false} onOpenChange={showCanvas}>
+      <Dialog.Content
+        className={styles.sheet}
+        data-sheet={id}
+        aria-describedby={undefined}
+        onInteractOutside={(event) => {
+          event.preventDefault();
+        }}
+      >
+        <div className={styles.sheetHead}>
+          <Dialog.Title>{id === 'labs' ? 'Labs' : TOOL_TITLES[id]}</Dialog.Title>
+          <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
+        </div>
+        <div key={id} className={styles.sheetBody}>
+          <Guard what="This panel">
+            {id === 'labs' ? <Sidebar onLeave={showCanvas} /> : <ToolContent id={id} />}
+          </Guard>
+        </div>
+      </Dialog.Content>
+    </Dialog.Root>
+  );
+}

@@ -1,0 +1,60 @@
+import { Button } from '../../../ui/button';
+import { DismissButton } from '../../../ui/dismiss-button';
+import { useOpenedRun } from '../../state/resilience/opened';
+import { part } from '../../state/loading/part';
+import { useLab } from '../../state/run/store';
+import { isInLab } from '../../features/share/title';
+import { backToMyRun, useTrouble } from '../../state/run/find-failure';
+import { Line } from '../../features/share/moment-bar';
+import { openHome } from './open-home';
+
+const OpenedLine = part(
+  'The line about this run',
+  async () => (await import('../../features/resilience/opened-line')).OpenedLine,
+  { waiting: null },
+);
+
+/** One line each for why the run does not go on, and for what the last search has found. */
+export function RunLines() {
+  const stopped = useLab((state) => state.stopped);
+  const isLab = useLab(isInLab);
+  const loading = useLab((state) => state.loading);
+  const isOpened = useOpenedRun(({ opened }) => opened !== null);
+  return (
+    <>
+      {loading && <Line text="The simulator is still loading. The lab continues when loading is done." />}
+      <Found />
+      {isOpened && <OpenedLine />}
+      {stopped !== null && (
+        <Line text={stopped}>
+          {isLab && (
+            <Button size="small" onClick={openHome}>
+              Open the lab
+            </Button>
+          )}
+        </Line>
+      )}
+    </>
+  );
+}
+
+/** The result of the last search in this lab, with the way back to the run before it. */
+function Found() {
+  const labId = useLab((state) => state.labId);
+  const says = useTrouble((state) => state.says);
+  if (says?.labId !== labId) return null;
+  return (
+    <Line text={says.text}>
+      {says.before && (
+        <Button size="small" onClick={() => void backToMyRun()}>
+          Back to my run
+        </Button>
+      )}
+      <DismissButton
+        onClick={() => {
+          useTrouble.setState({ says: null });
+        }}
+      />
+    </Line>
+  );
+}

@@ -1,0 +1,184 @@
+import { Check, CircleAlert } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { Link } from 'wouter';
+import { navigate } from 'wouter/use-hash-location';
+import { entriesOf, labEntries } from '../../../labs/index';
+import { ROUTES } from '../../../labs/routes';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { Tip } from '../../../ui/tip';
+import { formatMoment } from '../../../ui/format';
+import { openKeptRuns, openTrouble } from '../../state/dialogs';
+import { startWith } from '../../state/run/baseline';
+import { doneLabs, useProgress } from '../../features/progress/store';
+import { controller } from '../../state/run/controller';
+import { NONE, useLab } from '../../state/run/store';
+import { searchLabs } from '../../features/search/search';
+import { editCopy } from '../../features/open-system/edit-copy';
+import { Outcomes } from './outcomes';
+import styles from './sidebar.module.css';
+
+/**
+ * The labs by route, or those that a search finds, with the best first. The current lab also lists its scenarios to start from, its outcomes and its
+ * promises.
+ */
+export function Sidebar({ onLeave }: { onLeave?: () => void }) {
+  const [text, setText] = useState('');
+  const labId = useLab((state) => state.labId);
+  useProgress();
+  const done = doneLabs();
+  const found = text.trim() === '' ? null : searchLabs(text).map(({ lab }) => lab);
+  const groups = found
+    ? [{ title: `${found.length} of ${labEntries.length} labs`, labs: found }]
+    : ROUTES.map(({ title, labs }) => ({ title, labs: entriesOf(labs) }));
+  return (
+    <nav className={styles.sidebar} aria-label="Labs">
+      <input
+        type="search"
+        className={styles.search}
+        placeholder={`Search ${labEntries.length} labs`}
+        aria-label="Search labs"
+        value={text}
+        onChange={(event) => {
+          setText(event.target.value);
+        }}
+        onKeyDown={({ key, nativeEvent }) => {
+          const best = found?.at(0);
+          if (key !== 'Enter' || nativeEvent.isComposing || !best) return;
+          navigate(`/${best.id}`);
+          onLeave?.();
+        }}
+      />
+      {groups.map(({ title, labs }) => (
+        <section key={title}>
+          <h2 className={styles.heading}>{title}</h2>
+          <ul>
+            {labs.map((lab) => (
+              <li key={lab.id}>
+                <Link
+                  href={`/${lab.id}`}
+                  className={classes(styles.lab, lab.id === labId && styles.current)}
+                  aria-current={lab.id === labId ? 'page' : undefined}
+                  onClick={onLeave}
+                >
+                  {lab.title}
+                  {done.includes(lab.id) && <Check size={14} role="img" aria-label="done" />}
+                  {found && <small>{lab.question}</small>}
+                </Link>
+                {lab.id === labId && <OpenLab onLeave={onLeave} />}
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+      {found?.length === 0 && <p className={styles.nothing}>No lab matches “{text}”.</p>}
+    </nav>
+  );
+}
+
+/** The entries of the current lab. The list scrolls to them when they appear. */
+function OpenLab({ onLeave }: { onLeave?: () => void }) {
+  const own = useRef<HTMLDivElement>(null);
+  const loaded = useLab((state) => state.opened !== null);
+  useEffect(() => {
+    // The menu gets its height a moment after its content.
+    const frame = requestAnimationFrame(() => {
+      if (loaded) own.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+    });
+    return () => {
+      cancelAnimationFrame(frame);
+    };
+  }, [loaded]);
+  return (
+    <div ref={own} className={styles.open}>
+      <Presets onLeave={onLeave} />
+      <Outcomes onLeave={onLeave} />
+      <Promises />
+    </div>
+  );
+}
+
+function Presets({ onLeave }: { onLeave?: () => void }) {
+  const presets = useLab((state) => state.lab?.presets) ?? NONE;
+  return (
+    <section>
+      <h3 className={styles.heading}>Start from</h3>
+      <div className={styles.presets}>
+        {presets.map(({ id, title, help, knobs }) => (
+          <Tip key={id} text={help}>
+            <Button
+              size="small"
+              look="ghost"
+              className={styles.preset}
+              onClick={() => {
+                void startWith(knobs);
+                onLeave?.();
+              }}
+            >
+              {title}
+            </Button>
+          </Tip>
+        ))}
+        <Button
+          size="small"
+          look="ghost"
+          className={styles.preset}
+          onClick={() => {
+            onLeave?.();
+            openKeptRuns();
+          }}
+        >
+          Your kept runs…
+        </Button>
+        <Button size="small" look="ghost" className={styles.preset} onClick={editCopy}>
+          Edit a copy
+        </Button>
+      </div>
+    </section>
+  );
+}
+
+/**
+ * The promises of the lab. A broken promise links to its moment. For the others, the user can search for a run that
+ * breaks them.
+ */
+function Promises() {
+  const known = useLab((state) => state.opened?.invariants) ?? NONE;
+  const states = useLab((state) => state.invariants);
+  if (known.length === 0) return null;
+  return (
+    <section>
+      <h3 className={styles.heading}>Promises</h3>
+      <ul>
+        {known.map(({ id, title, explain }) => {
+          const state = states.find((one) => one.id === id);
+          const broken = (state?.brokenAtUs ?? -1) >= 0;
+          return (
+            <li key={id}>
+              <Tip text={broken ? `${explain} Broken: ${state?.says ?? ''}` : explain}>
+                <button
+                  type="button"
+                  className={classes(styles.promise, broken ? styles.broken : styles.held)}
+                  onClick={() => {
+                    if (broken) void controller.seek(state?.brokenAtUs ?? 0);
+                    else openTrouble(`invariant:${id}`);
+                  }}
+                >
+                  {broken ? (
+                    <CircleAlert size={14} aria-hidden="true" />
+                  ) : (
+                    <Check size={14} aria-hidden="true" />
+                  )}
+                  <span>
+                    {title}
+                    {broken && <small>broken at {formatMoment(state?.brokenAtUs ?? 0)}</small>}
+                  </span>
+                </button>
+              </Tip>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

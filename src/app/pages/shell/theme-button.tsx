@@ -1,0 +1,15 @@
+import { Moon, Sun } from 'lucide-react';
+import { IconButton } from '../../../ui/button';
+import { themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
+
+export function ThemeButton() {
+  usePrefs((prefs) => prefs.theme);
+  const dark = themeInForce() === 'dark';
+  return (
+    <IconButton
+      label={dark ? 'Light theme' : 'Dark theme'}
+      icon={dark ? <Sun size={16} /> : <Moon size={16} />}
+      onClick={toggleTheme}
+    />
+  );
+}

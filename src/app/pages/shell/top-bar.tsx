@@ -1,0 +1,138 @@
+import { Ellipsis, Presentation, Share2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { Link } from 'wouter';
+import { Button, IconButton } from '../../../ui/button';
+import { closeTool, openTool, usePrefs } from '../../state/storage/prefs';
+import { shareMoment } from '../../features/share/actions';
+import { labTitle } from '../../features/share/title';
+import { enterStage } from '../../state/stage';
+import type { ToolId } from '../../state/tools';
+import { ArrivalLine } from '../../features/share/moment-bar';
+import { PromiseBadge } from '../../views/promise-badge';
+import { BrandMark } from './brand-mark';
+import { focusMainButton } from './keep-focus';
+import { LabsMenu } from './labs-menu';
+import { Lacks } from './lacks';
+import { Notices } from './notices';
+import { showCanvas, useSheet, WIDE } from '../../state/sheet';
+import styles from './top-bar.module.css';
+import { useMedia } from '../../../ui/use-media';
+
+/** What an own system brings to the bar. */
+export interface OwnBar {
+  name: ReactNode;
+  tools?: ReactNode;
+  /** The steps of a course. They take the room of the badge, and of all tools but *More*. */
+  steps?: ReactNode;
+}
+
+/** The lab's name, which is the menu of labs, the tools, and sharing. */
+export function TopBar({ labId, own }: { labId: string; own?: OwnBar }) {
+  const wide = useMedia(WIDE);
+  const share = (): void => void shareMoment();
+  return (
+    <header className={styles.bar}>
+      <SkipLink />
+      <a
+        href={`#/${labId}`}
+        data-skips
+        className={styles.skip}
+        onClick={(event) => {
+          event.preventDefault();
+          focusMainButton();
+        }}
+      >
+        Skip to the main button
+      </a>
+      <Link href="/" className={styles.brand} aria-label="Faultline: all labs">
+        <BrandMark />
+      </Link>
+      <h1 className={styles.name}>{own?.name ?? <LabsMenu title={labTitle(labId)} wide={wide} />}</h1>
+      {own?.steps}
+      <Notices>
+        {!own && <ArrivalLine />}
+        <Lacks />
+        {!own?.steps && <PromiseBadge />}
+      </Notices>
+      {wide ? (
+        <>
+          <ToolButtons own={own} />
+          <span className={styles.rule} />
+          <Button look="ghost" onClick={share}>
+            <Share2 size={16} aria-hidden="true" /> Share
+          </Button>
+          <Button look="ghost" title="Key: F" onClick={enterStage}>
+            <Presentation size={16} aria-hidden="true" /> Present
+          </Button>
+        </>
+      ) : (
+        <>
+          <IconButton
+            label="Share"
+            look="ghost"
+            icon={<Share2 size={20} aria-hidden="true" />}
+            onClick={share}
+          />
+          <IconButton
+            label="More"
+            look="ghost"
+            icon={<Ellipsis size={20} aria-hidden="true" />}
+            onClick={() => {
+              useSheet.setState({ open: 'more' });
+            }}
+          />
+        </>
+      )}
+      {own?.tools}
+    </header>
+  );
+}
+
+/** The first thing the keyboard reaches: it leads straight to the system. */
+function SkipLink() {
+  return (
+    <button
+      type="button"
+      data-skips
+      className={styles.skip}
+      onClick={() => {
+        showCanvas();
+        const find = (what: string) => document.querySelector<HTMLElement>(`main ${what}`);
+        (find('.react-flow__node, [data-node]') ?? find('[tabindex="0"]'))?.focus();
+      }}
+    >
+      Skip to the system
+    </button>
+  );
+}
+
+const BUTTONS: readonly { id: ToolId; title: string; leadsTo?: readonly ToolId[] }[] = [
+  { id: 'story', title: 'Story' },
+  { id: 'controls', title: 'Knobs' },
+  { id: 'charts', title: 'Charts' },
+  { id: 'more', title: 'More', leadsTo: ['inspect', 'code', 'log', 'interview'] },
+];
+
+/** A button for each tool: it opens the tool, and closes it again. */
+function ToolButtons({ own }: { own?: OwnBar }) {
+  const tools = usePrefs((prefs) => prefs.tools);
+  return (
+    <nav className={styles.tools} aria-label="Tools">
+      {BUTTONS.filter(({ id }) => (own?.steps ? id === 'more' : !own || id !== 'story')).map(
+        ({ id, title, leadsTo = [] }) => (
+          <Button
+            key={id}
+            look="ghost"
+            aria-pressed={tools.some((tool) => tool === id || leadsTo.includes(tool))}
+            onClick={() => {
+              if (tools.includes(id)) closeTool(id);
+              else openTool(id);
+            }}
+          >
+            {title}
+          </Button>
+        ),
+      )}
+    </nav>
+  );
+}

@@ -1,0 +1,55 @@
+import { Fragment, type ReactNode } from 'react';
+import { Group, Panel, Separator } from '../../../ui/panels';
+import { Guard } from '../../state/loading/guard';
+import { ToolPanel } from '../../features/panels/tool-panel';
+import { usePrefs } from '../../state/storage/prefs';
+import { useLab } from '../../state/run/store';
+import { isInLab } from '../../features/share/title';
+import { ExportMenu } from '../../features/export/export-menu';
+import { ViewArea } from '../../views/view-area';
+import { usePanelSizes } from './panel-sizes';
+import styles from './shell.module.css';
+import { TimeSheet, VerdictSheet } from './time-sheet';
+
+/** An own system has none of these tools. */
+const OF_LABS = ['story', 'code', 'interview'];
+
+/** The picture with the time below it. @param line stands in place of the line that speaks */
+export function RunColumn({ line }: { line?: ReactNode }) {
+  return (
+    <div className={styles.middle}>
+      <Guard what="The system">
+        <ViewArea tools={<ExportMenu />} />
+      </Guard>
+      {line ? (
+        <div className={styles.verdictSheet}>
+          <VerdictSheet>{line}</VerdictSheet>
+        </div>
+      ) : (
+        <TimeSheet />
+      )}
+    </div>
+  );
+}
+
+/** A wide screen: the picture with the time below it, and the open tools at the right. Sizes are remembered. */
+export function Workbench() {
+  const isLab = useLab(isInLab);
+  const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !OF_LABS.includes(id));
+  const columns = usePanelSizes('faultline.tools', ['middle', ...tools]);
+  return (
+    <Group className={styles.workbench} orientation="horizontal" {...columns}>
+      <Panel id="middle" minSize="480px">
+        <RunColumn />
+      </Panel>
+      {tools.map((id) => (
+        <Fragment key={id}>
+          <Separator aria-label="Resize the panel" />
+          <Panel id={id} defaultSize="320px" minSize="260px" maxSize="560px">
+            <ToolPanel id={id} />
+          </Panel>
+        </Fragment>
+      ))}
+    </Group>
+  );
+}

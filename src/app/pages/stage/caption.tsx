@@ -1,0 +1,130 @@
+import { Fragment, memo, type ReactNode } from 'react';
+import { labEntries } from '../../../labs/index';
+import type { Told } from '../../../protocol/messages';
+import { stopUs, type Stop } from '../../../scenario/guide';
+import { classes } from '../../../ui/classes';
+import { stepTitles } from '../../state/beats/line';
+import { useInvitation } from '../../state/beats/store';
+import { awaitsGuess, useGuide } from '../../state/guide';
+import { codeFailure } from '../../features/narration/code-failure';
+import { useHeldLine } from '../../features/narration/held-line';
+import { textOf } from '../../features/narration/hold';
+import { withKeyNames } from '../../features/narration/key-names';
+import { useLab } from '../../state/run/store';
+import { newPartOf } from './script';
+import styles from './stage.module.css';
+import { useTalk } from './talk-store';
+
+interface Said {
+  main: ReactNode;
+  /** The length of the main words, which decides their size. */
+  letters: number;
+  below?: ReactNode;
+}
+
+/** The caption of the stop. Without a guide, and beside it, the line speaks. */
+export function Caption() {
+  const { guide, index, phase, right } = useGuide();
+  const isMoving = useTalk((talk) => talk.isMoving);
+  const newPart = useTalk(newPartOf);
+  const part = newPart !== '' && <b>{newPart}</b>;
+  const told = useHeldLine(({ held }) => held?.told);
+  const isSecret = useGuide(awaitsGuess) && told?.rule === 'promise';
+  const title = useLab(({ lab }) => lab?.scenario.title);
+  const invitation = useInvitation()?.is ?? title;
+  const failure = useLab(codeFailure);
+  const step = useLab((state) => state.step);
+  const stop = phase === 'astray' ? undefined : guide?.stops[index];
+  const said = (): Said => {
+    if (stop && phase === 'playing') return onTheWay(stop, told && !isSecret ? textOf(told) : '');
+    // At a stop its caption stands until the speaker takes a step.
+    if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
+    if (!stop && failure && (!told || told.rule === 'promise')) return plain(failure);
+    if (!stop)
+      return told ? { ...plain(textOf(told)), main: <Marked {...told} /> } : plain(invitation ?? '', part);
+    const asked = stop.run ? undefined : guide?.stops[index - 1]?.question;
+    const answers = (right[index - 1] ?? []).map((i) => asked?.answers[i]?.text);
+    const verdict = asked && answers.length > 0 && (
+      <>
+        {asked.asks} <b>{answers.join(' · ')}</b>
+      </>
+    );
+    return plain(stop.caption, asking(stop) ?? (part || verdict));
+  };
+  return <Words {...said()} isMoving={isMoving} />;
+}
+
+function plain(main: string, below?: ReactNode): Said {
+  return { main, letters: main.length, below };
+}
+
+function asking({ question }: Stop): ReactNode {
+  return (
+    question && (
+      <>
+        <b>{question.asks}</b> {question.answers.map(({ text }) => text).join(' · ')}
+      </>
+    )
+  );
+}
+
+/** The caption of the stop that the run has left would not be true any more. */
+function onTheWay(stop: Stop, told: string): Said {
+  const below = asking(stop);
+  if (stop.task) return plain(stop.task.says, below ?? told);
+  return plain((!below && told) || 'The run goes on. Watch what follows.', below);
+}
+
+/** So many letters fit two lines. */
+const LETTERS = { large: 88, middle: 118 };
+
+/** While one run gives way to another, the old words stay. */
+const Words = memo(
+  function Words({ main, letters, below }: Said & { isMoving: boolean }) {
+    const size = below || letters > LETTERS.middle ? styles.long : letters > LETTERS.large && styles.middle;
+    return (
+      <div className={styles.caption}>
+        <h1 className={classes(size)}>{main}</h1>
+        {Boolean(below) && <p>{below}</p>}
+      </div>
+    );
+  },
+  (_, { isMoving }) => isMoving,
+);
+
+/** The line with its numbers in their colours. Keys have the names that the picture gives them. */
+function Marked({ parts }: Told) {
+  const keys = useLab(({ lab }) => lab?.names?.keys);
+  return parts.map(({ text, mark }, i) => (
+    <span key={i} data-mark={mark}>
+      {withKeyNames(text, keys)}
+    </span>
+  ));
+}
+
+/** The last screen: the lab's name, and how its beats have ended. */
+export function End() {
+  const { beats, guide, outcomes } = useTalk();
+  const keys = useLab(({ lab }) => lab?.names?.keys);
+  const entry = useLab(({ labId }) => labEntries.find(({ id }) => id === labId));
+  const told = (beats ? stepTitles(beats) : []).flatMap((title, i) => {
+    return outcomes[i] === undefined ? [] : { title, outcome: outcomes[i] };
+  });
+  return (
+    <div className={styles.end}>
+      <h1>{beats ? `${entry?.title ?? ''}, in short` : guide?.title}</h1>
+      {told.length === 0 ? (
+        <p>{entry?.summary}</p>
+      ) : (
+        <dl>
+          {told.map(({ title, outcome }) => (
+            <Fragment key={title}>
+              <dt>{title}</dt>
+              <dd>{withKeyNames(outcome, keys)}</dd>
+            </Fragment>
+          ))}
+        </dl>
+      )}
+    </div>
+  );
+}

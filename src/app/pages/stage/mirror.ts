@@ -1,0 +1,72 @@
+/** Shows the stage in another window. It copies what is drawn, so there is no second run and no network. */
+import { controller } from '../../state/run/controller';
+
+const EVERY_MS = 125;
+
+/** Gives an empty document the styles and the theme of this page. */
+export function copyStyles(to: Document): void {
+  const style = to.createElement('style');
+  style.textContent = [...document.styleSheets]
+    .flatMap(({ cssRules, href }) =>
+      [...cssRules].map((rule) =>
+        rule instanceof CSSFontFaceRule
+          ? rule.cssText.replace(/url\("(.*?)"\)/g, (_, path: string) => {
+              return `url("${new URL(path, href ?? document.baseURI).href}")`;
+            })
+          : rule.cssText,
+      ),
+    )
+    .join('\n');
+  to.head.replaceChildren(style);
+  to.documentElement.dataset.theme = document.documentElement.dataset.theme;
+}
+
+function copyOf(stage: HTMLElement, to: Document): HTMLElement {
+  const copy = to.importNode(stage, true);
+  const canvases = copy.querySelectorAll('canvas');
+  stage.querySelectorAll('canvas').forEach((canvas, i) => {
+    if (canvas.width > 0 && canvas.height > 0) canvases[i]?.getContext('2d')?.drawImage(canvas, 0, 0);
+  });
+  copy.querySelector('[aria-label="Controls"]')?.remove();
+  return copy;
+}
+
+/**
+ * Keeps a copy of the stage in a frame. The frame has the size of the stage's window, and is scaled to its parent.
+ * @returns a function that ends this
+ */
+export function mirror(stage: HTMLElement, frame: HTMLIFrameElement): () => void {
+  // Canvases are painted a moment after the elements change, and tell nobody.
+  let due = 0;
+  const wake = (): void => {
+    due = 8;
+  };
+  const observer = new MutationObserver(wake);
+  observer.observe(stage, { subtree: true, childList: true, attributes: true, characterData: true });
+  const end = controller.frames.subscribe(wake);
+  let styled = '';
+  const draw = (): void => {
+    const [to, room] = [frame.contentDocument, frame.parentElement];
+    if (!to || !room) return;
+    const scale = Math.min(room.clientWidth / innerWidth, room.clientHeight / innerHeight);
+    frame.style.cssText = `width: ${innerWidth}px; height: ${innerHeight}px; scale: ${scale}`;
+    const styles = `${document.styleSheets.length} ${document.documentElement.dataset.theme ?? ''}`;
+    // Some browsers replace the first document of a frame.
+    if (styles !== styled || !to.head.firstChild) {
+      copyStyles(to);
+      to.head.firstChild?.appendChild(to.createTextNode('* { animation: none !important }'));
+      styled = styles;
+      wake();
+    }
+    if (due-- > 0) to.body.replaceChildren(copyOf(stage, to));
+  };
+  // The timer ends with the window of the frame.
+  const host = frame.ownerDocument.defaultView;
+  const timer = host?.setInterval(draw, EVERY_MS);
+  draw();
+  return () => {
+    host?.clearInterval(timer);
+    observer.disconnect();
+    end();
+  };
+}

@@ -1,0 +1,91 @@
+/** What the stage and the speaker's window say about the stops of a talk. Pure. */
+import { labEntries } from '../../../labs/index';
+import { beatsOf, type Beat } from '../../../scenario/beats';
+import type { Stop } from '../../../scenario/guide';
+import { stepTitles } from '../../state/beats/line';
+import { BEFORE, isOver, stopOf, type Phase, type Talk } from './talk-store';
+
+function guideStop({ stops, guide }: Talk, at: number): Stop | undefined {
+  const stop = stops[at];
+  return stop?.part === 'guide' ? guide?.stops[stop.index] : undefined;
+}
+
+function beatAt({ stops, beats }: Talk, at: number): Beat | undefined {
+  const stop = stops[at];
+  return stop?.part === 'beat' && beats ? beatsOf(beats)[stop.index] : undefined;
+}
+
+function bare(sentence: string): string {
+  return sentence.replace(/\.$/, '');
+}
+
+/** The part of the talk in a word or two: `Cure`. A guide that is the whole talk needs none. */
+export function partOf({ stops, beats, guide }: Talk, at: number): string {
+  const stop = stops[at];
+  if (!stop || !beats) return '';
+  if (stop.part === 'guide') return guide?.id === 'tour' ? 'Tour' : '';
+  return stop.part === 'opening' ? 'Opening' : (stepTitles(beats)[stop.index] ?? '');
+}
+
+/** What the first stop of the second part says about that part; empty at all other stops. */
+export function newPartOf(talk: Talk): string {
+  const stop = stopOf(talk);
+  if (talk.at === 0 || stop?.index !== 0 || stop.part === 'beat') return '';
+  return `Part 2, in a new run: ${stop.part === 'guide' ? (talk.guide?.title ?? '') : 'the lab in three short scenes'}`;
+}
+
+/** A stop in one line. */
+export function titleOf(talk: Talk, at: number): string {
+  if (at === BEFORE) return 'PageDown starts the talk.';
+  if (at === talk.stops.length) return 'The talk is over.';
+  const beat = beatAt(talk, at);
+  if (beat) return `${partOf(talk, at)}: ${beat.button}`;
+  return guideStop(talk, at)?.caption ?? 'Opening: the system before any trouble';
+}
+
+/** The violet words at the foot of the stage: what the next press does, or else what was done last. */
+export function deedOf(talk: Talk, phase: Phase): string {
+  const { at, stops } = talk;
+  if (at === BEFORE) return 'Press PageDown or → to start the talk';
+  if (isOver(talk)) return 'PageUp goes back · Esc leaves';
+  if (phase === 'astray') return 'Home leads back to this stop';
+  if (phase === 'playing') return 'Playing… PageDown skips ahead';
+  const [stop, beat] = [guideStop(talk, at), beatAt(talk, at + 1)];
+  if (stop?.task) return `Next: ${bare(stop.task.says)}`;
+  if (beat) return `Next: ${beat.button}`;
+  if (at + 1 === stops.length) return 'Last stop';
+  if (!stop || !guideStop(talk, at + 1)) return 'Next: part 2, in a new run';
+  const done = stop.run ? undefined : guideStop(talk, at - 1)?.task;
+  return done ? `Done: ${bare(done.says)}` : '';
+}
+
+/** The same for the speaker, who is told of every press. */
+export function pressOf(talk: Talk, phase: Phase): string {
+  const { at, stops } = talk;
+  if (at === BEFORE || isOver(talk) || phase !== 'standing') return deedOf(talk, phase);
+  if (at + 1 === stops.length) return 'This is the last stop. PageDown shows the end.';
+  const does = guideStop(talk, at)?.task?.says ?? beatAt(talk, at + 1)?.button;
+  if (does !== undefined) return `PageDown does this: ${does}`;
+  const isSameRun = guideStop(talk, at) && guideStop(talk, at + 1) && !guideStop(talk, at + 1)?.run;
+  return isSameRun ? 'PageDown plays on to the next stop.' : 'PageDown begins a new run.';
+}
+
+const BEAT_NOTES: Readonly<Record<Beat['claim'], string>> = {
+  harms: 'This is the problem. Let the room watch, and then read the sentence aloud.',
+  cures: 'The same moment and the same trouble again. Compare it with the stop before.',
+  costs: 'No cure is free. This is what it costs, or how it goes wrong.',
+  remains: 'This is a trouble against which the cure does nothing.',
+  goesOn: 'The protocol is made for this fault. Let the room watch how it goes on.',
+  stops: 'The same moment, with more faults than the protocol can bear. It stops, and stays safe.',
+  isUnsafe: 'The same moment, with one rule taken away. This shows why the rule is needed.',
+};
+
+export function notesOf(talk: Talk, labId: string): string {
+  const [stop, beat] = [guideStop(talk, talk.at), beatAt(talk, talk.at)];
+  if (stop) return stop.notes ?? stop.text ?? '';
+  if (beat) return beat.words?.notes ?? BEAT_NOTES[beat.claim];
+  if (isOver(talk)) return 'For questions, PageUp or a click on a dot of the stage goes back to a stop.';
+  if (!stopOf(talk))
+    return 'PageDown plays to the next stop, and a second press jumps there. PageUp goes back. B blanks the screen. A click on a node can break it, and Home then leads back. These keys work in both windows.';
+  return talk.beats?.notes ?? labEntries.find(({ id }) => id === labId)?.summary ?? '';
+}

@@ -1,0 +1,144 @@
+import { useEffect, useRef, useState, type RefObject } from 'react';
+import { createPortal } from 'react-dom';
+import { Button } from '../../../ui/button';
+import { useGuide } from '../../state/guide';
+import { notify, useLab } from '../../state/run/store';
+import { copyStyles, mirror } from './mirror';
+import { NextButton } from './progress';
+import { listenToRemote } from './remote';
+import { notesOf, pressOf, titleOf } from './script';
+import styles from './speaker-notes.module.css';
+import { useOnStage } from '../../state/stage';
+import { goBack } from './talk';
+import { BEFORE, isOver, usePhase, useTalk } from './talk-store';
+
+interface OfStage {
+  stage: RefObject<HTMLElement | null>;
+}
+
+function openWindow(): Window | null {
+  const opened = window.open('', '_blank', 'popup,width=1120,height=680');
+  if (!opened) {
+    notify('The browser blocked the window with the notes. Allow pop-ups for this page.', 'warn');
+    return null;
+  }
+  copyStyles(opened.document);
+  opened.document.title = 'Speaker’s notes · Faultline';
+  return opened;
+}
+
+/** The button for the speaker's window, and that window. The remote works in both windows. */
+export function SpeakerNotes({ stage }: OfStage) {
+  const [second, setSecond] = useState<Window | null>(null);
+  useEffect(() => {
+    if (!second) return;
+    const end = listenToRemote(second);
+    const close = (): void => {
+      second.close();
+    };
+    window.addEventListener('pagehide', close);
+    return () => {
+      window.removeEventListener('pagehide', close);
+      end();
+      close();
+    };
+  }, [second]);
+  return (
+    <>
+      <Button
+        onClick={() => {
+          setSecond(openWindow());
+        }}
+      >
+        Speaker’s notes
+      </Button>
+      {second && !second.closed && createPortal(<Notes stage={stage} />, second.document.body)}
+    </>
+  );
+}
+
+function Notes({ stage }: OfStage) {
+  const [talk, phase] = [useTalk(), usePhase()];
+  const { at, stops } = talk;
+  const labId = useLab((state) => state.labId);
+  const isBlank = useOnStage((state) => state.isBlank);
+  const question = useGuide(({ guide, index }) => guide?.stops[index]?.question);
+  const place = isOver(talk) ? 'The end' : `Stop ${at + 1} of ${stops.length}`;
+  return (
+    <main className={styles.notes}>
+      <header>
+        <span>
+          {at === BEFORE ? `${stops.length} stops` : place}
+          {phase === 'playing' && ' · playing'}
+          {isBlank && ' · the screen is blank'}
+        </span>
+        <Clock />
+      </header>
+      <Screen stage={stage} />
+      <section aria-label="Notes">
+        <h1>{titleOf(talk, at)}</h1>
+        {question && !isOver(talk) && (
+          <div className={styles.question}>
+            <b>Ask: {question.asks}</b>
+            <ul>
+              {question.answers.map(({ text }, i) => (
+                <li key={i}>{text}</li>
+              ))}
+            </ul>
+          </div>
+        )}
+        <p>{notesOf(talk, labId)}</p>
+      </section>
+      <footer>
+        <div>
+          <p className={styles.press}>{pressOf(talk, phase)}</p>
+          {at + 1 < stops.length && <p>Next: {titleOf(talk, at + 1)}</p>}
+        </div>
+        <Button refusal={at <= 0 ? 'No stop lies before this one.' : null} onClick={() => void goBack()}>
+          Back
+        </Button>
+        <NextButton />
+      </footer>
+    </main>
+  );
+}
+
+/** What the hall sees. */
+function Screen({ stage }: OfStage) {
+  const frame = useRef<HTMLIFrameElement>(null);
+  useEffect(
+    () => (stage.current && frame.current ? mirror(stage.current, frame.current) : undefined),
+    [stage],
+  );
+  return (
+    <div className={styles.screen}>
+      <iframe ref={frame} title="The stage" inert />
+    </div>
+  );
+}
+
+function Clock() {
+  const [fromMs, setFromMs] = useState(Date.now);
+  const [nowMs, setNowMs] = useState(fromMs);
+  useEffect(() => {
+    const timer = setInterval(() => {
+      setNowMs(Date.now());
+    }, 500);
+    return () => {
+      clearInterval(timer);
+    };
+  }, []);
+  const sec = Math.floor((nowMs - fromMs) / 1000);
+  return (
+    <span>
+      <b role="timer">{`${Math.floor(sec / 60)}:${String(sec % 60).padStart(2, '0')}`}</b>{' '}
+      <Button
+        onClick={() => {
+          setFromMs(nowMs);
+        }}
+      >
+        Reset
+      </Button>
+    </span>
+  );
+}

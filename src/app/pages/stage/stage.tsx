@@ -1,0 +1,128 @@
+import { useEffect, useRef, useState, type RefObject } from 'react';
+import { Button } from '../../../ui/button';
+import { classes } from '../../../ui/classes';
+import { ActionButtons } from '../../diagram/canvas/action-buttons';
+import { useBarPlace } from '../../diagram/canvas/bar-place';
+import { GuideChart } from '../../features/guide/guide-chart';
+import { lookOf, useGuide } from '../../state/guide';
+import { followLine } from '../../features/narration/held-line';
+import { useLab } from '../../state/run/store';
+import { isInLab } from '../../features/share/title';
+import { Notices } from '../shell/notices';
+import { StoryChart } from '../../charts/story-chart/story-chart';
+import { BarePicture } from '../../views/bare-picture';
+import { WhySection } from '../../features/why/why-section';
+import { Caption, End } from './caption';
+import { NextButton, Progress } from './progress';
+import { listenToRemote } from './remote';
+import { SpeakerNotes } from './speaker-notes';
+import styles from './stage.module.css';
+import { leaveStage, useOnStage } from '../../state/stage';
+import { followTalk } from './talk';
+import { isOver, useTalk } from './talk-store';
+import { usePrepared } from './use-prepared';
+
+/** The lab for the last row of a hall: the picture, a caption, and the stops as dots. */
+export function Stage() {
+  const stage = useRef<HTMLElement>(null);
+  useEffect(() => listenToRemote(window), []);
+  useEffect(followLine, []);
+  useEffect(followTalk, []);
+  const chart = useGuide((state) => (state.phase === 'standing' ? lookOf(state)?.chart : undefined));
+  const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
+  const isPrepared = usePrepared();
+  const hasStops = useTalk(({ stops }) => stops.length > 0);
+  const hasEnded = useTalk(isOver);
+  const isBlank = useOnStage(({ isBlank }) => isBlank);
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const selection = useLab((state) => state.selection);
+  return (
+    <main
+      tabIndex={-1}
+      data-takes-focus
+      ref={stage}
+      className={styles.stage}
+      aria-label="Stage"
+      aria-busy={!isPrepared}
+    >
+      {hasEnded ? (
+        <End />
+      ) : (
+        <>
+          <BarePicture
+            stop={stop}
+            below={<StoryChart isBare />}
+            instead={
+              chart === undefined ? null : (
+                <div className={styles.chart}>
+                  <GuideChart id={chart} />
+                </div>
+              )
+            }
+          />
+          {isPrepared ? (
+            <Caption />
+          ) : (
+            <div className={styles.caption}>
+              <h1 className={styles.long}>Loading… After this, the talk needs no network.</h1>
+            </div>
+          )}
+        </>
+      )}
+      <footer className={styles.foot}>
+        {isPrepared && hasStops && <Progress />}
+        {!isAtThing && selection && selection.kind !== 'message' && (
+          <div className={styles.actions}>
+            <ActionButtons about={selection} />
+          </div>
+        )}
+      </footer>
+      <Controls stage={stage} />
+      <div className={styles.why}>
+        <WhySection />
+      </div>
+      {isBlank && <div className={styles.blank} role="img" aria-label="Blank screen" />}
+    </main>
+  );
+}
+
+/** The controls fade after this time without a move of the pointer. */
+const SHOWN_MS = 5_000;
+
+function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
+  const isOwn = !useLab(isInLab);
+  const hasTalk = useTalk(({ stops }) => stops.length > 0) || !isOwn;
+  const [isShown, setShown] = useState(true);
+  useEffect(() => {
+    let timer = setTimeout(setShown, SHOWN_MS, false);
+    const show = (): void => {
+      setShown(true);
+      clearTimeout(timer);
+      timer = setTimeout(setShown, SHOWN_MS, false);
+    };
+    window.addEventListener('pointermove', show);
+    // Whoever has the remote in hand needs no buttons in front of the picture.
+    const end = useTalk.subscribe(({ at }, before) => {
+      if (at !== before.at && !document.querySelector('[aria-label="Controls"]:hover')) setShown(false);
+    });
+    return () => {
+      end();
+      clearTimeout(timer);
+      window.removeEventListener('pointermove', show);
+    };
+  }, []);
+  return (
+    <div className={classes(styles.controls, !isShown && styles.faded)} role="group" aria-label="Controls">
+      <Notices />
+      <span>
+        {hasTalk
+          ? 'PageDown: next · PageUp: back · N: one step · Home: this stop again'
+          : 'Click a part to break it · K: play or pause'}{' '}
+        · B: blank
+      </span>
+      {hasTalk && <NextButton />}
+      <SpeakerNotes stage={stage} />
+      <Button onClick={leaveStage}>Leave the stage</Button>
+    </div>
+  );
+}

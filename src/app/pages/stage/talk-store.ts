@@ -1,0 +1,61 @@
+/** The talk on the stage, and how far the speaker has come in it. */
+import { create } from 'zustand';
+import type { Beats } from '../../../scenario/beats';
+import type { Guide } from '../../../scenario/guide';
+import { beatOn, isCalm } from '../../state/beats/store';
+import { useGuide, type GuideState } from '../../state/guide';
+import { useLab, type LabState } from '../../state/run/store';
+import type { TalkStop } from './stops';
+
+export const BEFORE = -1;
+
+export interface Talk {
+  beats: Beats | null;
+  guide: Guide | null;
+  stops: readonly TalkStop[];
+  /** The index of the stop. It is `BEFORE` until the talk starts, and the number of stops at its end. */
+  at: number;
+  /** A press of the remote is being carried out. */
+  isMoving: boolean;
+  /** The sentences with which the beats have ended, by their index. */
+  outcomes: Readonly<Partial<Record<number, string>>>;
+}
+
+export const NO_TALK: Talk = {
+  beats: null,
+  guide: null,
+  stops: [],
+  at: BEFORE,
+  isMoving: false,
+  outcomes: {},
+};
+
+export const useTalk = create<Talk>(() => NO_TALK);
+
+export function stopOf({ stops, at }: Talk): TalkStop | undefined {
+  return stops[at];
+}
+
+export function isOver({ stops, at }: Talk): boolean {
+  return at === stops.length;
+}
+
+export type Phase = GuideState['phase'];
+
+function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): Phase {
+  if (!stop) return 'standing';
+  if (stop.part === 'guide') return ofGuide;
+  if (stop.part === 'opening') return isCalm(state) ? 'standing' : 'astray';
+  const staged = beatOn(state);
+  if (staged?.index !== stop.index || state.position.us > staged.toldUs) return 'astray';
+  return state.position.us < staged.toldUs ? 'playing' : 'standing';
+}
+
+export function phaseNow(): Phase {
+  return phaseOf(stopOf(useTalk.getState()), useGuide.getState().phase, useLab.getState());
+}
+
+export function usePhase(): Phase {
+  const [stop, ofGuide] = [useTalk(stopOf), useGuide(({ phase }) => phase)];
+  return useLab((state) => phaseOf(stop, ofGuide, state));
+}

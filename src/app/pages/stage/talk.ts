@@ -1,0 +1,167 @@
+/** Leads the run on screen through the stops of the talk. */
+import { guideIds, loadGuide } from '../../../labs/guides';
+import type { Guide } from '../../../scenario/guide';
+import { beatLine } from '../../state/beats/line';
+import { openBeat } from '../../features/beats/player';
+import { beatOn, useBeats } from '../../state/beats/store';
+import { goToStop, leaveGuide, nextStop, startGuide } from '../../features/guide/player';
+import { useGuide } from '../../state/guide';
+import { textOf } from '../../features/narration/hold';
+import { loadOrSay } from '../../state/loading/on-demand';
+import { controller } from '../../state/run/controller';
+import { startOf } from '../../state/run/place';
+import { useLab } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import { setOpenViews } from '../../state/open-views';
+import { placeOf, stopsOf } from './stops';
+import { BEFORE, isOver, NO_TALK, phaseNow, stopOf, useTalk } from './talk-store';
+
+/** Moves run one after the other, however fast a remote is pressed. */
+let turn: Promise<void> = Promise.resolve();
+let moves = 0;
+
+/** A press so soon after the run has reached a stop by itself was meant to skip the way there. */
+const LATE_MS = 500;
+let isOnTheWay = false;
+let arrivedMs = -Infinity;
+
+function noteArrival(): void {
+  if (moves > 0) return;
+  const phase = phaseNow();
+  if (isOnTheWay && phase === 'standing') arrivedMs = performance.now();
+  isOnTheWay = phase === 'playing' && (isOnTheWay || controller.playing);
+}
+
+export function inTurn(move: () => void | Promise<void>): Promise<void> {
+  moves++;
+  isOnTheWay = false;
+  useTalk.setState({ isMoving: true });
+  const moved = turn.then(move).finally(() => {
+    follow();
+    useTalk.setState({ isMoving: --moves > 0 });
+  });
+  turn = moved.catch(() => undefined);
+  return moved;
+}
+
+/** The lab's talk, or else its tour. */
+let ownGuide: Guide | null = null;
+
+/** Finds the stops of the open lab. A guide or a beat that is on screen already is the place in them. */
+export function planTalk(): Promise<void> {
+  return inTurn(async () => {
+    const { labId } = useLab.getState();
+    const loading = loadGuide(labId, guideIds(labId).at(-1) ?? '');
+    const again = (): void => void planTalk();
+    ownGuide = loading && (await loadOrSay('The guide', () => loading, again));
+    plan(useGuide.getState().guide ?? ownGuide);
+  });
+}
+
+/** A guide that the address or the speaker has chosen is the whole talk. */
+function plan(guide: Guide | null): void {
+  const beats = guide === ownGuide ? useBeats.getState().beats : null;
+  const stops = stopsOf(beats, guide);
+  const at = placeOf(stops, 'beat', beatOn(useLab.getState())?.index ?? BEFORE);
+  useTalk.setState({ beats, guide, stops, at, outcomes: {} });
+}
+
+/** A guide reaches its stops by itself, and other keys than those of the remote open and close guides. */
+function follow(): void {
+  const [{ guide, index }, talk] = [useGuide.getState(), useTalk.getState()];
+  if (talk.stops.length === 0 || (guide === talk.guide && isOver(talk))) return;
+  if (guide ? guide !== talk.guide : stopOf(talk)?.part === 'guide') plan(guide ?? ownGuide);
+  if (guide) useTalk.setState(({ stops }) => ({ at: placeOf(stops, 'guide', index) }));
+}
+
+/** @returns a function that ends the talk */
+export function followTalk(): () => void {
+  const end = useGuide.subscribe(() => {
+    if (moves === 0) follow();
+    noteArrival();
+  });
+  const endOfRun = useLab.subscribe(noteArrival);
+  return () => {
+    end();
+    endOfRun();
+    useTalk.setState(NO_TALK);
+  };
+}
+
+/** @param plays a beat is played from its press; otherwise it stands where it is told */
+async function open(at: number, plays = false): Promise<void> {
+  const { stops, guide } = useTalk.getState();
+  const [stop, { home }] = [stops[at], useShare.getState()];
+  if (!stop || !home) return;
+  if (stop.part === 'guide' && guide) {
+    await (useGuide.getState().guide === guide ? goToStop(stop.index) : startGuide(guide, stop.index));
+  } else {
+    leaveGuide();
+    const { beats } = useBeats.getState();
+    const isOpen = await (stop.part === 'beat'
+      ? openBeat(stop.index, plays)
+      : controller.openInstead('go to the opening', startOf(home.lab, beats?.opening ?? {})));
+    if (!isOpen) return;
+    useBeats.setState({ isOffered: true });
+    useLab.setState({ lab: home.lab, selection: null, step: null });
+    useShare.setState({ arrival: null, offer: null });
+    controller.setSpeed(home.lab.scenario.pace);
+    setOpenViews(home.id, []);
+    noteOutcome();
+  }
+  useTalk.setState({ at });
+}
+
+async function skipBeat(): Promise<void> {
+  const staged = beatOn(useLab.getState());
+  controller.pause();
+  if (staged) await controller.runUntil(staged.toldUs);
+  controller.refresh();
+}
+
+function noteOutcome(): void {
+  const [{ beats, outcomes }, staged] = [useTalk.getState(), beatOn(useLab.getState())];
+  const told = beats && staged && beatLine(beats, staged, staged.toldUs);
+  if (told) useTalk.setState({ outcomes: { ...outcomes, [staged.index]: textOf(told) } });
+}
+
+/** Stands at a stop, wherever the run is. */
+export function standAt(at: number): Promise<void> {
+  return inTurn(() => open(at));
+}
+
+/** Plays on to the next stop. On the way there, it jumps there. */
+export function goOn(): Promise<void> {
+  if (performance.now() - arrivedMs < LATE_MS) return turn;
+  return inTurn(async () => {
+    const talk = useTalk.getState();
+    const [stop, next] = [stopOf(talk), talk.stops[talk.at + 1]];
+    if (stop?.part === 'guide' && next?.part === 'guide') await nextStop();
+    else if (stop?.part === 'beat' && phaseNow() === 'playing') await skipBeat();
+    else if (next) await open(talk.at + 1, true);
+    else if (stop) {
+      controller.pause();
+      useTalk.setState({ at: talk.stops.length });
+    }
+  });
+}
+
+/** Stands at the last stop that the run has left. */
+export function goBack(): Promise<void> {
+  return inTurn(async () => {
+    const talk = useTalk.getState();
+    const phase = phaseNow();
+    // A beat is the place from its press on. A guide is on its way from the stop that it has left.
+    const isLeft = phase === 'astray' || (phase === 'playing' && stopOf(talk)?.part === 'guide');
+    if (talk.at !== BEFORE) await open(Math.max(0, isLeft ? talk.at : talk.at - 1));
+  });
+}
+
+/** Goes to the start of this stop, and from there to the first stop. */
+export function goHome(): Promise<void> {
+  return inTurn(() => {
+    const [{ at }, phase] = [useTalk.getState(), phaseNow()];
+    if (at === BEFORE) return controller.seek(0);
+    return open(phase === 'standing' ? 0 : at, phase === 'playing');
+  });
+}

@@ -1,0 +1,44 @@
+import { useEffect, useState } from 'react';
+import { preloadLetters } from '../../diagram/canvas/letter/parts';
+import { Plot } from '../../charts/panel/lazy-plot';
+import { CardInside, Wires } from '../../diagram/inside/parts';
+import { loadDrawers } from '../../diagram/instruments/drawers';
+import { loadMenus } from '../../state/loading/menu-code';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import { useShare } from '../../state/share';
+import { VIEWS } from '../../views/views';
+import { planTalk } from './talk';
+
+/**
+ * Loads all that a talk can need, so that it goes on without a network.
+ * @returns whether the loading is over
+ */
+export function usePrepared(): boolean {
+  const isOpen = useShare(({ hasArrived }) => hasArrived);
+  const [isPrepared, setPrepared] = useState(false);
+  useEffect(() => {
+    if (!isOpen) return;
+    const { lab, opened } = useLab.getState();
+    loadMenus();
+    void Promise.allSettled([
+      controller.ask('prepare', {}),
+      planTalk(),
+      Plot.preload(),
+      preloadLetters(),
+      CardInside.preload(),
+      Wires.preload(),
+      loadDrawers('all'),
+      controller.look('insides', {
+        cards: opened?.nodes.filter(({ hasInside }) => hasInside).map(({ id }) => ({ id })) ?? [],
+        names: {},
+      }),
+      import('../../features/commands/palette'),
+      ...(lab?.views ?? []).map(async (id) => VIEWS[id]?.preload()),
+      document.fonts.load(`1em ${getComputedStyle(document.body).getPropertyValue('--mono')}`),
+    ]).then(() => {
+      setPrepared(true);
+    });
+  }, [isOpen]);
+  return isPrepared;
+}

@@ -1,4 +1,0 @@
-import { part } from '../loading/part';
-
-/** The list of labs is loaded when it is opened. */
-export const Sidebar = part('The list of labs', async () => (await import('./sidebar')).Sidebar);

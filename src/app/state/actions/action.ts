@@ -1,0 +1,36 @@
+/** What a menu, a button or the palette offers. */
+import type { Act } from '../../../protocol/messages';
+import { controller } from '../run/controller';
+
+export interface Action {
+  id: string;
+  title: string;
+  help?: string;
+  /** The text of the key that runs the action. */
+  shortcut?: string;
+  /** Other words by which a search finds the action. */
+  keywords?: readonly string[];
+  /** The reason why the action is impossible now. */
+  refusal?: string | null;
+  run: () => void;
+}
+
+/** A group of actions with a heading. */
+export interface ActionGroup {
+  title: string;
+  actions: Action[];
+}
+
+/** The handler of a button that gives an input to the run. */
+export function act(action: string, target: string, ...args: Act['args']): () => void {
+  return () => void controller.act({ action, target, args });
+}
+
+/** A command as the palette shows it. */
+export interface Command extends Action {
+  group: string;
+  /** The target of the command, shown beside the title. */
+  context?: string;
+  /** Further words by which a search finds the command. */
+  keywords?: readonly string[];
+}

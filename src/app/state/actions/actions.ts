@@ -1,0 +1,208 @@
+/** All actions on a run. Menus, buttons, the command palette and keys use them. */
+import { labEntries } from '../../../labs/index';
+import type { Act, NodeDetails, ShownFace } from '../../../protocol/messages';
+import { CRASH_HELP, KILL_HELP } from '../down-words';
+import { controller } from '../run/controller';
+import { isSource } from '../run/nodes';
+import { healRefusal, openFaults } from '../run/open-clips';
+import { meddle } from '../run/steps';
+import { useLab } from '../run/store';
+import { useShare } from '../share';
+import { act, type Action, type ActionGroup } from './action';
+
+const US_PER_S = 1_000_000;
+const SPIKE_FACTOR = 10;
+const SPIKE_LASTS_US = 5 * US_PER_S;
+
+/** The faults of a node and the actions that end them. `details` adds the actions of the node's kind. */
+export function nodeActions(face: ShownFace, details: NodeDetails | null): ActionGroup[] {
+  const { id } = face;
+  const down = face.life === 'down' ? `${id} is down.` : null;
+  const faults: Action[] = [
+    face.life === 'down'
+      ? {
+          id: `restart ${id}`,
+          title: 'Restart',
+          shortcut: 'X',
+          keywords: [`start ${id}`],
+          run: act('restart', id),
+        }
+      : {
+          id: `crash ${id}`,
+          title: 'Crash',
+          help: CRASH_HELP,
+          shortcut: 'X',
+          keywords: [`stop ${id}`],
+          run: act('crash', id),
+        },
+    {
+      id: `kill ${id}`,
+      title: 'Kill the process',
+      help: KILL_HELP,
+      keywords: [`kill ${id}`],
+      refusal: down,
+      run: act('kill', id),
+    },
+    face.paused
+      ? { id: `resume ${id}`, title: 'Resume', run: act('resume', id) }
+      : { id: `pause ${id}`, title: 'Pause', refusal: down, run: act('pause', id) },
+    { id: `slow ${id}`, title: 'Slow ×5', refusal: down, run: act('slow', id, 5) },
+    {
+      id: `isolate ${id}`,
+      title: 'Cut off',
+      keywords: [`isolate ${id}`, `partition ${id}`],
+      refusal: face.isolated ? `${id} is cut off already.` : null,
+      run: act('isolate', id),
+    },
+    { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: down, run: act('skew', id, 500_000) },
+    { id: `drift ${id}`, title: 'Drift clock ×1.1', refusal: down, run: act('drift', id, 1.1) },
+  ];
+  const hurt = face.life === 'down' || openFaults(useLab.getState()).some(({ input }) => input.target === id);
+  faults.push({
+    id: `heal ${id}`,
+    title: `Heal ${id}`,
+    refusal: hurt ? null : `${id} has no fault to heal.`,
+    run: act('heal', id),
+  });
+  const offered = useLab.getState().opened?.nodes.find((node) => node.id === id)?.actions ?? [];
+  const known = details?.actions ?? offered.map((action) => ({ ...action, refusal: down }));
+  const own = known.map(({ name, title, help, refusal }): Action => ({
+    id: `do ${id} ${name}`,
+    title,
+    help,
+    refusal,
+    run: act('do', id, name),
+  }));
+  const groups: ActionGroup[] = [{ title: 'Faults', actions: faults }, ...zoneActions(id)];
+  if (own.length > 0) groups.unshift({ title: 'Actions', actions: own });
+  if (isSource(useLab.getState(), id)) groups.unshift({ title: 'Traffic', actions: trafficActions(id) });
+  const parts = partActions(id);
+  return parts.length > 0 ? [...groups, { title: 'As its own lab', actions: parts }] : groups;
+}
+
+/** The faults of the whole zone in which a node stands. */
+function zoneActions(id: string): ActionGroup[] {
+  const nodes = useLab.getState().opened?.nodes ?? [];
+  const zone = nodes.find((node) => node.id === id)?.zone;
+  if (zone === undefined) return [];
+  const others = [...new Set(nodes.flatMap((node) => (node.zone === zone ? [] : (node.zone ?? []))))];
+  const actions: Action[] = [
+    { id: `crash ${zone} of ${id}`, title: `Crash all of ${zone}`, run: act('crash', zone) },
+    {
+      id: `partition ${zone} of ${id}`,
+      title: `Cut ${zone} off from the other zones`,
+      refusal: others.length > 0 ? null : 'There is no other zone.',
+      run: act('partition', `${zone} | ${others.join(',')}`),
+    },
+  ];
+  return [{ title: 'Zone', actions }];
+}
+
+/** The labs that show a node of a whole system by itself. */
+function partActions(id: string): Action[] {
+  const { lab, opened } = useLab.getState();
+  const group = opened?.nodes.find((node) => node.id === id)?.group;
+  return (lab?.parts ?? [])
+    .filter(({ of }) => of === id || of === group)
+    .map((part) => ({
+      id: `part ${id} ${part.lab}`,
+      title: `Open in “${labEntries.find((entry) => entry.id === part.lab)?.title ?? part.lab}”`,
+      help: 'That lab starts with the settings of this part. A button leads back.',
+      run: () => void useShare.getState().openPart?.(part),
+    }));
+}
+
+/** Spikes and stops of a traffic source. */
+export function trafficActions(id: string): Action[] {
+  return [
+    {
+      id: `spike ${id}`,
+      title: `Spike ×${SPIKE_FACTOR} for 5 s`,
+      shortcut: 'S',
+      run: () =>
+        void controller.act({ action: 'spike', target: id, args: [SPIKE_FACTOR], lastsUs: SPIKE_LASTS_US }),
+    },
+    {
+      id: `double ${id}`,
+      title: 'Double the traffic for 20 s',
+      run: () => void controller.act({ action: 'spike', target: id, args: [2], lastsUs: 20 * US_PER_S }),
+    },
+    {
+      id: `stop ${id}`,
+      title: 'Stop the traffic for 5 s',
+      run: () => void controller.act({ action: 'spike', target: id, args: [0], lastsUs: SPIKE_LASTS_US }),
+    },
+  ];
+}
+
+/** The faults of a link and the actions that end them. */
+export function linkActions(from: string, to: string): ActionGroup[] {
+  const state = useLab.getState();
+  const both = state.opened?.links.some((link) => link.from === to && link.to === from) === true;
+  const target = both ? `${from}<->${to}` : `${from}->${to}`;
+  const names = new Set([target, `${to}<->${from}`, `${from}->${to}`, `${to}->${from}`]);
+  const hurt = openFaults(state).some(({ input }) => names.has(input.target));
+  const actions: Action[] = [
+    { id: `cut ${target}`, title: both ? 'Cut both ways' : 'Cut', run: act('cut', target) },
+    { id: `latency ${target}`, title: 'Add 200 ms', run: act('latency', target, 200_000) },
+    { id: `loss ${target}`, title: 'Lose 20 %', run: act('loss', target, 0.2) },
+    { id: `duplicate ${target}`, title: 'Duplicate 20 %', run: act('duplicate', target, 0.2) },
+    { id: `reorder ${target}`, title: 'Reorder 30 %', run: act('reorder', target, 0.3) },
+    {
+      id: `restore ${target}`,
+      title: 'Restore',
+      refusal: hurt ? null : 'This link has no fault of its own.',
+      run: act('restore', target),
+    },
+  ];
+  if (both) {
+    actions.splice(
+      1,
+      0,
+      { id: `cut ${from}->${to}`, title: `Cut ${from} → ${to} only`, run: act('cut', `${from}->${to}`) },
+      { id: `cut ${to}->${from}`, title: `Cut ${to} → ${from} only`, run: act('cut', `${to}->${from}`) },
+    );
+  }
+  return [{ title: `${from} ${both ? '↔' : '→'} ${to}`, actions }];
+}
+
+/** The actions on a message in flight. */
+export function messageActions(from: string, to: string, number: number): ActionGroup[] {
+  const target = `${from}->${to}#${number}`;
+  const on = (action: string, title: string, help: string, ...args: Act['args']): Action => ({
+    id: `${action} ${target}`,
+    title,
+    help,
+    run: () => void meddle({ action, target, args }),
+  });
+  const actions = [
+    on('drop', 'Drop', 'It never arrives.'),
+    on('delay', 'Delay', 'It arrives 200 ms later.', 200_000),
+    on('copy', 'Duplicate', 'It arrives twice.'),
+    on('deliver', 'Deliver now', 'It arrives at once.'),
+  ];
+  return [{ title: `Message from ${from} to ${to}`, actions }];
+}
+
+/** Ends every open fault. */
+export function healEverything(): Action {
+  return {
+    id: 'heal',
+    title: 'Heal everything',
+    shortcut: 'H',
+    refusal: healRefusal(useLab.getState()),
+    run: act('heal', ''),
+  };
+}
+
+/** Splits the network into two sides. */
+export function partition(a: readonly string[], b: readonly string[]): void {
+  void controller.act({ action: 'partition', target: `${a.join(',')} | ${b.join(',')}`, args: [] });
+}
+
+/** Crashes a node, or restarts it if it is down. */
+export function toggleCrash(id: string): void {
+  const face = useLab.getState().faces[id];
+  if (!face) return;
+  act(face.life === 'down' ? 'restart' : 'crash', id)();
+}

@@ -1,0 +1,26 @@
+import { beatsOf } from '../../../scenario/beats';
+import { NONE, useLab } from '../run/store';
+import { troubleOf } from './line';
+import { beatOn, beatsFor } from './store';
+
+/** Ids of the nodes and groups that the beat on screen is about. */
+export function useBeatAbout(): readonly string[] {
+  return useLab((state) => {
+    const [beats, staged] = [beatsFor(state), beatOn(state)];
+    return (beats && staged && beatsOf(beats)[staged.index]?.words?.about) ?? NONE;
+  });
+}
+
+/** The trouble of the beat on screen in a few words, once it has hit one of these nodes and nothing else; or empty. */
+export function useBeatTrouble(ids: readonly string[]): string {
+  return useLab((state) => {
+    const [beats, staged] = [beatsFor(state), beatOn(state)];
+    if (!beats || !staged || state.position.us < staged.now.atUs) return '';
+    const { inputs } = staged.now;
+    const isHit = inputs.length > 0 && inputs.every(({ target }) => ids.includes(target.split('.')[0] ?? ''));
+    // A knob of the clients changes what all of them do, and hits none.
+    if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.faces[id]?.tally)) return '';
+    const isOver = inputs.every(({ untilUs }) => untilUs !== null && untilUs <= state.position.us);
+    return isHit ? `${isOver ? 'earlier: ' : ''}${troubleOf(beats, staged)}` : '';
+  });
+}

@@ -1,0 +1,99 @@
+/**
+ * The open dialog: the command palette, the list of keys, the sides of a partition, *Find a failure*, sharing, the
+ * kept runs, or a film.
+ */
+import { create } from 'zustand';
+import { controller } from './run/controller';
+import { useLab } from './run/store';
+
+interface Dialogs {
+  open:
+    | 'palette'
+    | 'help'
+    | 'sides'
+    | 'trouble'
+    | 'share'
+    | 'kept'
+    | 'film'
+    | 'guide'
+    | 'report'
+    | 'rescue'
+    | 'challenge'
+    | null;
+  /** The run continues when the dialog is closed. */
+  resume: boolean;
+  /** The outcome that is selected when *Find a failure* opens; null selects the first one. */
+  outcome: string | null;
+}
+
+export const useDialogs = create<Dialogs>(() => ({ open: null, resume: false, outcome: null }));
+
+export function openPalette(): void {
+  useDialogs.setState({ open: 'palette', resume: false });
+}
+
+/** Opens the list of keys. The run pauses, so that the user has time to read. */
+export function openHelp(): void {
+  controller.pause();
+  useDialogs.setState({ open: 'help', resume: false });
+}
+
+/** Opens the dialog for the sides of a partition. The run pauses, and continues afterwards if it ran before. */
+export function openSides(): void {
+  const resume = useLab.getState().life === 'running';
+  controller.pause();
+  useDialogs.setState({ open: 'sides', resume });
+}
+
+/** Opens *Find a failure*. The run pauses. It continues afterwards if it ran before and nothing was found. */
+export function openTrouble(outcome: string | null = null): void {
+  const resume = useLab.getState().life === 'running';
+  controller.pause();
+  useDialogs.setState({ open: 'trouble', resume, outcome });
+}
+
+/**
+ * Opens the list of kept runs. The run pauses. It continues afterwards if it ran before and no other run was opened.
+ */
+export function openKeptRuns(): void {
+  const resume = useLab.getState().life === 'running';
+  controller.pause();
+  useDialogs.setState({ open: 'kept', resume });
+}
+
+/** Opens *Break it for me*, or the point of no return. The run pauses meanwhile. */
+export function openBreaking(open: 'report' | 'rescue'): void {
+  const resume = useLab.getState().life === 'running';
+  controller.pause();
+  useDialogs.setState({ open, resume });
+}
+
+/** Opens the dialog for a film. The run pauses, so that its end stays where it is. */
+export function openFilm(): void {
+  controller.pause();
+  useDialogs.setState({ open: 'film', resume: false });
+}
+
+/**
+ * Opens the dialog for sharing a moment.
+ * @param resume whether the run continues when the dialog is closed
+ */
+export function openShareDialog(resume: boolean): void {
+  useDialogs.setState({ open: 'share', resume });
+}
+
+/** Opens the dialog that makes a guide. The run pauses. */
+export function openGuideMaker(): void {
+  controller.pause();
+  useDialogs.setState({ open: 'guide', resume: false });
+}
+
+export function openChallengeMaker(): void {
+  controller.pause();
+  useDialogs.setState({ open: 'challenge', resume: false });
+}
+
+export function closeDialogs(): void {
+  if (useDialogs.getState().resume) controller.play();
+  useDialogs.setState({ open: null, resume: false });
+}

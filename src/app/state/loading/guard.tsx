@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react';
+import { Boundary } from '../../../ui/boundary';
+import { Trouble } from './trouble';
+
+interface GuardProps {
+  /** The name of the part, as the subject of a sentence. */
+  what: string;
+  children: ReactNode;
+  /** The container of the sentence, for a part that brings its own container. */
+  frame?: (content: ReactNode) => ReactNode;
+  /** The part is the whole page, so only reloading helps. */
+  whole?: boolean;
+}
+
+/**
+ * Limits the effect of an error to one part of the page. A sentence replaces this part, and the user can show it
+ * again.
+ */
+export function Guard({ what, children, frame = (content) => content, whole = false }: GuardProps) {
+  return (
+    <Boundary
+      fallback={(error, again) => {
+        const reason = error instanceof Error ? error.message : String(error);
+        const says = `${what} cannot be shown: ${reason.replace(/\.$/, '')}.`;
+        return frame(<Trouble says={says} again={whole ? null : again} />);
+      }}
+    >
+      {children}
+    </Boundary>
+  );
+}

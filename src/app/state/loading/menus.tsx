@@ -1,0 +1,38 @@
+/** Menus: their code is loaded when the first of them is opened. */
+import { cloneElement, useEffect, useState, type ButtonHTMLAttributes, type ReactElement } from 'react';
+import type { MenuProps } from '../../../ui/menu';
+import { load, loadMenus, useCode } from './menu-code';
+
+/** A button with a menu. */
+export function MenuButton({
+  button,
+  ...menu
+}: Omit<MenuProps, 'trigger' | 'open' | 'onOpen'> & {
+  button: ReactElement<ButtonHTMLAttributes<HTMLButtonElement>>;
+}) {
+  const { Menu } = useCode();
+  const [open, setOpen] = useState(false);
+  if (Menu) return <Menu {...menu} trigger={button} open={open} onOpen={setOpen} />;
+  return cloneElement(button, {
+    'aria-haspopup': 'menu',
+    'aria-expanded': false,
+    onPointerEnter: () => {
+      load().catch(() => undefined);
+    },
+    onClick: () => {
+      setOpen(true);
+      loadMenus();
+    },
+  });
+}
+
+/** A menu at a position of the screen. Another component opens it. */
+export function MenuAt({ x, y, ...menu }: Omit<MenuProps, 'trigger'> & { x: number; y: number }) {
+  const { Menu } = useCode();
+  const { open } = menu;
+  useEffect(() => {
+    if (open) loadMenus();
+  }, [open]);
+  const place = <span style={{ position: 'fixed', left: x, top: y }} aria-hidden="true" />;
+  return Menu && <Menu {...menu} trigger={place} />;
+}

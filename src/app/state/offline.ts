@@ -1,0 +1,66 @@
+/**
+ * Registers the service worker, which allows visits without a network. A new version is offered to the user and never
+ * installed without consent. In development, nothing is registered.
+ */
+import { create } from 'zustand';
+import type { FromServiceWorker, ToServiceWorker } from '../../offline/service-worker';
+import { notify } from './run/store';
+
+const LOCAL = ['localhost', '127.0.0.1', '[::1]'];
+/** The first check for a new version waits this long, so that the page and its lab load first. */
+const QUIET_AFTER_MS = 10_000;
+/**
+ * A browser looks for a new version only when a page is opened, and not always then. So the page looks this often.
+ */
+const LOOK_EVERY_MS = 3_600_000;
+
+/** The newer version that waits, if there is one: `takeOver` installs it. */
+export const useNewVersion = create<{ takeOver: (() => void) | null }>(() => ({ takeOver: null }));
+
+export function workOffline(): void {
+  if (!import.meta.env.PROD || !('serviceWorker' in navigator) || LOCAL.includes(location.hostname)) return;
+  window.addEventListener('load', () => {
+    // A browser that allows no service worker only loses the visits without a network.
+    navigator.serviceWorker.register('./service-worker.js').then(follow, () => undefined);
+  });
+}
+
+function say(worker: ServiceWorker | null, words: ToServiceWorker): void {
+  worker?.postMessage(words);
+}
+
+function follow(registration: ServiceWorkerRegistration): void {
+  if (registration.waiting && registration.active) offer(registration.waiting);
+  registration.addEventListener('updatefound', () => {
+    const { installing } = registration;
+    installing?.addEventListener('statechange', () => {
+      if (installing.state === 'installed' && registration.active) offer(installing);
+    });
+  });
+  navigator.serviceWorker.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
+    const isOwnPage = window.parent === window;
+    if (isOwnPage && data === ('all kept' satisfies FromServiceWorker))
+      notify('Faultline now works without a network.');
+  });
+  const look = (): Promise<unknown> => registration.update().catch(() => undefined);
+  setInterval(() => void look(), LOOK_EVERY_MS);
+  // The check comes first, because storing all files takes all connections.
+  setTimeout(() => {
+    void look().then(() => {
+      say(registration.active, 'keep all');
+    });
+  }, QUIET_AFTER_MS);
+}
+
+/**
+ * Offers the new version. The current run is kept as a draft when the page is left, and is offered again afterwards.
+ */
+function offer(worker: ServiceWorker): void {
+  const takeOver = (): void => {
+    navigator.serviceWorker.addEventListener('controllerchange', () => {
+      location.reload();
+    });
+    say(worker, 'take over');
+  };
+  useNewVersion.setState({ takeOver });
+}

@@ -1,0 +1,42 @@
+/** The open views of each lab. They are chosen by the user, or come from a moment. */
+import { create } from 'zustand';
+import { usePrefs } from './storage/prefs';
+import { NONE, useLab } from './run/store';
+import { showCanvas } from './sheet';
+import { COMPARING, TOPOLOGY } from './view-choice';
+
+/** From this width on, two views fit side by side. */
+export const ROOMY = '(min-width: 1180px)';
+
+/** The views that were last set in this visit. For other labs the preferences count. */
+export const useOpenViews = create<{ labId: string; open: readonly string[] }>(() => ({
+  labId: '',
+  open: [],
+}));
+
+/** Ids of the nodes and groups that the canvas is limited to; null for all. */
+export const useShownCards = create<{ cards: readonly string[] | null }>(() => ({ cards: null }));
+
+/** The views that the user has chosen for a lab; empty when there is no choice. */
+export function openViews(labId: string): readonly string[] {
+  const chosen = useOpenViews.getState();
+  return chosen.labId === labId ? chosen.open : (usePrefs.getState().views[labId] ?? NONE);
+}
+
+/** Sets the views of a lab. An empty list restores the lab's first picture. */
+export function setOpenViews(labId: string, open: readonly string[]): void {
+  useOpenViews.setState({ labId, open });
+}
+
+/** Sets the views of a lab, also for the next visit. A comparison ends with the visit, so its views are not stored. */
+export function chooseViews(labId: string, open: readonly string[]): void {
+  setOpenViews(labId, open);
+  if (open.some((id) => COMPARING.includes(id))) return;
+  usePrefs.setState(({ views }) => ({ views: { ...views, [labId]: open } }));
+}
+
+/** Opens a view beside the topology. If there is space for only one, it replaces the topology. */
+export function showBeside(id: string): void {
+  chooseViews(useLab.getState().labId, matchMedia(ROOMY).matches ? [TOPOLOGY, id] : [id]);
+  showCanvas();
+}

@@ -1,0 +1,31 @@
+/** Ties a sentence to the run on screen. Another input or another run makes it untrue. */
+import { currentBranch } from '../../../run/history/log';
+import { formatInput } from '../../../scenario/words';
+import { runOf } from '../run/same-run';
+import { useLab, type LabState } from '../run/store';
+import { useOpenedRun, type WatchedMend } from './opened';
+
+function inputsOf({ log }: LabState): string {
+  return log
+    ? currentBranch(log)
+        .inputs.filter(({ muted }) => !muted)
+        .map(formatInput)
+        .join()
+    : '';
+}
+
+export function sayOfRun(from: 'report' | 'rescue', text: string, mend?: WatchedMend): void {
+  const state = useLab.getState();
+  if (state.spec)
+    useOpenedRun.setState({ opened: { from, text, run: runOf(state.spec), inputs: inputsOf(state), mend } });
+}
+
+export function isOnScreen(state: LabState): boolean {
+  const { opened } = useOpenedRun.getState();
+  return state.spec !== null && opened?.run === runOf(state.spec) && opened.inputs === inputsOf(state);
+}
+
+export function mendOnScreen(state: LabState): WatchedMend | undefined {
+  const mend = useOpenedRun.getState().opened?.mend;
+  return mend && isOnScreen(state) ? mend : undefined;
+}

@@ -1,0 +1,165 @@
+/**
+ * The pinned run, with which the current run is compared. It keeps its knobs. When other knobs are chosen, the
+ * current run is computed again.
+ */
+import type { Clip, InputLog, RunSpec } from '../../../protocol/messages';
+import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
+import { controller } from './controller';
+import { shouldCompareAgain } from './divergence';
+import { goingOn } from './same-run';
+import { notify, sameKnob, useLab, type Baseline } from './store';
+
+/** The two runs differ in the knobs with which they start, so they can differ from time 0 on. */
+const START_US = 0;
+
+/** Tells whether an input changes a knob. */
+export function isTurn({ action }: Clip['input']): boolean {
+  return action === 'set';
+}
+
+/**
+ * Pins the current run.
+ * @param shared whether inputs to the current run apply to the pinned run too
+ * @returns whether it could be pinned
+ */
+export async function pinBaseline(shared: boolean): Promise<boolean> {
+  const place = controller.place();
+  if (!place) return false;
+  const { inputs } = currentBranch(place.spec.log);
+  return openBaseline({ ...place.spec, log: createLog(inputs) }, shared);
+}
+
+async function openBaseline(spec: RunSpec, shared: boolean): Promise<boolean> {
+  unpinBaseline();
+  const run = await controller.openBeside(spec);
+  if (run === null) return false;
+  useLab.setState({ baseline: { run, title: 'baseline', spec, shared, divergence: null, lookedUs: 0 } });
+  controller.pinnedRun.attach(run);
+  controller.refresh();
+  void findDivergence();
+  return true;
+}
+
+export function unpinBaseline(): void {
+  useLab.setState({ baseline: null });
+}
+
+/** Chooses whether inputs to the current run apply to the pinned run too. */
+export async function shareInputs(shared: boolean): Promise<void> {
+  const { baseline } = useLab.getState();
+  if (!baseline) return;
+  useLab.setState({ baseline: { ...baseline, shared } });
+  if (shared) await takeOverInputs();
+}
+
+/** Applies the inputs of the current run to the pinned run. The pinned run keeps its own knobs. */
+async function takeOverInputs(): Promise<void> {
+  const { baseline, log } = useLab.getState();
+  if (!baseline || !log) return;
+  const own = currentBranch(baseline.spec.log).inputs.filter(isTurn);
+  const shared = currentBranch(log).inputs.filter((input) => !isTurn(input));
+  const spec = { ...baseline.spec, log: createLog([...own, ...shared].sort((a, b) => a.atUs - b.atUs)) };
+  useLab.setState({ baseline: { ...baseline, spec } });
+  await controller.look('setLog', { log: spec.log }, baseline.run);
+  controller.refresh();
+}
+
+/** Exchanges the current run and the pinned run. */
+export async function swapWithBaseline(): Promise<void> {
+  const { baseline } = useLab.getState();
+  const place = controller.place();
+  if (!baseline || !place) return;
+  const { inputs } = currentBranch(place.spec.log);
+  const pinned = { ...place.spec, log: createLog(inputs) };
+  if (await openAgain(baseline.spec, 'swap runs')) await openBaseline(pinned, baseline.shared);
+}
+
+/**
+ * Starts the run with other knobs. Without a pinned run, it starts from the beginning. With a pinned run, it repeats
+ * all inputs up to the current time.
+ * @param turned the changed knobs; by default all. Earlier inputs that change them are left out
+ */
+export async function startWith(knobs: RunSpec['knobs'], turned?: readonly string[]): Promise<void> {
+  const state = useLab.getState();
+  const place = controller.place();
+  if (!state.baseline || state.trial || !place) {
+    await controller.restart(knobs);
+    return;
+  }
+  const { inputs } = currentBranch(place.spec.log);
+  const replaced = (input: Clip['input']): boolean =>
+    isTurn(input) && (!turned || turned.some((target) => sameKnob(state, target).has(input.target)));
+  const log = changeBranch(place.spec.log, { inputs: inputs.filter((input) => !replaced(input)) });
+  await openAgain(goingOn({ ...place.spec, knobs, log }, place.spec), 'other knobs');
+}
+
+/** Opens another run at the time of the current run. */
+async function openAgain(spec: RunSpec, words: string): Promise<boolean> {
+  const place = controller.place();
+  if (!place) return false;
+  const { life } = useLab.getState();
+  const at = { branch: spec.log.current, us: place.position.us, events: Number.MAX_SAFE_INTEGER };
+  return controller.openInstead(words, { spec, at, playing: life === 'running' });
+}
+
+async function findDivergence(): Promise<void> {
+  const { baseline, spec, log, headUs } = useLab.getState();
+  if (!baseline) return;
+  const note = (found: Partial<Baseline>): void => {
+    const now = useLab.getState().baseline;
+    if (now?.run === baseline.run) useLab.setState({ baseline: { ...now, ...found } });
+  };
+  note({ lookedUs: headUs });
+  if (spec && log && sameRuns({ ...spec, log }, baseline.spec)) {
+    note({ divergence: { first: null, effect: null } });
+    return;
+  }
+  const divergence = await controller.look('divergeFrom', { beside: baseline.run });
+  if (divergence) note({ divergence });
+}
+
+/** Tells whether two specifications give the same run. */
+function sameRuns(a: RunSpec, b: RunSpec): boolean {
+  const made = ({ knobs, seed, log }: RunSpec): string =>
+    JSON.stringify([Object.entries(knobs).sort(), seed, currentBranch(log).inputs]);
+  return made(a) === made(b);
+}
+
+/** Goes to the time at which the current run and the compared run diverge. */
+export async function goToDivergence(us: number | undefined): Promise<void> {
+  if (us !== undefined) await controller.seek(us);
+  else if (useLab.getState().baseline ?? useLab.getState().overlay)
+    notify('The two runs are the same so far.');
+  else notify('There is no run to compare with: pin this one as baseline first.');
+}
+
+/**
+ * Keeps the pinned run at the time of the current run.
+ * @returns a function that ends this
+ */
+export function followBaseline(): () => void {
+  return useLab.subscribe((state, before) => {
+    const { baseline } = state;
+    if (before.baseline && before.baseline.run !== baseline?.run) {
+      controller.closeBeside(before.baseline.run);
+      if (!baseline) controller.pinnedRun.attach(null);
+    }
+    if (!baseline || baseline.run !== before.baseline?.run) return;
+    if (state.labId !== before.labId) unpinBaseline();
+    else if (state.workers !== before.workers) void openBaseline(baseline.spec, baseline.shared);
+    else if (state.opened !== before.opened && state.opened) void takeChange(baseline);
+    else if (isEdited(state.log, before.log)) void takeChange(baseline);
+    else if (shouldCompareAgain(baseline, START_US)) void findDivergence();
+  });
+}
+
+async function takeChange({ shared }: Baseline): Promise<void> {
+  if (shared && !useLab.getState().trial) await takeOverInputs();
+  await findDivergence();
+}
+
+/** Tells whether the inputs of the current branch have changed. */
+function isEdited(log: InputLog | null, before: InputLog | null): boolean {
+  if (!log || !before || log === before) return false;
+  return currentBranch(log).inputs !== currentBranch(before).inputs;
+}

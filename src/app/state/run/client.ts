@@ -1,0 +1,246 @@
+/**
+ * The connection of the page to its worker: it sends requests and ticks, receives answers and frames, and detects a
+ * worker that hangs or loads slowly.
+ */
+import type {
+  Answer,
+  Frame,
+  FromWorker,
+  RequestMessage,
+  Requests,
+  RequestType,
+  RunId,
+  ToWorker,
+} from '../../../protocol/messages';
+import { loadForPrograms } from '../programs/load';
+import type { Watchdog } from '../programs/watchdog';
+
+/** A request that the worker has refused. The message is a sentence for the user. */
+export class RequestProblem extends Error {
+  override readonly name = 'RequestProblem';
+  /** The run itself is broken and cannot continue. */
+  readonly fatal: boolean;
+  /** Code that the request needs could not be loaded. */
+  readonly missing: boolean;
+  /** The path to the invalid part of the scenario. */
+  readonly path: readonly PropertyKey[];
+  constructor(message: string, fatal: boolean, missing = false, path: readonly PropertyKey[] = []) {
+    super(message);
+    this.path = path;
+    this.fatal = fatal;
+    this.missing = missing;
+  }
+}
+
+/** A request that no worker will answer. The message says why; the owner of the worker has been told already. */
+export class WorkerGone extends RequestProblem {}
+
+/** Tells whether a request failed because code could not be loaded. */
+export function isMissing(error: unknown): error is RequestProblem {
+  return error instanceof RequestProblem && error.missing;
+}
+
+export interface ClientEvents {
+  onFrame: (frame: Frame) => void;
+  /**
+   * Called when the worker can no longer be used: it was not loaded, has thrown an error, or does not answer. All its
+   * requests have failed.
+   */
+  onBroken: (problem: string) => void;
+  /**
+   * Called with `true` when loading the code takes a while, and with `false` when it has ended. Without it nobody tells
+   * the user, so the client does not wait for ever.
+   */
+  onLoading?: (loading: boolean) => void;
+}
+
+interface Waiting {
+  resolve: (value: never) => void;
+  reject: (problem: RequestProblem) => void;
+  sinceMs: number;
+}
+
+/** A worker that owes an answer and sends nothing for this time counts as hanging. */
+const HANGS_AFTER_MS = 8_000;
+const LOOK_EVERY_MS = 1_000;
+const GIVES_UP_LOADING_AFTER_MS = 30_000;
+const NOT_LOADED =
+  'The simulator could not be loaded. Its file is missing or blocked: allow scripts for this site, and try again.';
+export const LATE = 'The simulator has not arrived yet: check the network, or reload the page.';
+
+/** Some browsers refuse at once, where others send an error later. */
+function startWorker(): Worker | null {
+  try {
+    return new Worker(new URL('../../../worker/main.ts', import.meta.url), { type: 'module' });
+  } catch {
+    return null;
+  }
+}
+
+export class WorkerClient {
+  /** Tells whether the worker has loaded its first files and runs. */
+  loaded = false;
+  watchdog: Watchdog | null = null;
+  private readonly worker = startWorker();
+  private readonly events: ClientEvents;
+  private readonly waiting = new Map<number, Waiting>();
+  private readonly watch: ReturnType<typeof setInterval>;
+  private requests = 0;
+  private tickSinceMs = 0;
+  private ticked: RunId = 0;
+  private heardAtMs = 0;
+  private lookedAtMs = performance.now();
+  /** Why the worker can no longer be used; null while it can. */
+  private problem: string | null = null;
+  private loadingSinceMs: number | null = null;
+
+  constructor(events: ClientEvents) {
+    this.events = events;
+    this.watch = setInterval(() => {
+      this.look();
+    }, LOOK_EVERY_MS);
+    if (!this.worker) return;
+    this.worker.onmessage = (event: MessageEvent<FromWorker>) => {
+      this.receive(event.data);
+    };
+    this.worker.onerror = (event) => {
+      event.preventDefault();
+      // An event without a message means that a file could not be loaded.
+      if (!event.message) this.breakDown(NOT_LOADED);
+      else if (this.loaded) this.breakDown(event.message);
+      else
+        this.breakDown(
+          `The simulator failed at its start (${event.message}): try again, or use another browser.`,
+        );
+    };
+  }
+
+  /** Tells whether a tick has been sent that no frame has answered yet. */
+  get ticking(): boolean {
+    return this.tickSinceMs > 0;
+  }
+
+  /** The number of requests so far; null while one has no answer yet. */
+  get asked(): number | null {
+    return this.waiting.size > 0 || this.ticking ? null : this.requests;
+  }
+
+  request<T extends RequestType>(type: T, run: RunId, ask: Requests[T]['ask']): Promise<Answer<T>> {
+    const request = ++this.requests;
+    return new Promise<Answer<T>>((resolve, reject) => {
+      if (this.problem !== null) {
+        reject(new WorkerGone(this.problem, false));
+        return;
+      }
+      this.waiting.set(request, { resolve, reject, sinceMs: performance.now() });
+      this.post({ type, request, run, ...ask } as RequestMessage);
+    });
+  }
+
+  tick(run: RunId, elapsedMs: number, speed: number, adaptive?: boolean, untilUs?: number): void {
+    // The time of the first unanswered tick is kept. So a repeated tick does not make a hanging worker look alive.
+    if (!this.ticking) this.tickSinceMs = performance.now();
+    this.ticked = run;
+    this.post({ type: 'tick', run, elapsedMs, speed, adaptive, untilUs });
+  }
+
+  /** Moves a run that is not on screen to the time of the current run. */
+  follow(run: RunId, us: number, speed: number): void {
+    if (this.problem === null) this.post({ type: 'follow', run, us, speed });
+  }
+
+  private post(message: ToWorker): void {
+    this.worker?.postMessage(message);
+  }
+
+  private receive(message: FromWorker): void {
+    this.heardAtMs = performance.now();
+    // A worker that starts a second time has lost its runs, and would refuse every request.
+    if (message.type === 'ready' && this.loaded) this.breakDown('The browser started the simulator twice.');
+    else if (message.type === 'ready') {
+      this.loaded = true;
+      this.noteLoading(false);
+    } else if (message.type === 'loading') this.noteLoading(message.loading);
+    else if (message.type === 'guest') this.watchGuest(message.isRunning);
+    else if (message.type === 'frame') {
+      if (message.run === this.ticked) this.tickSinceMs = 0;
+      this.events.onFrame(message);
+    } else if (message.type === 'failed') this.breakDown(message.problem);
+    else if (message.type === 'answer') {
+      const waiting = this.waiting.get(message.request);
+      this.waiting.delete(message.request);
+      if (message.ok) waiting?.resolve(message.value as never);
+      else {
+        waiting?.reject(new RequestProblem(message.problem, message.fatal, message.missing, message.path));
+        if (message.fatal) this.breakDown(message.problem);
+      }
+    }
+  }
+
+  /** The worker announces own code itself, so no way to it can forget the watchdog. Without one it may not go on. */
+  private watchGuest(isRunning: boolean): void {
+    loadForPrograms().then(
+      (parts) => {
+        (this.watchdog ??= new parts.Watchdog()).hear(isRunning);
+      },
+      () => {
+        this.breakDown(NOT_LOADED);
+      },
+    );
+  }
+
+  private noteLoading(loading: boolean): void {
+    if (loading === (this.loadingSinceMs !== null)) return;
+    this.loadingSinceMs = loading ? performance.now() : null;
+    this.events.onLoading?.(loading);
+  }
+
+  /**
+   * Checks whether the worker hangs. Time in which the page was suspended does not count, and neither does the time
+   * in which the worker loads its files.
+   */
+  private look(): void {
+    const nowMs = performance.now();
+    if (!this.worker) this.breakDown(NOT_LOADED);
+    else if (!this.loaded) this.noteLoading(true);
+    if (!this.events.onLoading && nowMs - (this.loadingSinceMs ?? nowMs) > GIVES_UP_LOADING_AFTER_MS)
+      this.breakDown(LATE);
+    const slept = nowMs - this.lookedAtMs > 2 * LOOK_EVERY_MS;
+    this.lookedAtMs = nowMs;
+    if (this.watchdog?.isRunning) {
+      const alarm = this.watchdog.alarm(slept);
+      if (alarm === null) return;
+      for (const { reject } of this.waiting.values()) reject(new RequestProblem(alarm, true));
+      this.breakDown(alarm);
+      return;
+    }
+    if (slept) {
+      if (this.tickSinceMs > 0) this.tickSinceMs = nowMs;
+      for (const waiting of this.waiting.values()) waiting.sinceMs = nowMs;
+      return;
+    }
+    const since = Math.min(
+      this.tickSinceMs > 0 ? this.tickSinceMs : Infinity,
+      ...[...this.waiting.values()].map((waiting) => waiting.sinceMs),
+    );
+    // A worker that sends messages is busy with a long task, such as running to a distant time.
+    if (this.loaded && nowMs - Math.max(since, this.heardAtMs) > HANGS_AFTER_MS)
+      this.breakDown('The simulator does not answer.');
+  }
+
+  private breakDown(problem: string): void {
+    if (this.problem !== null) return;
+    this.close(problem);
+    this.events.onBroken(problem);
+  }
+
+  /** Ends the worker. Requests without an answer fail. */
+  close(problem = 'The simulator was closed.'): void {
+    this.problem ??= problem;
+    clearInterval(this.watch);
+    this.worker?.terminate();
+    this.noteLoading(false);
+    for (const { reject } of this.waiting.values()) reject(new WorkerGone(problem, false, !this.loaded));
+    this.waiting.clear();
+  }
+}

@@ -1,0 +1,399 @@
+/** Controls the run on screen: it opens the run, lets time pass, and carries out the user's actions. */
+import type { Act, Answer, Frame, Requests, RequestType, RunId, RunSpec } from '../../../protocol/messages';
+import { createLog } from '../../../run/history/log';
+import type { Lab } from '../../../scenario/types';
+import { inputWords } from '../../../scenario/words';
+import { forPrograms, loadForPrograms } from '../programs/load';
+import { isMissing, WorkerClient } from './client';
+import { PinnedRun } from './pinned-run';
+import { FrameBus } from './frame-bus';
+import { remember, rememberLeaving } from './history';
+import { RunLife } from './life';
+import { type RunStart, keptSelection, placeOf, startOf, storeFrame, storePosition } from './place';
+import { tellMissing, tellRefusal } from './refusal';
+import { ABOUT_STORAGE, EMPTY_RUN, knobsNow, notify, useLab, type RunPlace } from './store';
+import { Ticker } from './ticker';
+import { tellLoading, untilThere } from './until-there';
+
+const SPEED_MIN = 0.001;
+const SPEED_MAX = 1000;
+/** While the run continues, the store gets the playhead this often. The frame bus has every frame. */
+const STORE_EVERY_MS = 160;
+/** After this number of failures in a row, the run is given up. */
+const BREAKS_ALLOWED = 3;
+
+export class RunController {
+  readonly frames = new FrameBus();
+  readonly pinnedRun = new PinnedRun();
+  /** Set while the past is only shown: an act first returns to the moment that was left. */
+  comeBack: (() => Promise<void>) | null = null;
+  private client: WorkerClient | null = null;
+  private runs = 0;
+  private leavings = 0;
+  private run: RunId = 0;
+  private generation = 0;
+  private readonly life = new RunLife((life) => {
+    useLab.setState(life === 'paused' ? { life } : { life, step: null });
+  });
+  private readonly ticker: Ticker;
+  private storedAtMs = 0;
+  private breaks: number[] = [];
+  private seekTo: { us: number; events?: number } | null = null;
+  /** Called when the playhead has passed a time. */
+  private alarm: { atUs: number; action: () => void } | null = null;
+  /** The run that is being opened in place of the one on screen. */
+  private opening: RunId | null = null;
+  /** The run is moving to another time without pacing. */
+  private travelling = false;
+
+  constructor() {
+    this.ticker = new Ticker(this);
+  }
+
+  get playing(): boolean {
+    return this.life.value === 'running';
+  }
+
+  /** Tells whether a tick has been sent that no frame has answered yet. */
+  get ticking(): boolean {
+    return this.client?.ticking === true;
+  }
+
+  /** The number of requests so far; null while one has no answer yet. */
+  get asked(): number | null {
+    return this.client?.asked ?? null;
+  }
+
+  /** Starts the worker, so that it loads at the same time as the lab. */
+  prepare(): void {
+    this.client ??= this.createClient();
+  }
+
+  /**
+   * Opens a lab: where it is told to, paused, and else running, with some seconds already in the past.
+   * @param start another place to begin at, and what it comes from
+   * @param knobs the knobs of a run without such a place
+   * @returns whether it could be opened there
+   */
+  async openLab(labId: string, lab: Lab, start: RunStart | null = null, knobs = {}): Promise<boolean> {
+    this.leave();
+    useLab.setState({ labId, lab, speed: lab.scenario.pace });
+    if (start) {
+      const { runs, leavings } = this;
+      const opened = await this.open({ playing: false, ...start });
+      if (opened || this.runs > runs + 1 || this.leavings > leavings) return opened;
+      useLab.setState({ failure: null });
+    }
+    await this.open(startOf(lab, knobs));
+    return false;
+  }
+
+  /** Ends the run on screen, so that nothing of it is visible while another lab is loading. */
+  leave(): void {
+    this.leavings++;
+    if (this.client?.watchdog?.isHeld) {
+      this.client.close();
+      this.client = null;
+    }
+    this.life.send({ type: 'pause' });
+    rememberLeaving(this.place());
+    this.stopOpening();
+    this.opening = null;
+    if (this.run > 0) this.closeBeside(this.run);
+    this.run = 0;
+    this.breaks = [];
+    this.frames.clear();
+    const notices = useLab.getState().notices.filter(({ about }) => about === ABOUT_STORAGE);
+    const fresh = { spec: null, trial: null, aside: null, notices, failure: null, missing: null };
+    useLab.setState({ ...EMPTY_RUN, ...fresh });
+  }
+
+  /**
+   * Opens a run in place of the one on screen. If the worker refuses it, the previous run stays.
+   * @returns whether it was opened
+   */
+  async open({ spec, at = null, playing = true, name = null, placed }: RunStart): Promise<boolean> {
+    const run = ++this.runs;
+    const wasPlaying = this.playing;
+    this.stopOpening();
+    this.opening = run;
+    this.life.send({ type: 'open' });
+    if (spec.scenario.programs) {
+      const alarm = (await untilThere('The simulator', loadForPrograms)).alarmOf(spec.scenario);
+      if (this.opening !== run) return false;
+      if (alarm !== null) {
+        this.fail(alarm);
+        return false;
+      }
+    }
+    try {
+      const ask = { lab: useLab.getState().labId, spec, at };
+      const opened = await untilThere(
+        'The simulator',
+        () => (this.client ??= this.createClient()).request('open', run, ask),
+        // If another run is on screen, the page is not empty.
+        (error) => isMissing(error) && this.run === 0 && this.opening === run,
+      );
+      // Meanwhile the user has asked for another run.
+      if (this.opening !== run) return false;
+      const before = this.run;
+      this.opening = null;
+      this.run = run;
+      this.generation = 0;
+      this.alarm = null;
+      this.frames.clear();
+      // Until the first frame, the requested position counts, because a new worker may need it.
+      const position = at ?? EMPTY_RUN.position;
+      const selection = keptSelection(opened.nodes);
+      useLab.setState({ ...EMPTY_RUN, spec, opened, position, selection, log: spec.log });
+      if (before > 0) this.closeBeside(before);
+      this.life.send({ type: 'opened', playing });
+      this.ticker.start();
+      this.tick(0);
+      return true;
+    } catch (error) {
+      if (this.opening === run) {
+        this.opening = null;
+        this.life.send({ type: 'opened', playing: wasPlaying });
+        this.ticker.start();
+        tellRefusal(error, name === null ? '' : `${name} was not opened: `, placed);
+      }
+      return false;
+    }
+  }
+
+  /** Opens another run in place of the one on screen. Undo returns to it, and `words` names the undone action. */
+  async openInstead(words: string, start: RunStart, place = this.place()): Promise<boolean> {
+    if (!(await this.open(start))) return false;
+    if (place?.trial?.beside) this.closeBeside(place.trial.beside.run);
+    // Older undo actions would no longer be correct in this run.
+    const notices = useLab.getState().notices.filter(({ action }) => !action);
+    useLab.setState({ trial: null, aside: null, notices });
+    if (place) remember({ words, log: place.spec.log, place });
+    return true;
+  }
+
+  /** Cancels the opening of a run, which may take long. The previous run stays. */
+  stopOpening(): void {
+    if (this.opening !== null) void this.client?.request('close', this.opening, {}).catch(() => undefined);
+  }
+
+  private createClient(): WorkerClient {
+    const client = new WorkerClient({
+      onFrame: (frame) => {
+        this.take(frame);
+      },
+      onBroken: (problem) => {
+        this.client = null;
+        const { lab } = useLab.getState();
+        if (lab && forPrograms.noteHung?.(lab.scenario, problem)) this.fail(problem);
+        else if (client.loaded) this.replaceWorker(problem);
+      },
+      onLoading: tellLoading,
+    });
+    return client;
+  }
+
+  private fail(failure: string): void {
+    this.life.send({ type: 'fail' });
+    useLab.setState({ failure });
+  }
+
+  /** Replaces a worker that has failed or hangs. The new worker continues the run at its position. */
+  private replaceWorker(problem: string): void {
+    const nowMs = performance.now();
+    this.breaks = [...this.breaks.filter((ms) => nowMs - ms < 60_000), nowMs];
+    const place = this.place();
+    if (!place || this.breaks.length > BREAKS_ALLOWED) {
+      this.fail(
+        `The simulation stopped (${problem.replace(/\.$/, '')}): open it again, or use another browser.`,
+      );
+      return;
+    }
+    this.run = 0;
+    void this.open({ spec: place.spec, at: place.position, playing: this.playing }).then((opened) => {
+      if (!opened) return;
+      useLab.setState(({ workers }) => ({ workers: workers + 1 }));
+      notify(`The simulation had to be restarted (${problem}) and is back where it was.`, 'warn');
+    });
+  }
+
+  /** The position of the run on screen, from which it can be continued later. */
+  place(): RunPlace | null {
+    return placeOf(useLab.getState(), this.frames.latest);
+  }
+
+  play(): void {
+    this.life.send({ type: 'play' });
+    this.ticker.start();
+  }
+
+  pause(): void {
+    const wasPlaying = this.playing;
+    this.life.send({ type: 'pause' });
+    storePosition(this.frames.latest);
+    // While the run continues, the data beside the messages are slightly older than the messages.
+    if (wasPlaying) this.tick(0);
+  }
+
+  togglePlay(): void {
+    if (this.travelling) void this.look('stop', {});
+    else if (this.playing) this.pause();
+    else this.play();
+  }
+
+  setSpeed(speed: number): void {
+    useLab.setState({ speed: Math.min(SPEED_MAX, Math.max(SPEED_MIN, speed)) });
+  }
+
+  /** Advances the run by real time. With 0 the run only sends its current state. */
+  tick(elapsedMs: number): void {
+    const { speed, adaptive } = useLab.getState();
+    if (this.run > 0) this.client?.tick(this.run, elapsedMs, speed, adaptive, this.alarm?.atUs);
+  }
+
+  private take(frame: Frame): void {
+    if (this.pinnedRun.take(frame) || frame.run !== this.run || frame.generation < this.generation) return;
+    const jumped = frame.generation > this.generation;
+    this.generation = frame.generation;
+    this.frames.emit(frame);
+    const nowMs = performance.now();
+    const due = jumped || !this.playing || nowMs - this.storedAtMs > STORE_EVERY_MS;
+    storeFrame(frame, due);
+    if (frame.stopped !== null && this.playing) this.life.send({ type: 'pause' });
+    this.pinnedRun.follow(this.client, frame.position.us, due, this.playing ? useLab.getState().speed : 0);
+    if (due) this.storedAtMs = nowMs;
+    if (this.alarm && frame.position.us >= this.alarm.atUs) {
+      const { action } = this.alarm;
+      this.alarm = null;
+      action();
+    }
+  }
+
+  /** Calls back once at a time, which no tick jumps over. A new alarm or another run replaces it. */
+  whenPast(atUs: number, action: () => void): void {
+    this.alarm = { atUs, action };
+  }
+
+  /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
+  async seek(us: number, events?: number): Promise<void> {
+    const busy = this.seekTo !== null;
+    this.seekTo = { us: Math.max(0, Math.round(us)), events };
+    if (busy) return;
+    this.life.send({ type: 'seek' });
+    while (this.seekTo !== null) {
+      const target: { us: number; events?: number } = this.seekTo;
+      await this.ask('seek', target);
+      if (this.seekTo === target) this.seekTo = null;
+    }
+    this.life.send({ type: 'sought' });
+  }
+
+  /** Runs to a time without pacing. The page stays responsive. */
+  async runUntil(us: number): Promise<void> {
+    await this.travel('runUntil', { us }, false);
+  }
+
+  /** Sends a request that moves the run to another time. With `goesOn`, a playing run continues from there. */
+  async travel<T extends RequestType>(
+    type: T,
+    ask: Requests[T]['ask'],
+    goesOn = true,
+  ): Promise<Answer<T> | null> {
+    const wasPlaying = this.playing;
+    this.life.send({ type: 'seek' });
+    this.travelling = true;
+    const answer = await this.ask(type, ask);
+    this.travelling = false;
+    this.life.send({ type: 'sought' });
+    if (goesOn && wasPlaying) this.play();
+    return answer;
+  }
+
+  /** Goes to the end of what has been simulated, and continues from there. */
+  async goLive(): Promise<void> {
+    await this.seek(useLab.getState().headUs);
+    this.play();
+  }
+
+  /** Gives the run an input at the current time. In the past this starts a branch, and the old future is kept. */
+  async act(act: Act): Promise<void> {
+    if (this.comeBack) await this.comeBack();
+    const from = this.frames.latest?.position;
+    const answer = await this.ask('act', act);
+    if (!answer) return;
+    this.noteInput(act, answer);
+    // It takes effect a microsecond after the playhead. A run that stands would not show it.
+    if (from && this.life.value === 'paused') await this.ask('runUntil', { us: from.us + 1 });
+    this.refresh();
+  }
+
+  /** Takes the log with a new input, which can be undone. */
+  noteInput(act: Act, { log, before, forked }: Answer<'act'>): void {
+    useLab.setState({ log });
+    remember({ words: inputWords(act), log: before });
+    if (!forked) return;
+    notify('You changed the past. The previous future is kept as a branch.', 'calm', {
+      title: 'Return to it',
+      run: () => void this.switchBranch(before.current),
+    });
+  }
+
+  /** Updates everything that shows a paused run. */
+  refresh(): void {
+    if (!this.playing) this.tick(0);
+  }
+
+  async switchBranch(branch: string): Promise<void> {
+    await this.travel('switchBranch', { branch }, false);
+  }
+
+  /** Starts again from the beginning, with the current knobs and without the inputs. */
+  async restart(knobs: RunSpec['knobs'] | null = null): Promise<void> {
+    const place = this.place();
+    if (!place) return;
+    const spec = { ...place.spec, knobs: knobs ?? knobsNow(useLab.getState()), log: createLog() };
+    await this.openInstead('start over', { spec, playing: this.life.value !== 'paused' });
+  }
+
+  /** Sends a request about the run on screen. A refusal is shown to the user, and the result is null. */
+  async ask<T extends RequestType>(
+    type: T,
+    ask: Requests[T]['ask'],
+    run = this.run,
+  ): Promise<Answer<T> | null> {
+    if (!this.client || run === 0) return null;
+    try {
+      return await this.client.request(type, run, ask);
+    } catch (error) {
+      tellRefusal(error);
+      return null;
+    }
+  }
+
+  /** Sends a request whose failure is not shown, such as a regular update of a panel. */
+  async look<T extends RequestType>(
+    type: T,
+    ask: Requests[T]['ask'],
+    run = this.run,
+  ): Promise<Answer<T> | null> {
+    if (!this.client || run === 0) return null;
+    return this.client.request(type, run, ask).catch(tellMissing);
+  }
+
+  /**
+   * Opens a run that is not shown.
+   * @returns its id, or null when it could not be opened
+   */
+  async openBeside(spec: RunSpec): Promise<RunId | null> {
+    const run = ++this.runs;
+    const opened = await this.ask('open', { lab: useLab.getState().labId, spec, at: null }, run);
+    return opened ? run : null;
+  }
+
+  closeBeside(run: RunId): void {
+    void this.look('close', {}, run);
+  }
+}
+
+export const controller = new RunController();

@@ -1,0 +1,158 @@
+/** Controls an experiment: its run, the run for comparison, and the verdict. */
+import type { InputLog, RunSpec } from '../../../protocol/messages';
+import { releasedRevision } from '../../../labs/index';
+import { createLog, currentBranch } from '../../../run/history/log';
+import { experimentSetup } from '../../../scenario/experiment';
+import type { Experiment, Lab } from '../../../scenario/types';
+import { useShare } from '../share';
+import { controller } from './controller';
+import { notify, useLab, type LabState, type RunPlace, type Trial } from './store';
+
+const US_PER_S = 1_000_000;
+
+function specFor(lab: Lab, experiment: Experiment, beside: boolean): RunSpec {
+  const { inputs, ...setup } = experimentSetup(lab, experiment, beside);
+  return { ...setup, log: createLog(inputs) };
+}
+
+/**
+ * The lab of an experiment. A moment may have brought an older scenario of the lab, for which the experiment was not
+ * made, so the current one is used. The user's own scenario stays.
+ */
+function labToTry(lab: Lab): Lab {
+  const { home } = useShare.getState();
+  return home && releasedRevision(lab.scenario) !== null ? home.lab : lab;
+}
+
+/** Runs an experiment from the beginning. The current run is put aside and can be continued later. */
+export async function startExperiment(experiment: Experiment): Promise<void> {
+  const { lab: shown, trial, aside } = useLab.getState();
+  if (!shown) return;
+  const lab = labToTry(shown);
+  const place = trial ? aside : controller.place();
+  const words = `start “${experiment.title}”`;
+  if (!(await controller.openInstead(words, { spec: specFor(lab, experiment, false) }))) return;
+  useLab.setState({ lab });
+  controller.setSpeed(experiment.pace ?? lab.scenario.pace);
+  await follow(lab, { experiment, verdict: null }, place);
+}
+
+/**
+ * Completes an experiment after its run has been opened: it adds the run for comparison, and a verdict if there is
+ * none yet.
+ */
+async function follow(
+  lab: Lab,
+  { experiment, verdict }: Omit<Trial, 'beside'>,
+  aside: RunPlace | null,
+): Promise<void> {
+  useLab.setState({ aside, trial: { experiment, verdict, beside: null } });
+  if (!verdict) awaitVerdict(experiment);
+  if (experiment.beside) await startBeside(lab, experiment, experiment.beside);
+}
+
+/** Restores everything around a run that is on screen again, such as its experiment. */
+export async function takeUp({ lab, speed, trial, aside }: RunPlace): Promise<void> {
+  useLab.setState({ lab, trial: null, aside: null });
+  controller.setSpeed(speed);
+  if (trial) await follow(lab, trial, aside);
+}
+
+async function startBeside(
+  lab: Lab,
+  experiment: Experiment,
+  beside: NonNullable<Experiment['beside']>,
+): Promise<void> {
+  const run = await controller.openBeside(specFor(lab, experiment, true));
+  if (run === null) return;
+  useLab.setState((state) =>
+    state.trial?.experiment === experiment
+      ? { trial: { ...state.trial, beside: { run, title: beside.title } } }
+      : {},
+  );
+  await controller.look('runUntil', { us: experiment.untilSec * US_PER_S }, run);
+}
+
+function awaitVerdict(experiment: Experiment): void {
+  controller.whenPast(experiment.untilSec * US_PER_S, () => void judge(experiment));
+}
+
+/**
+ * Follows the run of an experiment.
+ * @returns a function that ends this
+ */
+export function followTrial(): () => void {
+  return useLab.subscribe((state, before) => {
+    const { lab, trial, aside, workers } = state;
+    // Only the worker has been replaced, and the run continues.
+    if (lab && trial && workers !== before.workers) void follow(lab, trial, aside);
+    else if (trial?.verdict && isPastChanged(state, before, trial.experiment)) {
+      useLab.setState({ trial: { ...trial, verdict: null } });
+      awaitVerdict(trial.experiment);
+    }
+  });
+}
+
+/**
+ * Tells whether the past of a verdict has changed. A verdict depends on everything before it, so it must be repeated.
+ */
+function isPastChanged({ log, opened }: LabState, before: LabState, { untilSec }: Experiment): boolean {
+  if (!log || !before.log || opened !== before.opened) return false;
+  if (currentBranch(log).inputs === currentBranch(before.log).inputs) return false;
+  return pastOf(log, untilSec * US_PER_S) !== pastOf(before.log, untilSec * US_PER_S);
+}
+
+/** The inputs that can have an effect up to a time. */
+function pastOf(log: InputLog, us: number): string {
+  const inputs = currentBranch(log).inputs.filter(({ atUs }) => atUs <= us);
+  return JSON.stringify(inputs.map((input) => ({ ...input, untilUs: Math.min(input.untilUs ?? us, us) })));
+}
+
+/** Computes the verdict at the end of the experiment, from both runs at exactly the same time. */
+async function judge(experiment: Experiment): Promise<void> {
+  const { trial, labId } = useLab.getState();
+  if (trial?.experiment !== experiment || trial.verdict) return;
+  const us = experiment.untilSec * US_PER_S;
+  await controller.seek(us);
+  const beside = trial.beside?.run ?? null;
+  if (beside !== null) await controller.look('runUntil', { us }, beside);
+  const judged = await controller.ask('judge', { lab: labId, experiment: experiment.id, beside });
+  if (!judged) return;
+  const verdict = isChanged(experiment) ? { ...judged, says: `${judged.says} ${CHANGED}` } : judged;
+  useLab.setState((state) =>
+    state.trial?.experiment === experiment ? { trial: { ...state.trial, verdict } } : {},
+  );
+  const sentence = verdict.says.charAt(0).toUpperCase() + verdict.says.slice(1);
+  notify(
+    `${experiment.title}: ${verdict.held ? 'held' : 'did not hold'}. ${sentence}`,
+    verdict.held ? 'calm' : 'bad',
+    undefined,
+    experiment.id,
+  );
+}
+
+const CHANGED = 'But you have changed this run, so it is no longer the run of the experiment.';
+
+/** Tells whether the run of an experiment has inputs, up to its end, that do not belong to the experiment. */
+function isChanged(experiment: Experiment): boolean {
+  const { lab, log } = useLab.getState();
+  if (!lab || !log) return false;
+  const us = experiment.untilSec * US_PER_S;
+  return pastOf(log, us) !== pastOf(specFor(lab, experiment, false).log, us);
+}
+
+/** Goes directly to the verdict. */
+export async function skipToVerdict(): Promise<void> {
+  const { trial } = useLab.getState();
+  if (!trial || trial.verdict) return;
+  await controller.runUntil(trial.experiment.untilSec * US_PER_S);
+  await judge(trial.experiment);
+}
+
+/** Returns to the run that was put aside. */
+export async function leaveExperiment(): Promise<void> {
+  const { trial, aside } = useLab.getState();
+  if (!trial || !aside) return;
+  const start = { spec: aside.spec, at: aside.position, playing: false };
+  if (await controller.openInstead(`leave “${trial.experiment.title}”`, start)) await takeUp(aside);
+}

@@ -1,0 +1,154 @@
+/** *Find a failure*: workers in the background search for an outcome, and the page goes to its time. */
+import { create } from 'zustand';
+import type { Hit, RunId, SearchPlan } from '../../../protocol/messages';
+import { createLog } from '../../../run/history/log';
+import { SeedBook, shardOf } from '../../../run/search/seeds';
+import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../../scenario/outcome';
+import { RequestProblem, type WorkerClient } from './client';
+import { mostWorkers, WorkerPool, poolSize, SLICE_MS } from './worker-pool';
+import { controller } from './controller';
+import { knobsNow, notify, useLab, type RunPlace } from './store';
+
+/** The outcome to search for, and the extent of the search. */
+export interface Wish {
+  outcome: Outcome;
+  /** The first seed, and the maximum number of seeds. */
+  from: number;
+  runs: number;
+  maxFaults: number;
+  healed: boolean;
+}
+
+interface TroubleState {
+  stage: 'idle' | 'searching' | 'shrinking';
+  /** The number of runs so far, and the maximum. */
+  runs: number;
+  most: number;
+  says: Finding | null;
+}
+
+/** The result of the last search in a lab. */
+export interface Finding {
+  labId: string;
+  /** The id of the outcome, and the first seed that has not been tried. */
+  outcome: string;
+  next: number;
+  /** The result in one line. */
+  text: string;
+  /** The previous run, until the user returns to it. */
+  before: RunPlace | null;
+}
+
+export const useTrouble = create<TroubleState>(() => ({ stage: 'idle', runs: 0, most: 0, says: null }));
+
+/** The number of seeds that a worker gets at once. */
+const BLOCK = 64;
+/** The id of the search: a worker has one search open at a time. */
+const SEARCH: RunId = 1;
+/** The page goes to this time before the outcome, and the run is simulated up to this time after it. */
+const BEFORE_US = 1_000_000;
+const AFTER_US = 500_000;
+
+async function search({ clients }: WorkerPool, plan: SearchPlan, book: SeedBook<Hit>): Promise<void> {
+  const workOff = async (client: WorkerClient): Promise<void> => {
+    await client.request('openSearch', SEARCH, { plan });
+    await book.workThrough(async (seeds) => {
+      const searched = await client.request('searchSeeds', SEARCH, { seeds, budgetMs: SLICE_MS });
+      useTrouble.setState({ runs: book.runs + searched.tried });
+      return searched;
+    });
+  };
+  await Promise.all(clients.map(workOff));
+}
+
+/** Removes the faults that the outcome does not need. One worker does this. */
+async function shrink(own: WorkerPool, found: Hit): Promise<Hit> {
+  const client = own.keepOne();
+  if (!client) return found;
+  let asked: Hit | null = found;
+  for (;;) {
+    const { hit, done } = await client.request('shrinkHit', SEARCH, { hit: asked, budgetMs: SLICE_MS });
+    if (done) return hit;
+    asked = null;
+  }
+}
+
+let pool: WorkerPool | null = null;
+
+/** Cancels the current search, if there is one. */
+export function stopSearch(): void {
+  pool?.end();
+  pool = null;
+  useTrouble.setState({ stage: 'idle' });
+}
+
+/**
+ * Searches for an outcome with the current knobs, and goes to one second before it.
+ * @returns whether it was found and is on screen
+ */
+export async function findTrouble({ outcome, from, runs, maxFaults, healed }: Wish): Promise<boolean> {
+  stopSearch();
+  const state = useLab.getState();
+  const { spec, labId } = state;
+  if (!spec) return false;
+  const { scenario } = spec;
+  const untilUs = untilUsOf(outcome);
+  const plan: SearchPlan = { scenario, knobs: knobsNow(state), outcome, untilUs, maxFaults, healed };
+  const book = new SeedBook<Hit>(shardOf(from, from + runs - 1, 1, 1), BLOCK);
+  const own = new WorkerPool(Math.min(poolSize(), mostWorkers(scenario)), (problem) => {
+    notify(`The search stopped: ${problem}`, 'bad', undefined, 'search');
+  });
+  pool = own;
+  useTrouble.setState({ stage: 'searching', runs: 0, most: runs, says: null });
+  try {
+    await search(own, plan, book);
+    const finding = { labId, outcome: outcome.id, next: from + book.tried, before: null };
+    if (!book.hit) {
+      say({ ...finding, text: notFoundSentence(outcome, book.tried) });
+      return false;
+    }
+    useTrouble.setState({ stage: 'shrinking' });
+    const hit = await shrink(own, book.hit);
+    const found = { ...finding, text: foundSentence(outcome, hit, book.tried) };
+    say(found);
+    return useLab.getState().labId === labId && (await goTo(plan, hit, found));
+  } catch (error) {
+    // Requests of a cancelled search fail, and this error is expected.
+    if (!(error instanceof RequestProblem)) throw error;
+    if (!own.ended) notify(error.message, 'bad');
+    return false;
+  } finally {
+    own.end();
+    if (pool === own) stopSearch();
+  }
+}
+
+function say(finding: Finding): void {
+  useTrouble.setState({ says: finding });
+}
+
+/** Opens the run with the outcome, paused one second before it. Undo returns to the previous run. */
+async function goTo({ knobs }: SearchPlan, { seed, atUs, inputs }: Hit, finding: Finding): Promise<boolean> {
+  const { spec, trial, aside } = useLab.getState();
+  if (!spec) return false;
+  const before = trial ? aside : controller.place();
+  const opened = await controller.openInstead('go to what was found', {
+    spec: { ...spec, knobs, seed, log: createLog(inputs) },
+    at: { branch: 'b0', us: atUs + AFTER_US, events: Number.MAX_SAFE_INTEGER },
+    playing: false,
+  });
+  if (!opened) return false;
+  say({ ...finding, before });
+  await controller.seek(atUs - BEFORE_US);
+  return true;
+}
+
+/** Returns to the run from which the last search started. */
+export async function backToMyRun(): Promise<void> {
+  const { says } = useTrouble.getState();
+  if (!says?.before) return;
+  const { spec, position, speed } = says.before;
+  say({ ...says, before: null });
+  const start = { spec, at: position, playing: false };
+  if (await controller.openInstead('leave what was found', start)) controller.setSpeed(speed);
+}

@@ -1,0 +1,92 @@
+/** The history for undo and redo: the input log before each of its changes. */
+import { create } from 'zustand';
+import type { InputLog } from '../../../protocol/messages';
+import type { RunPlace } from './store';
+
+/** A step for undo or redo. */
+export interface Step {
+  /** The change in a few words: `s2 crash`. */
+  words: string;
+  /** The log to return to. */
+  log: InputLog;
+  /** The run to which the log belongs, when another run was started in its place. */
+  place?: RunPlace;
+}
+
+interface History {
+  past: readonly Step[];
+  future: readonly Step[];
+  /** Changes with the same name in quick succession are one step. */
+  joins: { name: string; atMs: number } | null;
+}
+
+const EMPTY: History = { past: [], future: [], joins: null };
+const STEPS_KEPT = 200;
+const JOIN_MS = 1_200;
+
+export const useHistory = create<History>(() => EMPTY);
+
+/**
+ * Notes a change.
+ * @param join a name for the changed thing; quick changes with the same name are one step
+ */
+export function remember(step: Step, join = ''): void {
+  const nowMs = performance.now();
+  useHistory.setState(({ past, joins }) => {
+    const joined = join !== '' && joins?.name === join && nowMs - joins.atMs < JOIN_MS;
+    return {
+      past: joined ? past : [...past, step].slice(-STEPS_KEPT),
+      future: [],
+      joins: join === '' ? null : { name: join, atMs: nowMs },
+    };
+  });
+}
+
+/** Notes that the user leaves the lab. Undo in the next lab returns to this run. */
+export function rememberLeaving(place: RunPlace | null): void {
+  if (!place || journey) return;
+  const last = useHistory.getState().past.at(-1);
+  const touched = last && (last.place?.labId ?? place.labId) === place.labId;
+  if (touched) remember({ words: `leave ${place.lab.scenario.title}`, log: place.spec.log, place });
+  else useHistory.setState({ future: [], joins: null });
+}
+
+/** The way to a run of another lab, which must be opened first. */
+interface Journey {
+  place: RunPlace;
+  arrived: () => void;
+}
+
+let journey: Journey | null = null;
+
+export function setOff(next: Journey): void {
+  journey = next;
+}
+
+/**
+ * Ends the way to a run of another lab, when a lab is being opened.
+ * @returns the run to open in this lab, if there is one
+ */
+export function endJourney(labId: string): Journey | null {
+  const ended = journey;
+  journey = null;
+  return ended?.place.labId === labId ? ended : null;
+}
+
+/** Notes an undone step. `again` repeats it. */
+export function noteUndone(again: Step): void {
+  useHistory.setState(({ past, future }) => ({
+    past: past.slice(0, -1),
+    future: [...future, again],
+    joins: null,
+  }));
+}
+
+/** Notes a repeated step. `back` undoes it. */
+export function noteRedone(back: Step): void {
+  useHistory.setState(({ past, future }) => ({
+    past: [...past, back],
+    future: future.slice(0, -1),
+    joins: null,
+  }));
+}

@@ -1,0 +1,76 @@
+/** Has workers in the background judge a design. */
+import { useEffect, useRef, useState } from 'react';
+import { SEEDS, type Challenge, type Verdict } from '../../../challenges/types';
+import { Jury } from '../../../challenges/verdict';
+import type { Scenario } from '../../../scenario/types';
+import { WorkerPool } from './worker-pool';
+
+/** A worker that breaks fails its requests, and they name the reason. */
+export const poolOfTwo = (): WorkerPool => new WorkerPool(2, () => undefined);
+
+/** @param onSeed gets the verdict so far, and returns whether it is still wanted */
+export async function judgeIn(
+  { clients }: WorkerPool,
+  challenge: Challenge,
+  design: Scenario,
+  seeds = SEEDS,
+  onSeed: (verdict: Verdict) => boolean = () => true,
+): Promise<Verdict> {
+  const admitted = await Promise.any(
+    clients.map((client) => client.request('admit', 0, { challenge, scenario: design })),
+  ).catch((error: unknown) => {
+    throw error instanceof AggregateError ? error.errors[0] : error;
+  });
+  const jury = new Jury(challenge, admitted, seeds);
+  const tell = (): void => {
+    if (!onSeed(jury.verdict())) jury.stop();
+  };
+  await Promise.all(
+    clients.map((client) =>
+      jury.work(
+        (seed) => client.request('trySeed', 0, { challenge, scenario: admitted.scenario, seed }),
+        tell,
+      ),
+    ),
+  );
+  return jury.verdict();
+}
+
+export interface Judging {
+  verdict: Verdict | null;
+  isDone: boolean;
+  failure: string | null;
+}
+
+const WAITING: Judging = { verdict: null, isDone: false, failure: null };
+/** Quick edits start no runs. */
+const CALM_MS = 150;
+
+/** The verdict over so many seeds, while it grows. It begins anew when an argument changes. */
+export function useVerdict(challenge: Challenge | null, design: Scenario | null, seeds: number): Judging {
+  const pool = useRef<WorkerPool>(null);
+  const [state, setState] = useState({ challenge, design, seeds, ...WAITING });
+  useEffect(() => () => pool.current?.end(), []);
+  useEffect(() => {
+    if (!challenge || !design) return undefined;
+    let isWanted = true;
+    const show = (change: Partial<Judging>): boolean => {
+      if (isWanted) setState({ challenge, design, seeds, ...WAITING, ...change });
+      return isWanted;
+    };
+    const timer = setTimeout(() => {
+      if (!pool.current || pool.current.ended) pool.current = poolOfTwo();
+      judgeIn(pool.current, challenge, design, seeds, (verdict) => show({ verdict })).then(
+        (verdict) => show({ verdict, isDone: true }),
+        (error: unknown) =>
+          show({ isDone: true, failure: error instanceof Error ? error.message : String(error) }),
+      );
+    }, CALM_MS);
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [challenge, design, seeds]);
+  if (state.challenge !== challenge || state.design !== design) return WAITING;
+  return state.seeds === seeds ? state : { ...WAITING, verdict: state.verdict };
+}

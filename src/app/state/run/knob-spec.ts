@@ -1,0 +1,133 @@
+/** The specification behind a knob, and the effect of changing the knob. */
+import { adviceOn, combinationProblem, isRelevant, paramProblem } from '../../../kernel/params';
+import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+import type { LabKnob } from '../../../scenario/types';
+import { controller } from './controller';
+import { startWith } from './baseline';
+import { knobsNow, knobValue, partsOf, useLab, type LabState } from './store';
+
+export const LATENCY_KNOB = 'links.latencyMs';
+
+const LATENCY_SPEC: NumberSpec = {
+  type: 'number',
+  integer: false,
+  title: 'Link delay',
+  help: 'One-way delay of all links.',
+  unit: 'ms',
+  min: 0,
+  max: 5000,
+  default: 0,
+  low: 'no message can arrive before it is sent.',
+  high: 'a longer delay than five seconds is not realistic.',
+  restarts: true,
+};
+
+const LOSS_SPEC: NumberSpec = {
+  type: 'number',
+  integer: false,
+  title: 'Link loss',
+  help: 'Share of messages that the unreliable links lose, in each direction.',
+  unit: '',
+  min: 0,
+  max: 1,
+  default: 0,
+  restarts: true,
+};
+
+const LINK_SPECS = new Map([
+  [LATENCY_KNOB, LATENCY_SPEC],
+  ['links.lossRatio', LOSS_SPEC],
+]);
+
+function presentSpec(state: LabState, group: string): NumberSpec | undefined {
+  const members = state.lab?.scenario.nodes.filter((node) => node.group === group) ?? [];
+  if (members.length === 0) return undefined;
+  return {
+    type: 'number',
+    integer: true,
+    title: 'Nodes',
+    help: `How many nodes of ${group} there are.`,
+    unit: '',
+    min: 1,
+    max: members.length,
+    default: members.length,
+    low: 'a group has at least one node.',
+    high: 'the scenario has no more.',
+    restarts: true,
+  };
+}
+
+/** The specification of a knob; undefined when its node or parameter does not exist. */
+export function knobSpec(state: LabState, { target, title, range }: LabKnob): ParamSpec | undefined {
+  const [name, param] = partsOf(target);
+  const found =
+    LINK_SPECS.get(target) ??
+    (param === 'present' ? presentSpec(state, name) : paramSpec(state, name, param));
+  if (!found) return undefined;
+  const named = title === undefined ? found : { ...found, title };
+  if (named.type !== 'number' || !range) return named;
+  return { ...named, min: Math.max(named.min, range[0]), max: Math.min(named.max, range[1]) };
+}
+
+function paramSpec(state: LabState, name: string, param: string): ParamSpec | undefined {
+  const node = state.opened?.nodes.find((one) => one.id === name || one.group === name);
+  return node ? state.opened?.params[node.kind]?.[param] : undefined;
+}
+
+/** The current values of the other knobs of the same node. */
+function valuesBeside(state: LabState, target: string): Record<string, ParamValue> {
+  const [name] = partsOf(target);
+  return new Proxy<Record<string, ParamValue>>(
+    {},
+    { get: (_, param) => (typeof param === 'string' ? knobValue(state, `${name}.${param}`) : undefined) },
+  );
+}
+
+/**
+ * The reason why a knob cannot have a value, by itself or together with the other values of its node; null when it
+ * can.
+ */
+export function knobProblem(
+  state: LabState,
+  target: string,
+  spec: ParamSpec,
+  value: ParamValue,
+): string | null {
+  const problem = paramProblem(spec.title, spec, value);
+  const [name, param] = partsOf(target);
+  const kind = state.opened?.nodes.find((one) => one.id === name || one.group === name)?.kind;
+  const specs = kind === undefined ? undefined : state.opened?.params[kind];
+  if (problem !== null || specs === undefined || !Object.hasOwn(specs, param)) return problem;
+  const beside = valuesBeside(state, target);
+  const together = Object.entries(specs).map(([one, { default: standard }]): [string, ParamValue] => [
+    one,
+    beside[one] ?? standard,
+  ]);
+  return combinationProblem(specs, { ...Object.fromEntries(together), [param]: value });
+}
+
+/**
+ * Advice on the current value of a knob, one sentence each. The sentences are joined, because a store compares results.
+ */
+export function knobAdvice(state: LabState, target: string, spec: ParamSpec): string {
+  const value = knobValue(state, target);
+  return value === undefined ? '' : adviceOn(spec, value, valuesBeside(state, target)).join(' ');
+}
+
+/** Tells whether a knob has an effect with the current values of the other knobs of its node. */
+export function knobRelevant(state: LabState, target: string, spec: ParamSpec): boolean {
+  return isRelevant(spec, valuesBeside(state, target));
+}
+
+/**
+ * Changes a knob. While the run continues, the change is an input. With a pinned run, or for a parameter that cannot
+ * change during a run, the run starts again.
+ */
+export function turnKnob(target: string, spec: ParamSpec, value: ParamValue): void {
+  const state = useLab.getState();
+  if (knobValue(state, target) === value) return;
+  if (state.baseline && !state.trial) {
+    void startWith({ ...state.spec?.knobs, [target]: value }, [target]);
+  } else if (spec.restarts === true) void controller.restart({ ...knobsNow(state), [target]: value });
+  else void controller.act({ action: 'set', target, args: [value] });
+}

@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest';
+import type { ShownFace } from '../../../protocol/messages';
+import { clipsOf } from '../../../run/history/log';
+import { parseInput } from '../../../scenario/words';
+import { healRefusal, openClips, openFaults } from './open-clips';
+import { NOWHERE } from './store';
+
+/** The state of a run at 2 s after these inputs. */
+function after(...texts: string[]) {
+  const inputs = texts.map((text) => {
+    const parsed = parseInput(text, text);
+    if (!parsed.ok) throw new Error(parsed.problem);
+    return parsed.value;
+  });
+  return { clips: clipsOf(inputs), position: { ...NOWHERE, us: 2_000_000 }, faces: {} };
+}
+
+const NOTHING = 'There is nothing to heal.';
+
+describe('what can be healed', () => {
+  it('are faults that last, and neither traffic nor knobs', () => {
+    expect(healRefusal(after('1s isolate s1'))).toBeNull();
+    expect(healRefusal(after('1s..3s slow s1 5'))).toBeNull();
+    const calm = after('1s spike clients 10', '1s set s1.workers 2', '1s..1.5s slow s1 5', '3s crash s1');
+    expect(openClips(calm).map(({ words }) => words)).toEqual(['clients spike ×10']);
+    expect(openFaults(calm)).toEqual([]);
+    expect(healRefusal(calm)).toBe(NOTHING);
+  });
+
+  it('is a node that is down for whatever reason, until it is healed at this very moment', () => {
+    const faces = { s1: { life: 'down' } as ShownFace };
+    expect(healRefusal({ ...after(), faces })).toBeNull();
+    expect(healRefusal({ ...after('1s crash s1', '2000001us heal'), faces })).toBe(NOTHING);
+  });
+
+  it('is over at once when it is healed while the run stands: no card goes on naming it', () => {
+    expect(openClips(after('1s crash s1', '2000001us heal')).filter(({ lasts }) => lasts)).toEqual([]);
+    expect(openClips(after('2000001us crash s1')).map(({ words }) => words)).toEqual(['s1 crash']);
+  });
+});

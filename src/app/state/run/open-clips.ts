@@ -1,0 +1,33 @@
+/** The user's faults and settings that are still in force at the shown moment. */
+import type { Clip } from '../../../protocol/messages';
+import type { LabState } from './store';
+
+/**
+ * The open inputs, without changed knobs, which are no faults. In a paused run, a new input has the next microsecond
+ * as its time. So what it begins counts as open, and what it ends does not.
+ */
+export function openClips({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): Clip[] {
+  return clips.filter(
+    ({ input, endsAtUs }) =>
+      input.action !== 'set' && input.atUs <= us + 1 && (endsAtUs === null || endsAtUs > us + 1),
+  );
+}
+
+/** The user's fault on a node that its face does not show, in words; empty for none. */
+export function faultOn(state: Pick<LabState, 'clips' | 'position'>, id: string): string {
+  const clip = openClips(state).findLast(({ input }) => input.target === id);
+  return clip ? clip.words.slice(id.length + 1) : '';
+}
+
+/** Faults that can be healed. */
+export function openFaults(state: Pick<LabState, 'clips' | 'position'>): Clip[] {
+  return openClips(state).filter(({ input, lasts }) => lasts && input.action !== 'spike');
+}
+
+/** The reason why there is nothing to heal; null when there is a fault. */
+export function healRefusal(state: Pick<LabState, 'clips' | 'position' | 'faces'>): string | null {
+  const { clips, faces, position } = state;
+  const healed = clips.some(({ input }) => input.action === 'heal' && input.atUs === position.us + 1);
+  const down = !healed && Object.values(faces).some(({ life }) => life === 'down');
+  return down || openFaults(state).length > 0 ? null : 'There is nothing to heal.';
+}

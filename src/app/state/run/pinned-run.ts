@@ -1,0 +1,56 @@
+/** Follows the pinned run at the time of the current run: its frames and the readings of its nodes. */
+import { create } from 'zustand';
+import type { Frame, RunId, ShownFace } from '../../../protocol/messages';
+import type { WorkerClient } from './client';
+import { FrameBus } from './frame-bus';
+
+interface PinnedRunState {
+  /** The playhead of the pinned run. */
+  us: number;
+  faces: Readonly<Record<string, ShownFace>>;
+  invariants: Frame['invariants'];
+}
+
+const NOTHING: PinnedRunState = { us: 0, faces: {}, invariants: [] };
+
+/** The readings and the broken promises of the pinned run. */
+export const usePinnedRun = create<PinnedRunState>(() => NOTHING);
+
+export class PinnedRun {
+  readonly frames = new FrameBus();
+  private run: RunId | null = null;
+
+  /** Sets the run that follows the current run; null for none. */
+  attach(run: RunId | null): void {
+    this.run = run;
+    this.frames.clear();
+    usePinnedRun.setState(NOTHING);
+  }
+
+  /**
+   * Moves the pinned run to the playhead of the run on screen.
+   * @param due whether all parts of the page get this frame; otherwise only those that need every frame
+   * @param speed simulated seconds for each real second; 0 while the run is paused
+   */
+  follow(client: WorkerClient | null, us: number, due: boolean, speed: number): void {
+    if (this.run !== null && (due || this.frames.watched)) client?.follow(this.run, us, speed);
+  }
+
+  /** @returns whether the frame belongs to the pinned run */
+  take(frame: Frame): boolean {
+    if (frame.run !== this.run) return false;
+    this.frames.emit(frame);
+    const { faces, us } = usePinnedRun.getState();
+    const change: Partial<PinnedRunState> = {};
+    if (frame.position.us !== us) change.us = frame.position.us;
+    if (frame.faces.length > 0) {
+      change.faces = { ...faces, ...Object.fromEntries(frame.faces.map((face) => [face.id, face])) };
+    }
+    const { invariants } = usePinnedRun.getState();
+    if (frame.invariants.some((one, i) => one.brokenAtUs !== invariants[i]?.brokenAtUs)) {
+      change.invariants = frame.invariants;
+    }
+    if (Object.keys(change).length > 0) usePinnedRun.setState(change);
+    return true;
+  }
+}

@@ -1,0 +1,92 @@
+/** The position of a run, and the parts of the page that stay when another run replaces it. */
+import type { Frame, InputLog, Position, RunSpec } from '../../../protocol/messages';
+import { changeBranch, createLog } from '../../../run/history/log';
+import type { Lab } from '../../../scenario/types';
+import { goingOn } from './same-run';
+import { notify, useLab, type LabState, type RunPlace } from './store';
+
+/**
+ * Adds the position in the file to a sentence about an error. The path leads to a part of the scenario or to a knob.
+ */
+export type Placed = (sentence: string, path: readonly PropertyKey[]) => string;
+
+/** A run to be opened. */
+export interface RunStart {
+  spec: RunSpec;
+  at?: Position | null;
+  playing?: boolean;
+  /** The source of the moment, for the sentence when it cannot be opened. */
+  name?: string | null;
+  placed?: Placed;
+}
+
+/** The part of a frame that the store keeps. */
+function positionOf(frame: Frame) {
+  const { position, headUs, realSpeed, detail } = frame;
+  return { position, headUs, realSpeed, detail };
+}
+
+/** A lab opens this far into its run, so that there is something to see at once. */
+export const OPENS_AT_SEC = 10;
+
+/** The run with which a lab opens: as its data say, with some seconds already in the past. */
+export function startOf(
+  { scenario, invariants, opensAtSec = OPENS_AT_SEC }: Lab,
+  knobs: RunSpec['knobs'],
+): RunStart {
+  const log = createLog();
+  const us = opensAtSec * 1_000_000;
+  const at = us > 0 ? { branch: log.current, us, events: Number.MAX_SAFE_INTEGER } : null;
+  return { spec: { scenario, knobs, seed: scenario.seed, invariants, log }, at };
+}
+
+/** The changes by a frame besides the position. A frame holds only new data. */
+function changesBy(frame: Frame, state: LabState): Partial<LabState> {
+  const change: Partial<LabState> = {};
+  if (frame.faces.length > 0) {
+    change.faces = { ...state.faces, ...Object.fromEntries(frame.faces.map((face) => [face.id, face])) };
+  }
+  if (frame.marks.length > 0 || frame.marksFrom < state.marks.length) {
+    change.marks = [...state.marks.slice(0, frame.marksFrom), ...frame.marks];
+  }
+  if (frame.clips) change.clips = frame.clips;
+  if (frame.log) change.log = frame.log;
+  if (frame.told !== undefined) change.told = frame.told;
+  if (frame.stopped !== state.stopped) change.stopped = frame.stopped;
+  if (frame.invariants.some((one, i) => one.brokenAtUs !== state.invariants[i]?.brokenAtUs)) {
+    change.invariants = frame.invariants;
+  }
+  return change;
+}
+
+/** @param due the position is stored too */
+export function storeFrame(frame: Frame, due: boolean): void {
+  const change = changesBy(frame, useLab.getState());
+  if (due) Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });
+  if (Object.keys(change).length > 0) useLab.setState(change);
+  for (const sentence of frame.refusals) notify(sentence, 'warn');
+}
+
+export function storePosition(latest: Frame | null): void {
+  if (latest) useLab.setState({ ...positionOf(latest), nextUs: latest.nextUs });
+}
+
+/** The current run with its present position. */
+export function placeOf(state: LabState, latest: Frame | null): RunPlace | null {
+  const { spec, log, speed, position, labId, lab, trial, aside } = state;
+  if (!spec || !lab) return null;
+  const own = goingOn({ ...spec, log: withHead(log ?? spec.log, latest) }, spec);
+  return { labId, lab, trial, aside, speed, spec: own, position: latest?.position ?? position };
+}
+
+/** The log with the present end of its branch. The end advances without a new log from the worker. */
+function withHead(log: InputLog, frame: Frame | null): InputLog {
+  if (frame?.position.branch !== log.current) return log;
+  return changeBranch(log, { headUs: frame.headUs });
+}
+
+/** The selection, if the new run has the same node; otherwise none. */
+export function keptSelection(nodes: readonly { id: string }[]) {
+  const { selection } = useLab.getState();
+  return selection?.kind === 'node' && nodes.some((node) => node.id === selection.id) ? selection : null;
+}

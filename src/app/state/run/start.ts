@@ -1,0 +1,38 @@
+/**
+ * Turns a moment into a run. The run uses the scenario with which the moment was made, in the present version of the
+ * lab.
+ */
+import type { Position, RunSpec } from '../../../protocol/messages';
+import { labMadeWith } from '../../../run/history/made-with';
+import type { Moment } from '../../../scenario/moment';
+import type { Lab } from '../../../scenario/types';
+
+/** The open lab with its own scenario. */
+export interface Home {
+  id: string;
+  lab: Lab;
+  revision: string;
+}
+
+/** The data that a moment needs to run. */
+export interface MomentStart {
+  lab: Lab;
+  spec: RunSpec;
+  at: Position;
+  /** Tells whether the present scenario is exactly the one with which the moment was made. */
+  known: boolean;
+}
+
+/** Loads the data that a moment of a lab needs to run. */
+export async function startOf(moment: Moment, home: Home): Promise<MomentStart> {
+  const made = await labMadeWith(moment, home.lab);
+  const lab = made ?? home.lab;
+  const { knobs, seed, log, us, events } = moment;
+  const { scenario, invariants } = lab;
+  return {
+    lab,
+    spec: { scenario, knobs, seed, invariants, log },
+    at: { branch: log.current, us, events },
+    known: made !== null,
+  };
+}

@@ -1,0 +1,109 @@
+/** Steps through the run on screen. The store keeps the step at which it stands, until the run plays or jumps. */
+import type { Act, Position, StepSize, ToldStep } from '../../../protocol/messages';
+import { controller } from './controller';
+import { notify, useLab, type LabState, type Step } from './store';
+
+/** `step` is a step of the protocol where the run has one, and else one event. */
+export type Grain = 'step' | 'event' | 'meaningful';
+
+const NOTHING_MORE: Readonly<Record<Grain, string>> = {
+  step: 'From here on the protocol changes nothing. Break something, or press “.” for single events.',
+  event: 'There are no more events.',
+  meaningful: 'There is no meaningful event in the next ten minutes.',
+};
+const AT_START = 'This is the start.';
+/** Steps back return exactly to so many earlier ones. Beyond them they search the run. */
+const STEPS_KEPT = 200;
+
+/** Steps are taken one after the other, however fast a key is pressed. */
+let turn: Promise<void> = Promise.resolve();
+let waiting = 0;
+
+function inTurn(move: () => Promise<void>): Promise<void> {
+  waiting++;
+  const moved = turn.then(move).finally(() => waiting--);
+  turn = moved.catch(() => undefined);
+  return moved;
+}
+
+/** Tells whether the step buttons go by the steps of a protocol. */
+export function hasProtocol({ lab, opened }: LabState): boolean {
+  return lab?.hasProtocol ?? opened?.hasProtocol ?? false;
+}
+
+/** Pauses the run, and takes one step. */
+export function takeStep(grain: Grain, back = false): Promise<void> {
+  controller.pause();
+  return inTurn(async () => {
+    const state = useLab.getState();
+    if (grain !== 'step') await stepByEvents(grain, back);
+    else if (!hasProtocol(state)) await stepByEvents('event', back);
+    else if (back && state.step?.before) await returnTo(state.step.before);
+    else await stepInProtocol(back ? 'previous' : 'next', back ? AT_START : NOTHING_MORE.step);
+  });
+}
+
+/** Pauses the run at the step in which the system first notices what was done at a time. */
+export function stepThrough(afterUs: number): Promise<void> {
+  controller.pause();
+  return inTurn(() => stepInProtocol({ afterUs }, 'The protocol takes no step after that.'));
+}
+
+/** Shows the last step up to the playhead, and the next one. @param follows the case, such as `trip 42` */
+export function showStep(size: StepSize, follows: string | null): Promise<void> {
+  return inTurn(() => tell(size, follows));
+}
+
+/** Pauses the run, and acts on a message in flight. Somebody who steps gets the step that follows. */
+export function meddle(act: Act): Promise<void> {
+  controller.pause();
+  return inTurn(async () => {
+    const { step } = useLab.getState();
+    const answer = await controller.ask('meddle', {
+      act,
+      step: step && { size: step.size, follows: step.follows },
+    });
+    if (answer?.hasInput) controller.noteInput(act, answer);
+    if (answer?.told) stand(answer.told, answer.position, null);
+    useLab.setState({ selection: null });
+  });
+}
+
+async function stepByEvents(grain: 'event' | 'meaningful', back: boolean): Promise<void> {
+  const { selection, step } = useLab.getState();
+  const focus = selection?.kind === 'node' ? selection.id : null;
+  const answer = await controller.ask('step', { grain, back, focus });
+  if (answer?.moved) await tell('event', step?.follows ?? null);
+  else if (answer) notify(back ? AT_START : NOTHING_MORE[grain]);
+}
+
+async function stepInProtocol(to: 'next' | 'previous' | { afterUs: number }, none: string): Promise<void> {
+  const { step } = useLab.getState();
+  const answer = await controller.ask('protocolStep', { to, follows: step?.follows ?? null });
+  if (answer?.told) stand(answer.told, answer.position, to === 'next' ? step : null);
+  else if (answer) notify(none);
+}
+
+async function returnTo(step: Step): Promise<void> {
+  const answer = await controller.ask('seek', { us: step.at.us, events: step.at.events });
+  if (answer) stand(step, answer.position, step.before);
+}
+
+async function tell(size: StepSize, follows: string | null): Promise<void> {
+  const told = await controller.ask('tellStep', { size, follows });
+  const at = controller.frames.latest?.position;
+  if (told && at) stand(told, at, null);
+}
+
+function stand(told: ToldStep, at: Position, before: Step | null): void {
+  if (useLab.getState().life === 'paused') useLab.setState({ step: { ...told, at, before: cut(before) } });
+}
+
+function cut(step: Step | null, kept = STEPS_KEPT): Step | null {
+  return step && kept > 0 ? { ...step, before: cut(step.before, kept - 1) } : null;
+}
+
+// What the user does between two steps is an event, and may change the next step.
+useLab.subscribe(({ step, position }) => {
+  if (step && waiting === 0 && position.events !== step.at.events) void showStep(step.size, step.follows);
+});

@@ -1,0 +1,276 @@
+/** The state of the page and the user's choices. Data that changes with every frame is on the frame bus instead. */
+import { create } from 'zustand';
+import type {
+  Clip,
+  Detail,
+  Frame,
+  InputLog,
+  Mark,
+  Opened,
+  ParamValue,
+  Position,
+  RunId,
+  RunSpec,
+  ShownFace,
+  Told,
+  ToldStep,
+  Divergence,
+} from '../../../protocol/messages';
+import type { Experiment, Lab } from '../../../scenario/types';
+import type { Life } from './life';
+
+/** The selection on the canvas. */
+export type Selection =
+  | { kind: 'node'; id: string }
+  | { kind: 'link'; from: string; to: string }
+  | { kind: 'message'; link: number; number: number };
+
+/** A message to the user, with an undo action if there is one. */
+export interface Notice {
+  id: number;
+  text: string;
+  tone: 'calm' | 'warn' | 'bad';
+  /** A newer notice about the same thing replaces this one. */
+  about: string;
+  action?: { title: string; run: () => void };
+}
+
+/** An experiment that is in progress or finished. */
+export interface Trial {
+  experiment: Experiment;
+  /** The verdict; null while the experiment is in progress. */
+  verdict: { held: boolean; says: string } | null;
+  /** The run for comparison, with dashed lines in the charts. */
+  beside: { run: RunId; title: string } | null;
+}
+
+/** Another branch that the charts show beside the current one. */
+export interface Overlay extends Looked {
+  branch: string;
+  title: string;
+  /** The id of the run of this branch. This run is not shown itself. */
+  run: RunId;
+}
+
+/** The pinned run, with which the current run is compared. */
+export interface Baseline extends Looked {
+  run: RunId;
+  title: string;
+  spec: RunSpec;
+  /** Inputs to the run on screen also apply to this run, except changes of knobs. */
+  shared: boolean;
+}
+
+/** The data for continuing a run at its position and in its context. */
+export interface RunPlace {
+  labId: string;
+  lab: Lab;
+  /** The experiment to which the run belongs, and the run that was put aside for it. */
+  trial: Trial | null;
+  aside: RunPlace | null;
+  spec: RunSpec;
+  position: Position;
+  speed: number;
+}
+
+/** The step at which the run stands. */
+export interface Step extends ToldStep {
+  at: Position;
+  /** The step from which the user came here, so that a step back returns to it. */
+  before: Step | null;
+}
+
+export interface LabState {
+  labId: string;
+  lab: Lab | null;
+  life: Life;
+  /** The final error, in one sentence. */
+  failure: string | null;
+  /** The missing code without which the page shows nothing. Loading can be tried again. */
+  missing: { what: string; error: unknown; again: (() => void) | null } | null;
+  /** Tells whether the simulator is loading code. */
+  loading: boolean;
+  /** The specification of the current run. Runs beside it have other ids. */
+  spec: RunSpec | null;
+  opened: Opened | null;
+  speed: number;
+  /** The speed adapts: the run is slow while much happens, and fast while little happens. */
+  adaptive: boolean;
+  position: Position;
+  headUs: number;
+  realSpeed: number;
+  detail: Detail;
+  faces: Readonly<Record<string, ShownFace>>;
+  marks: readonly Mark[];
+  clips: readonly Clip[];
+  log: InputLog | null;
+  invariants: Frame['invariants'];
+  nextUs: Frame['nextUs'];
+  /** The step that led here; null once the run has moved or changed in another way. */
+  step: Step | null;
+  /** The time and the reason why the run cannot continue, in a sentence. */
+  stopped: Frame['stopped'];
+  /** The line about the last action of the user; null before the first one. */
+  told: Told | null;
+  selection: Selection | null;
+  notices: readonly Notice[];
+  trial: Trial | null;
+  overlay: Overlay | null;
+  baseline: Baseline | null;
+  /** The number of replaced workers. Each replacement also ends the runs beside the current one. */
+  workers: number;
+  /** The run that was put aside for an experiment. */
+  aside: RunPlace | null;
+}
+
+export const NOWHERE: Position = { branch: 'b0', us: 0, events: 0 };
+
+/** The part of the state that belongs to one run. */
+export const EMPTY_RUN = {
+  opened: null,
+  position: NOWHERE,
+  headUs: 0,
+  realSpeed: 0,
+  detail: 'single',
+  faces: {},
+  marks: [],
+  clips: [],
+  log: null,
+  invariants: [],
+  nextUs: Infinity,
+  step: null,
+  stopped: null,
+  told: null,
+  selection: null,
+  overlay: null,
+} as const satisfies Partial<LabState>;
+
+export const useLab = create<LabState>(() => ({
+  labId: '',
+  lab: null,
+  life: 'loading',
+  failure: null,
+  missing: null,
+  loading: false,
+  spec: null,
+  speed: 1,
+  adaptive: false,
+  notices: [],
+  trial: null,
+  aside: null,
+  baseline: null,
+  workers: 0,
+  ...EMPTY_RUN,
+}));
+
+let notices = 0;
+const NOTICES_KEPT = 3;
+
+/**
+ * Shows a notice. It replaces an older notice about the same thing.
+ * @param about the thing, where notices with different texts can be about it; the text itself when left out
+ * @returns the id of the notice, by which it can be dismissed
+ */
+export function notify(
+  text: string,
+  tone: Notice['tone'] = 'calm',
+  action?: Notice['action'],
+  about = text,
+): number {
+  const id = ++notices;
+  useLab.setState((state) => {
+    const others = state.notices.filter((notice) => notice.about !== about);
+    return { notices: [...others, { id, text, tone, about, action }].slice(-NOTICES_KEPT) };
+  });
+  return id;
+}
+
+/** The subject of the notice that nothing can be stored. It is said only once, so no other event may remove it. */
+export const ABOUT_STORAGE = 'storage';
+
+export function dismissNotice(id: number): void {
+  useLab.setState((state) => ({ notices: state.notices.filter((notice) => notice.id !== id) }));
+}
+
+export function select(selection: Selection | null): void {
+  useLab.setState({ selection });
+}
+
+/** The node or group, and the parameter, of a knob's target. */
+export function partsOf(target: string): [name: string, param: string] {
+  const dot = target.lastIndexOf('.');
+  return [target.slice(0, dot), target.slice(dot + 1)];
+}
+
+function membersOf({ lab }: LabState, name: string): Lab['scenario']['nodes'] {
+  return lab?.scenario.nodes.filter((node) => node.id === name || node.group === name) ?? [];
+}
+
+/** All targets that mean the same knob. A knob of a group is also the knob of its first member. */
+export function sameKnob(state: LabState, target: string): ReadonlySet<string> {
+  const [name, param] = partsOf(target);
+  const first = membersOf(state, name)[0];
+  return new Set([target, ...(first ? [`${first.id}.${param}`, `${first.group ?? first.id}.${param}`] : [])]);
+}
+
+/**
+ * The value of a knob at the playhead. It comes from the last input in force, or else from the start of the run, or
+ * else from the scenario.
+ */
+export function knobValue(state: LabState, target: string): ParamValue | undefined {
+  const [name, param] = partsOf(target);
+  const members = membersOf(state, name);
+  const first = members[0];
+  const targets = sameKnob(state, target);
+  const inputs = state.log?.branches.find((branch) => branch.id === state.log?.current)?.inputs ?? [];
+  const set = inputs.findLast(
+    (input) =>
+      input.action === 'set' &&
+      targets.has(input.target) &&
+      !input.muted &&
+      input.atUs <= state.position.us + 1 &&
+      (input.untilUs === null || input.untilUs > state.position.us),
+  );
+  if (set) return set.args[0];
+  for (const one of targets) {
+    const before = state.spec?.knobs[one];
+    if (before !== undefined) return before;
+  }
+  if (target === 'links.latencyMs') return state.lab?.scenario.links[0]?.latencyMs ?? 0;
+  if (target === 'links.lossRatio')
+    return state.lab?.scenario.links.find((link) => link.lossRatio)?.lossRatio;
+  if (param === 'present') return members.filter((node) => node.present !== false).length;
+  const own = first?.params?.[param];
+  if (own !== undefined) return own;
+  const kind = state.opened?.nodes.find((node) => node.id === first?.id)?.kind;
+  return kind === undefined ? undefined : state.opened?.params[kind]?.[param]?.default;
+}
+
+/** The knobs for a new start: those of the run, and the current values of the lab's knobs. */
+export function knobsNow(state: LabState): RunSpec['knobs'] {
+  const start = { ...state, log: null };
+  const turned = (state.lab?.knobs ?? []).flatMap(({ target }): [string, ParamValue][] => {
+    const value = knobValue(state, target);
+    return value === undefined || value === knobValue(start, target) ? [] : [[target, value]];
+  });
+  return { ...state.spec?.knobs, ...Object.fromEntries(turned) };
+}
+
+/**
+ * The run for comparison, with dashed lines in the charts. It belongs to an experiment, to another branch, or is the
+ * pinned run.
+ */
+export function besideOf({ trial, overlay, baseline }: LabState): Trial['beside'] {
+  return trial?.beside ?? overlay ?? (trial ? null : baseline);
+}
+
+/** An empty list that is always the same object, so that React sees no change. */
+export const NONE: readonly never[] = [];
+
+/** The part of two runs that has been compared so far. */
+export interface Looked {
+  /** Null while the search is in progress. */
+  divergence: Divergence | null;
+  /** The end of the current run at the time of the search. */
+  lookedUs: number;
+}

@@ -1,0 +1,86 @@
+/** A page in which only the run is real. Frames, time and messages advance when the test says so. */
+import { afterEach, beforeEach, vi } from 'vitest';
+import { chain } from '../../../../run/testing/sessions';
+import type { Lab } from '../../../../scenario/types';
+import { HostWorker } from './host-worker';
+
+export const lab = {
+  scenario: chain,
+  opensAtSec: 0,
+  knobs: [{ target: 'back.workers' }],
+  invariants: [],
+} as unknown as Lab;
+
+let animations: (() => void)[] = [];
+/** Messages on their way, and slices of computation to be done. */
+const turns: (() => void)[] = [];
+
+/** Completes everything that is in progress. */
+export async function settle(): Promise<void> {
+  for (let quiet = 0; quiet < 12;) {
+    const next = turns.shift();
+    next?.();
+    quiet = next ? 0 : quiet + 1;
+    await Promise.resolve();
+  }
+}
+
+/** Advances the page by a number of animation frames, with all their effects. */
+export async function animate(frames: number, everyMs = 16): Promise<void> {
+  for (let i = 0; i < frames; i++) {
+    vi.advanceTimersByTime(everyMs);
+    const due = animations;
+    animations = [];
+    for (const action of due) action();
+    await settle();
+  }
+}
+
+/** Opens a lab on a new page and lets it run. */
+export async function openPage() {
+  vi.resetModules();
+  HostWorker.made = [];
+  HostWorker.served = true;
+  HostWorker.soon = (action) => turns.push(action);
+  animations = [];
+  turns.length = 0;
+  const { controller } = await import('../controller');
+  const steps = await import('../steps');
+  const { useLab } = await import('../store');
+  const opening = controller.openLab('chain', lab);
+  await settle();
+  await opening;
+  const state = () => useLab.getState();
+  const worker = (): HostWorker => {
+    const newest = HostWorker.made.at(-1);
+    if (!newest) throw new Error('There is no worker.');
+    return newest;
+  };
+  /** The result of an action, after everything else has been completed. */
+  const done = async <T>(doing: Promise<T>): Promise<T> => {
+    await settle();
+    return doing;
+  };
+  const hash = async () => (await done(controller.ask('summary', {})))?.traceHash;
+  const notices = () => state().notices.map(({ text }) => text);
+  return { controller, steps, state, worker, done, hash, notices };
+}
+
+/** Resets the parts of the browser before each test of a file. */
+export function withoutBrowser(): void {
+  beforeEach(() => {
+    vi.useFakeTimers();
+    vi.stubGlobal('document', { addEventListener: () => undefined });
+    vi.stubGlobal('requestAnimationFrame', (action: () => void) => animations.push(action));
+    vi.stubGlobal('cancelAnimationFrame', () => {
+      animations = [];
+    });
+    vi.stubGlobal('Worker', HostWorker);
+  });
+
+  afterEach(() => {
+    vi.restoreAllMocks();
+    vi.useRealTimers();
+    vi.unstubAllGlobals();
+  });
+}

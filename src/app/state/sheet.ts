@@ -1,0 +1,29 @@
+/** Bringing parts of the page to the front, whatever its width: tools on a wide screen, sheets on a narrow one. */
+import { create } from 'zustand';
+import { openTool } from './storage/prefs';
+import type { ToolId } from './tools';
+
+export type SheetId = ToolId | 'labs';
+
+/** The sheet that is open below the picture of a narrow screen; `labs` is a menu on a wide one. */
+export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }));
+
+/** From this width on, everything has its own place beside the canvas. */
+export const WIDE = '(min-width: 900px)';
+
+/** In a window of this size the whole page fits, and nothing scrolls. */
+export const ROOMY = `${WIDE} and (min-height: 700px)`;
+
+/** On these screens the action bar lies under the thumb, and not at the thing. */
+export const THUMB = '(max-width: 599px), (pointer: coarse)';
+
+/** Shows a tool, or the list of labs. */
+export function showPanel(id: SheetId): void {
+  if (id === 'labs' || !matchMedia(WIDE).matches) useSheet.setState({ open: id });
+  else openTool(id);
+}
+
+/** Closes whatever covers the canvas. */
+export function showCanvas(): void {
+  useSheet.setState({ open: null });
+}

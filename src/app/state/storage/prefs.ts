@@ -1,0 +1,109 @@
+/** The user's preferences, stored in this browser. */
+import { create } from 'zustand';
+import { fieldsOf, recall, remember, type Form } from './storage';
+import { toolsFrom, type ToolId } from '../tools';
+
+export type Theme = 'dark' | 'light';
+interface Prefs {
+  /** With null, the theme of the system applies. */
+  theme: Theme | null;
+  /** The open tools, from left to right. */
+  tools: readonly ToolId[];
+  /** Tools that stay open when another one is opened. */
+  pinned: readonly ToolId[];
+  /** Keys without a modifier do things. */
+  singleKeys: boolean;
+  /** The further tools of time are unfolded. */
+  timeTools: boolean;
+  /** Percentile lines that are switched off, by chart and label. */
+  hiddenLines: readonly string[];
+  /** The views that were left open, by lab. Other labs open with their first picture. */
+  views: Readonly<Partial<Record<string, readonly string[]>>>;
+}
+
+const DEFAULTS: Prefs = {
+  theme: null,
+  tools: [],
+  pinned: [],
+  singleKeys: true,
+  timeTools: false,
+  hiddenLines: [],
+  views: {},
+};
+
+const NAME = 'faultline.prefs';
+/** The first pages wrote the same fields without this version number. */
+const FORM: Form = { subject: 'preferences', version: 1, migrations: { 0: (old) => old } };
+
+/** The valid part of the stored preferences. */
+function storedPrefs(): Prefs {
+  const from: Partial<Record<string, unknown>> = fieldsOf(recall(NAME, FORM).state);
+  const flag = (name: 'singleKeys' | 'timeTools'): boolean =>
+    typeof from[name] === 'boolean' ? from[name] : DEFAULTS[name];
+  return {
+    theme: from.theme === 'dark' || from.theme === 'light' ? from.theme : null,
+    ...toolsFrom(from),
+    singleKeys: flag('singleKeys'),
+    timeTools: flag('timeTools'),
+    hiddenLines: textsOf(from.hiddenLines).slice(0, 200),
+    views: Object.fromEntries(Object.entries(fieldsOf(from.views)).map(([lab, ids]) => [lab, textsOf(ids)])),
+  };
+}
+
+function textsOf(list: unknown): string[] {
+  return Array.isArray(list) ? list.filter((text): text is string => typeof text === 'string') : [];
+}
+
+export const usePrefs = create<Prefs>(storedPrefs);
+
+usePrefs.subscribe((prefs, before) => {
+  const changed = Object.entries(prefs).filter(([name, value]) => value !== before[name as keyof Prefs]);
+  if (changed.length === 0) return;
+  // Changes by another tab are kept.
+  const state = { ...fieldsOf(recall(NAME, FORM).state), ...Object.fromEntries(changed) };
+  // The first pages look for their own version number, 0, and accept no other.
+  remember(NAME, FORM, { state, version: 0 });
+});
+
+const LIGHT = '(prefers-color-scheme: light)';
+
+let imposed: Theme | null = null;
+
+/** Sets the theme of this visit, and leaves the preference as it is. */
+export function imposeTheme(theme: Theme): void {
+  imposed = document.documentElement.dataset.theme = theme;
+}
+
+/** The theme in force. */
+export function themeInForce(): Theme {
+  return imposed ?? usePrefs.getState().theme ?? (matchMedia(LIGHT).matches ? 'light' : 'dark');
+}
+
+/** Keeps the document's theme in step with the preference and the system. */
+export function followTheme(): void {
+  const apply = (): void => {
+    document.documentElement.dataset.theme = themeInForce();
+  };
+  apply();
+  usePrefs.subscribe(apply);
+  matchMedia(LIGHT).addEventListener('change', apply);
+}
+
+export function toggleTheme(): void {
+  usePrefs.setState({ theme: themeInForce() === 'dark' ? 'light' : 'dark' });
+}
+
+/** Opens a tool. Others close, except those that are pinned. */
+export function openTool(id: ToolId): void {
+  usePrefs.setState(({ tools, pinned }) => ({
+    tools: tools.includes(id) ? tools : [...tools.filter((tool) => pinned.includes(tool)), id],
+  }));
+}
+
+/** Closes a tool, pinned or not. */
+export function closeTool(id: ToolId): void {
+  usePrefs.setState(({ tools, pinned }) => ({
+    tools: tools.filter((tool) => tool !== id),
+    pinned: pinned.filter((tool) => tool !== id),
+  }));
+}

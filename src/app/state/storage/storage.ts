@@ -1,0 +1,192 @@
+/**
+ * The page's data in this browser's storage. Storage can be blocked, full or damaged, and another version of the page
+ * may have written it. None of this causes an error, and data that cannot be stored lasts at least until the user
+ * leaves the page.
+ */
+import type { Checked } from '../../../patterns/reading/checked';
+import { migrate, type Migrations } from '../../../scenario/migrate';
+import { ABOUT_STORAGE, notify } from '../run/store';
+
+/** The format of data that is stored as JSON. */
+export interface Form {
+  /** The name of the stored data, for sentences: `layout`. */
+  subject: string;
+  version: number;
+  migrations: Migrations;
+}
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** The reason why data could not be stored. */
+export type Refusal = 'blocked' | 'full' | 'newer';
+
+/** The name of the field that holds the version. The first pages wrote no such field and ignore it. */
+const VERSION = '$version';
+
+const SENTENCES: Readonly<Record<Refusal, string>> = {
+  blocked:
+    'This browser does not allow the page to store data. Your changes are lost when you leave, unless you save them as a file.',
+  full: 'The browser’s storage is full. New changes are lost when you leave, unless you save them as a file.',
+  newer:
+    'This browser has used a newer version of this page. Changes in this older version are lost when you leave.',
+};
+
+/** Texts that could not be stored. They last as long as the page is open. */
+const unstored = new Map<string, string>();
+const told = new Set<Refusal>();
+
+/** The text under a name; null when there is none. */
+export function readText(name: string): string | null {
+  return unstored.get(name) ?? storedText(name);
+}
+
+/** Tells whether the text under a name will be lost when the user leaves the page. */
+export function isUnstored(name: string): boolean {
+  return unstored.has(name);
+}
+
+function storedText(name: string): string | null {
+  try {
+    return localStorage.getItem(name);
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Stores a text.
+ * @returns the reason why it could not be stored, or null
+ */
+export function keepText(name: string, text: string): Refusal | null {
+  try {
+    localStorage.setItem(name, text);
+    unstored.delete(name);
+    return null;
+  } catch (error) {
+    unstored.set(name, text);
+    return refusalOf(error);
+  }
+}
+
+/**
+ * Stores all texts or none. This tab hears of them as other tabs do.
+ * @returns the reason why they could not be stored, or null
+ */
+export function keepAll(texts: ReadonlyMap<string, string>): Refusal | null {
+  const written: { key: string; oldValue: string | null; newValue: string }[] = [];
+  try {
+    for (const [key, newValue] of texts) {
+      const oldValue = localStorage.getItem(key);
+      localStorage.setItem(key, newValue);
+      written.push({ key, oldValue, newValue });
+    }
+  } catch (error) {
+    // Backwards, each step leads to a state that has had room before.
+    for (const { key, oldValue } of written.reverse()) {
+      if (oldValue === null) localStorage.removeItem(key);
+      else localStorage.setItem(key, oldValue);
+    }
+    return refusalOf(error);
+  }
+  for (const { key } of written) unstored.delete(key);
+  for (const change of written) window.dispatchEvent(new StorageEvent('storage', change));
+  return null;
+}
+
+/**
+ * Tells when another tab or a backup changes a name that begins with a text.
+ * @returns a function that ends it
+ */
+export function followStored(start: string, changed: (event: StorageEvent) => void): () => void {
+  const listen = (event: StorageEvent): void => {
+    if (event.key?.startsWith(start)) changed(event);
+  };
+  window.addEventListener('storage', listen);
+  return () => {
+    window.removeEventListener('storage', listen);
+  };
+}
+
+/** The reason why a browser refused to store data. */
+export function refusalOf(error: unknown): Refusal {
+  return error instanceof DOMException && /quota/i.test(error.name) ? 'full' : 'blocked';
+}
+
+export function removeText(name: string): void {
+  unstored.delete(name);
+  try {
+    localStorage.removeItem(name);
+  } catch {
+    // Without access to the storage, nothing is stored there.
+  }
+}
+
+/** All names in the storage that begin with a text. */
+export function namesFrom(start: string): string[] {
+  const names = new Set(unstored.keys());
+  try {
+    for (let i = 0; i < localStorage.length; i++) names.add(localStorage.key(i) ?? '');
+  } catch {
+    // Storage cannot be read, so only the names in `unstored` remain.
+  }
+  return [...names].filter((name) => name.startsWith(start));
+}
+
+/**
+ * Tells the user that a change could not be stored. The message appears only once, because the reason applies to all
+ * later changes too.
+ */
+export function tellNotKept(why: Refusal | null): void {
+  if (why === null || told.has(why)) return;
+  told.add(why);
+  notify(SENTENCES[why], 'warn', undefined, ABOUT_STORAGE);
+}
+
+/** The fields of a value. A value that is no object has none. */
+export function fieldsOf(value: unknown): Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+}
+
+/**
+ * Reads a text that was stored in a format by this or an older version of the page. The result is the fields or the
+ * reason why they cannot be read.
+ */
+export function readForm(text: string, { subject, version, migrations }: Form): Checked<Fields> {
+  try {
+    const { [VERSION]: written = 0, ...fields } = fieldsOf(JSON.parse(text));
+    const current = migrate(fields, written, version, migrations, subject);
+    return current.ok ? { ok: true, value: fieldsOf(current.value) } : current;
+  } catch {
+    return { ok: false, problem: `The ${subject} is not JSON.` };
+  }
+}
+
+/** The text to store for these fields, in the current version of their format. */
+export function formText(fields: Fields, { version }: Form): string {
+  return JSON.stringify({ ...fields, [VERSION]: version });
+}
+
+/** The fields stored under a name. Invalid data give no fields. */
+export function recall(name: string, form: Form): Fields {
+  const text = readText(name);
+  const read = text === null ? null : readForm(text, form);
+  return read?.ok ? read.value : {};
+}
+
+/** Stores what the user has changed. Data that a newer version of the page has written are not overwritten. */
+export function remember(name: string, form: Form, fields: Fields): void {
+  const text = formText(fields, form);
+  if (isNewer(storedText(name), form)) {
+    unstored.set(name, text);
+    tellNotKept('newer');
+  } else tellNotKept(keepText(name, text));
+}
+
+/** Tells whether a text was written in a newer version of a format than this page knows. */
+export function isNewer(text: string | null, { version }: Form): boolean {
+  try {
+    return Number(fieldsOf(JSON.parse(text ?? 'null'))[VERSION]) > version;
+  } catch {
+    return false;
+  }
+}

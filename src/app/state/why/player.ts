@@ -1,0 +1,205 @@
+/** Plays a replay: moves the paused run from caption to caption, and returns to the moment that was left. */
+import { create } from 'zustand';
+import type { Position, Replay, ReplayAsk, WhyAsk } from '../../../protocol/messages';
+import { numberAt } from '../beats/line';
+import { controller } from '../run/controller';
+import { notify, select, useLab, type Selection } from '../run/store';
+import { beatOn, useBeats } from '../beats/store';
+import { beatsOf, countedOf } from '../../../scenario/beats';
+import { leaveWhy, showChain, useWhy } from './store';
+import { HOLD_MS, moveMs, timeAt } from './pace';
+
+/** The moment that was left, and how the user had it. */
+interface Left {
+  position: Position;
+  wasPlaying: boolean;
+  selection: Selection | null;
+  harm: ReplayAsk['harm'];
+}
+
+interface PlayerState {
+  left: Left | null;
+  /** The current caption. */
+  index: number;
+  atUs: number;
+  isPlaying: boolean;
+  /** The picture has room for the captions. Else the panel shows them. */
+  isOnPicture: boolean;
+}
+
+export const usePlayer = create<PlayerState>(() => ({
+  left: null,
+  index: 0,
+  atUs: 0,
+  isPlaying: false,
+  isOnPicture: false,
+}));
+
+/** The cards follow this often. The request itself moves with every frame. */
+const SEEK_EVERY_MS = 100;
+
+let shown: number[] = [];
+let animation = 0;
+let isAsking = false;
+/** The real time since the current caption has appeared. */
+let sinceMs = 0;
+let stopWatching = (): void => undefined;
+
+export async function begin(about: WhyAsk | null, isPaused: boolean): Promise<void> {
+  if (isAsking) return;
+  isAsking = true;
+  const left = usePlayer.getState().left ?? (await leave());
+  const { opened } = useLab.getState();
+  const replay = await controller.ask('replay', { about, untilUs: left.position.us, harm: left.harm });
+  isAsking = false;
+  if (useLab.getState().opened !== opened) return;
+  if (!replay) {
+    if (left.wasPlaying && !usePlayer.getState().left) controller.play();
+    if (about) await showChain(about);
+    else notify('No request was harmed. Break something first.');
+    return;
+  }
+  if (!usePlayer.getState().left) {
+    shown = [];
+    usePlayer.setState({ left });
+    select(null);
+    controller.comeBack = () => back();
+    stopWatching = watch();
+  }
+  show(replay);
+  if (isPaused) goTo(replay.captions.length - 1);
+}
+
+/** Pauses the run, and learns where exactly it has come to stand. */
+async function leave(): Promise<Left> {
+  leaveWhy();
+  const wasPlaying = controller.playing;
+  controller.pause();
+  // Its answer comes after the frames of all ticks that are under way.
+  await controller.look('stop', {});
+  const { selection, position } = useLab.getState();
+  const at = controller.frames.latest?.position ?? position;
+  return { position: at, wasPlaying, selection, harm: harmAt(at.us) };
+}
+
+/** The harm of the beat on screen. */
+function harmAt(us: number): ReplayAsk['harm'] {
+  const [staged, { beats }] = [beatOn(useLab.getState()), useBeats.getState()];
+  const beat = staged && beats && beatsOf(beats)[staged.index];
+  const counted = beat && countedOf(beats, beat.id, beat.now.figure);
+  if (!counted) return undefined;
+  return { metric: counted.metric, says: counted.says, total: numberAt(staged, staged.now, 'total', us) };
+}
+
+function show(replay: Replay): void {
+  if (replay.request) shown.push(replay.request.number);
+  useWhy.setState({ replay, request: replay.request?.number ?? null });
+  goTo(0);
+  setPlaying(true);
+}
+
+/** Replays another request of the same stretch of time. */
+export async function another(isAnswered: boolean): Promise<void> {
+  const { left } = usePlayer.getState();
+  if (!left) return;
+  const replay = await controller.ask('replay', {
+    about: null,
+    untilUs: left.position.us,
+    isAnswered,
+    not: shown,
+    harm: left.harm,
+  });
+  if (usePlayer.getState().left !== left) return;
+  if (replay) show(replay);
+  else
+    notify(
+      `No other request was ${isAnswered ? 'answered in its usual time' : 'harmed'} in the last seconds.`,
+    );
+}
+
+/** Goes to a caption, and stays there. */
+export function goTo(index: number): void {
+  const caption = useWhy.getState().replay?.captions[index];
+  if (!caption) return;
+  setPlaying(false);
+  arriveAt(index);
+}
+
+function arriveAt(index: number): void {
+  const { atUs = 0, event } = useWhy.getState().replay?.captions[index] ?? {};
+  sinceMs = 0;
+  usePlayer.setState({ index, atUs });
+  void controller.ask('seek', { us: atUs, events: event });
+}
+
+export function setPlaying(isPlaying: boolean): void {
+  cancelAnimationFrame(animation);
+  const { replay } = useWhy.getState();
+  usePlayer.setState({ isPlaying });
+  if (!isPlaying || !replay) return;
+  const last = replay.captions.length - 1;
+  if (usePlayer.getState().index === last) arriveAt(0);
+  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  let [beforeMs, soughtMs, isSeeking] = [performance.now(), 0, false];
+  const frame = (): void => {
+    const nowMs = performance.now();
+    // A page that was asleep skips no caption.
+    sinceMs += Math.min(250, nowMs - beforeMs);
+    beforeMs = nowMs;
+    const { index } = usePlayer.getState();
+    const [movedMs, lastsMs] = [sinceMs - HOLD_MS, moveMs(replay, index)];
+    if (movedMs >= lastsMs) arriveAt(index + 1);
+    else if (movedMs > 0 && !isStill) {
+      const atUs = timeAt(replay, index, movedMs / lastsMs);
+      usePlayer.setState({ atUs });
+      if (!isSeeking && nowMs - soughtMs > SEEK_EVERY_MS) {
+        [soughtMs, isSeeking] = [nowMs, true];
+        void controller.ask('seek', { us: atUs }).then(() => (isSeeking = false));
+      }
+    }
+    if (usePlayer.getState().index < last) animation = requestAnimationFrame(frame);
+    else usePlayer.setState({ isPlaying: false });
+  };
+  animation = requestAnimationFrame(frame);
+}
+
+/** Ends the replay where the run stands. @returns the moment that was left */
+function end(): Left | null {
+  const { left } = usePlayer.getState();
+  setPlaying(false);
+  stopWatching();
+  controller.comeBack = null;
+  usePlayer.setState({ left: null });
+  useWhy.setState({ replay: null, request: null });
+  return left;
+}
+
+/** Returns to the moment that was left. A run that played then plays on. */
+export async function back(plays = false): Promise<void> {
+  const left = end();
+  if (!left) return;
+  await controller.seek(left.position.us, left.position.events);
+  select(left.selection);
+  if (left.wasPlaying || plays) controller.play();
+}
+
+/** Returns, and lists every event that led to the end of the request. */
+export async function showDetails(): Promise<void> {
+  // After a jump the trace on screen may lack the request, but any event can be read again.
+  const event = useWhy.getState().replay?.captions.findLast((caption) => caption.event !== undefined)?.event;
+  await showChain({ about: 'event', event: event ?? usePlayer.getState().left?.position.events ?? 0 });
+}
+
+/** Whatever else moves or changes the run ends the replay. */
+function watch(): () => void {
+  return useLab.subscribe((state, before) => {
+    const isOther = state.opened !== before.opened || state.position.branch !== before.position.branch;
+    if (isOther || state.life === 'seeking' || state.life === 'loading') end();
+    else if (state.life === 'running') void back(true);
+    else if (state.log !== before.log) {
+      // Other inputs lead to another number of events.
+      const left = end();
+      if (left) void controller.seek(left.position.us);
+    }
+  });
+}

@@ -1,0 +1,101 @@
+/** The figures of the run on screen and of the pinned one, side by side. */
+import type { Opened, RunSummary } from '../../../protocol/messages';
+import { figureOf, figuresOf, type Figure } from '../../../run/sweep/figures';
+import type { Spread } from '../../../run/sweep/statistics';
+import type { ChartSpec } from '../../../scenario/types';
+import { shownUnit } from '../../charts/panel/shot';
+import { formatReading } from '../../charts/panel/ticks';
+
+/** The direction in which a figure improves. */
+type Better = Opened['metrics'][number]['better'];
+
+/** One figure of both runs. */
+export interface Row {
+  figure: Figure;
+  /** The index among the figures of the lab's charts. */
+  index: number;
+  unit: string;
+  /** The factor for displayed values: shares are shown as percentages. */
+  factor: number;
+  better: Better;
+  here: number;
+  /** NaN when no run is pinned. */
+  there: number;
+}
+
+/** A row for each figure of the charts. */
+export function rowsOf(
+  charts: readonly ChartSpec[],
+  metrics: readonly Opened['metrics'][number][],
+  here: RunSummary,
+  there: RunSummary | null,
+): Row[] {
+  const goods = new Map(metrics.map(({ name, better }) => [name, better]));
+  const units = new Map(charts.map((chart) => [chart.title, shownUnit(chart)]));
+  return figuresOf(charts).map((figure, index) => {
+    const { metric } = figure.series;
+    const unit = units.get(figure.chart) ?? figure.unit;
+    return {
+      figure,
+      index,
+      unit,
+      factor: unit === '%' ? 100 : 1,
+      better: goods.get(typeof metric === 'string' ? metric : (metric[0] ?? '')) ?? 'neither',
+      here: figureOf(figure, here),
+      there: there ? figureOf(figure, there) : NaN,
+    };
+  });
+}
+
+/** The change of a figure in words, and whether it is an improvement. */
+export interface Change {
+  words: string;
+  /** Null when neither direction is better, or when nothing has changed. */
+  verdict: 'better' | 'worse' | null;
+}
+
+/** A change by less than this share counts as no change. */
+const SAME = 1e-9;
+
+/** The change of a figure from the pinned run to the run on screen. */
+export function changeOf({ here, there, better, factor, unit }: Row): Change {
+  const change = here - there;
+  if (Number.isNaN(change)) return { words: '–', verdict: null };
+  if (Math.abs(change) <= SAME * Math.max(Math.abs(here), Math.abs(there)))
+    return { words: 'same', verdict: null };
+  return {
+    words: signed(change * factor, unit) + ratioWords(here, there),
+    verdict: verdictOf(change, better),
+  };
+}
+
+function verdictOf(change: number, better: Better): Change['verdict'] {
+  if (better === 'neither' || change === 0) return null;
+  return change > 0 === (better === 'more') ? 'better' : 'worse';
+}
+
+/** The change as a factor or a percentage; empty where this is not meaningful. */
+function ratioWords(here: number, there: number): string {
+  if (!(there > 0) || here < 0) return '';
+  const ratio = here / there;
+  if (ratio >= 2) return `, ×${formatReading(ratio, '')}`;
+  const percent = Math.round((ratio - 1) * 1000) / 10;
+  return percent === 0 ? '' : `, ${signed(percent, '%')}`;
+}
+
+function signed(value: number, unit: string): string {
+  return `${value > 0 ? '+' : '−'}${formatReading(Math.abs(value), unit)}`;
+}
+
+/** The evidence of many seeds for a change: whether it differs from chance, and its direction. */
+export function evidenceOf(
+  { mean, margin, count }: Spread,
+  { better, factor, unit }: Row,
+): Change & { evidence: string } {
+  if (count < 2) return { words: '–', verdict: null, evidence: 'too few seeds' };
+  if (mean === 0 && margin === 0) return { words: '0', verdict: null, evidence: 'the same in all seeds' };
+  const verdict = verdictOf(mean, better);
+  const words = `${signed(mean * factor, unit)} ±${formatReading(margin * factor, unit)}`;
+  if (Math.abs(mean) <= margin) return { words, verdict: null, evidence: 'may be chance' };
+  return { words, verdict, evidence: verdict ? `clearly ${verdict}` : 'clear change' };
+}

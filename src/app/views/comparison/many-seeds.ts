@@ -1,0 +1,152 @@
+/** Repeats the current run and the pinned run with many seeds, and computes the spread of their figures and lines. */
+import { create } from 'zustand';
+import type { ChartData, ChartStretch, Opened, SweptRun } from '../../../protocol/messages';
+import { currentBranch } from '../../../run/history/log';
+import { spreadOf, type Spread } from '../../../run/sweep/statistics';
+import type { ChartSpec } from '../../../scenario/types';
+import { askForSteps, likelySteps } from '../../charts/panel/ranges';
+import type { SpreadBand } from '../../charts/panel/shot';
+import { useSpreads, wantedRange } from '../../charts/panel/view';
+import { makeManyRuns, stopManyRuns, type Job } from '../../state/run/many-runs';
+import { NONE, useLab, type LabState } from '../../state/run/store';
+import { planOf } from './plan';
+
+/** The results of many seeds. Figures are in the order of `figuresOf` the lab's charts. */
+export interface ManySeeds {
+  /** The run from which the results come. They do not apply to any other run. */
+  of: Opened | null;
+  inputs: unknown;
+  seeds: number;
+  untilUs: number;
+  /** The spread of each figure in the current run, and in the pinned run if there is one. */
+  here: readonly Spread[];
+  there: readonly Spread[];
+  /** The difference between the pinned run and the current run, computed for each seed. */
+  change: readonly Spread[];
+}
+
+interface ManySeedsState {
+  /** The number of finished runs and of all runs; null while no runs are in progress. */
+  progress: { done: number; most: number } | null;
+  manySeeds: ManySeeds | null;
+}
+
+export const useManySeeds = create<ManySeedsState>(() => ({ progress: null, manySeeds: null }));
+
+/** Tells whether the results belong to the current run with its current inputs. */
+export function isOfThisRun(manySeeds: ManySeeds, { opened, log }: LabState): boolean {
+  return manySeeds.of === opened && manySeeds.inputs === (log && currentBranch(log).inputs);
+}
+
+/** Repeats the current run with this number of seeds, up to its present length. */
+export async function runManySeeds(seeds: number): Promise<void> {
+  const state = useLab.getState();
+  const { spec, log, opened, headUs, baseline, lab } = state;
+  if (!spec || !log || !lab) return;
+  const charts = lab.charts;
+  const steps = likelySteps(wantedRange(), headUs);
+  const runs = { here: new Samples(seeds), there: new Samples(seeds) };
+  const most = seeds * (baseline ? 2 : 1);
+  let done = 0;
+  const job = (samples: Samples, of: typeof spec, wanted: readonly ChartStretch[]): Job => ({
+    plan: planOf(of, [], [1, seeds], headUs),
+    charts,
+    lines: wanted,
+    take: (swept, place) => {
+      samples.note(swept, place);
+      useManySeeds.setState({ progress: { done: ++done, most } });
+    },
+  });
+  useManySeeds.setState({ progress: { done, most }, manySeeds: null });
+  const made = await makeManyRuns([
+    job(
+      runs.here,
+      { ...spec, log },
+      steps.map((stepUs) => askForSteps(stepUs, headUs)),
+    ),
+    ...(baseline ? [job(runs.there, baseline.spec, NONE)] : []),
+  ]);
+  const inputs = currentBranch(log).inputs;
+  if (made) useSpreads.setState({ of: opened, inputs, steps: await runs.here.bands(charts, steps) });
+  useManySeeds.setState({
+    progress: null,
+    manySeeds: made
+      ? {
+          of: opened,
+          inputs,
+          seeds,
+          untilUs: headUs,
+          here: runs.here.spreads(),
+          there: runs.there.spreads(),
+          change: baseline ? runs.here.changesFrom(runs.there) : NONE,
+        }
+      : null,
+  });
+}
+
+/** Cancels the runs. */
+export function stopManySeeds(): void {
+  stopManyRuns();
+  useManySeeds.setState({ progress: null });
+}
+
+/** The results of each seed. */
+class Samples {
+  private readonly runs: (SweptRun | null)[];
+
+  constructor(seeds: number) {
+    this.runs = Array.from({ length: seeds }, () => null);
+  }
+
+  note(swept: SweptRun, place: number): void {
+    this.runs[place] = swept;
+  }
+
+  private get made(): SweptRun[] {
+    return this.runs.filter((run) => run !== null);
+  }
+
+  spreads(): Spread[] {
+    const [first] = this.made;
+    return (first?.figures ?? []).map((_, i) => spreadOf(this.made.map(({ figures }) => figures[i] ?? NaN)));
+  }
+
+  /** The changes for each seed, so that effects that both runs have in common cancel out. */
+  changesFrom(other: Samples): Spread[] {
+    const [first] = this.made;
+    return (first?.figures ?? []).map((_, i) =>
+      spreadOf(
+        this.runs.map((run, seed) => (run?.figures[i] ?? NaN) - (other.runs[seed]?.figures[i] ?? NaN)),
+      ),
+    );
+  }
+
+  /** The bands of all charts by step. The page stays responsive, because each turn handles only one chart. */
+  async bands(
+    charts: readonly ChartSpec[],
+    steps: readonly number[],
+  ): Promise<Map<number, Record<string, SpreadBand[]>>> {
+    const bands = new Map<number, Record<string, SpreadBand[]>>();
+    for (const [step, stepUs] of steps.entries()) {
+      const ofStep: Record<string, SpreadBand[]> = {};
+      for (const [chart, { id }] of charts.entries()) {
+        ofStep[id] = bandsOf(this.made.flatMap(({ lines }) => lines[step]?.[chart] ?? []));
+        await new Promise((later) => setTimeout(later));
+      }
+      bands.set(stepUs, ofStep);
+    }
+    return bands;
+  }
+}
+
+/** The bands of one chart's lines. All runs have points at the same times. */
+function bandsOf(runs: readonly ChartData[]): SpreadBand[] {
+  return (runs[0]?.lines ?? []).map(({ label, points }, line) => ({
+    label,
+    points: Array.from({ length: points.length / 2 }, (_, i) => {
+      const values = runs.map((run) => run.lines[line]?.points[2 * i + 1] ?? NaN);
+      const { p5, p95 } = spreadOf(values);
+      return [points[2 * i] ?? 0, p5, p95] as const;
+    }),
+  }));
+}

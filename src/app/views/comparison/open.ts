@@ -1,0 +1,39 @@
+/** Opens the tools for comparing runs. Buttons, commands and keys use the same names. */
+import { pinBaseline, shareInputs } from '../../state/run/baseline';
+import { notify, useLab } from '../../state/run/store';
+import { showCanvas } from '../../state/sheet';
+import { setOpenViews, showBeside } from '../../state/open-views';
+
+/** Pins the current run. From then on, every chart shows the differences. */
+export async function pin(): Promise<void> {
+  if (!(await pinBaseline(false))) return;
+  notify(
+    'Pinned: this run stays as a dashed line in the charts. Turn a knob to repeat the run with the new value.',
+    'calm',
+    {
+      title: 'Compare',
+      run: openComparison,
+    },
+  );
+}
+
+export function openComparison(): void {
+  showBeside('comparison');
+}
+
+/** Its runs are others than the one on screen, so it takes the place of the picture. */
+export function openSideBySide(): void {
+  setOpenViews(useLab.getState().labId, ['side-by-side']);
+  showCanvas();
+}
+
+export function openSweep(): void {
+  showBeside('sweep');
+}
+
+/** Shows two runs side by side, with the same seed and the same faults. */
+export async function openTwin(): Promise<void> {
+  if (useLab.getState().baseline) await shareInputs(true);
+  else if (!(await pinBaseline(true))) return;
+  showBeside('twin');
+}

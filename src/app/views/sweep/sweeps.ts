@@ -1,0 +1,190 @@
+/**
+ * Sweeps of the page: one or two knobs take several values, and every combination runs with the same seeds. The runs
+ * are made in the background.
+ */
+import { create } from 'zustand';
+import type { NumberSpec, ParamSpec, ParamValue, RunSpec, SweepPlan } from '../../../protocol/messages';
+import { createLog } from '../../../run/history/log';
+import { figuresOf, type Figure } from '../../../run/sweep/figures';
+import { spreadOf, type Spread } from '../../../run/sweep/statistics';
+import { pointCount, runAt, runCount, seedCount, variedAt } from '../../../run/sweep/sweep-plan';
+import { parseAxis, type Axis } from '../../../scenario/axis';
+import { typedValue } from '../../../scenario/typed';
+import { knobSpec } from '../../state/run/knob-spec';
+import { controller } from '../../state/run/controller';
+import { makeManyRuns, stopManyRuns } from '../../state/run/many-runs';
+import { notify, useLab } from '../../state/run/store';
+import { planOf } from '../comparison/plan';
+
+/** The settings of the sweep form. */
+export interface Wish {
+  axes: readonly Axis[];
+  seeds: number;
+  untilSec: number;
+}
+
+/** A finished sweep, or one in progress. */
+export interface Sweep {
+  labId: string;
+  spec: RunSpec;
+  plan: SweepPlan;
+  figures: readonly Figure[];
+  /** The figures of each run, in the order of the plan; null for runs that are not finished. */
+  made: readonly (readonly number[] | null)[];
+  done: number;
+}
+
+interface SweepState {
+  sweep: Sweep | null;
+  running: boolean;
+}
+
+export const useSweep = create<SweepState>(() => ({ sweep: null, running: false }));
+
+const US_PER_S = 1_000_000;
+/** The number of values that the form suggests for a number. */
+const VALUES = 5;
+/** The page shows finished runs this often, in real milliseconds. */
+const SHOWN_EVERY_MS = 250;
+/** Larger sweeps need the command line. */
+const MOST_RUNS = 20_000;
+
+/** The values that the form suggests for a knob: a list, with ranges. */
+export function firstValues(spec: ParamSpec): string {
+  if (spec.type === 'choice') return spec.options.map(({ value }) => value).join(',');
+  if (spec.type === 'switch') return 'false,true';
+  return spec.type === 'number' ? spreadValues(spec).join(',') : '';
+}
+
+/**
+ * Some values over the whole range of a number. They have equal distances, or equal factors if the knob is
+ * logarithmic.
+ */
+function spreadValues({ min, max, integer, logScale }: NumberSpec): number[] {
+  const low = logScale === true && min <= 0 ? Math.max(max / 1000, integer ? 1 : 0.01) : min;
+  const at = (share: number): number =>
+    logScale === true ? low * (max / low) ** share : low + share * (max - low);
+  const values = Array.from({ length: VALUES }, (_, i) => {
+    const value = at(i / (VALUES - 1));
+    const digits = Number(value.toPrecision(2));
+    return Math.min(max, Math.max(min, integer ? Math.round(digits) : digits));
+  });
+  return [...new Set(values)];
+}
+
+/**
+ * Reads the values that the user has typed for a knob.
+ * @returns the axis, or one sentence about the error
+ */
+export function readAxis(target: string, values: string): { axis: Axis } | { problem: string } {
+  const spec = knobSpec(useLab.getState(), { target });
+  const read = parseAxis(`${target}=${values}`, spec && ((_, word) => typedValue(spec, word)));
+  return read.ok ? { axis: read.value } : { problem: read.problem };
+}
+
+/** The reason why a sweep of this size is not possible, in one sentence; null when it is. */
+export function sizeProblem({ axes, seeds, untilSec }: Wish): string | null {
+  const runs = axes.reduce((count, { values }) => count * values.length, seeds);
+  if (!Number.isInteger(seeds) || seeds < 1)
+    return 'A point needs at least one seed: give a whole number from 1.';
+  if (!(untilSec > 0)) return 'Each run must last longer than 0 seconds.';
+  if (runs > MOST_RUNS) {
+    return `The sweep has ${runs} runs, but the page makes at most ${MOST_RUNS}: use fewer values or seeds, or the command line.`;
+  }
+  return null;
+}
+
+/** Starts a sweep of the current run with all its inputs. */
+export async function startSweep(wish: Wish): Promise<void> {
+  const { spec, log, lab, labId } = useLab.getState();
+  if (!spec || !log || !lab) return;
+  const own = { ...spec, log };
+  const plan = planOf(own, wish.axes, [1, wish.seeds], Math.round(wish.untilSec * US_PER_S));
+  const made: (readonly number[] | null)[] = Array.from({ length: runCount(plan) }, () => null);
+  const sweep: Sweep = { labId, spec: own, plan, figures: figuresOf(lab.charts), made: [], done: 0 };
+  let done = 0;
+  let shownAtMs = -Infinity;
+  const show = (): void => {
+    shownAtMs = performance.now();
+    useSweep.setState({ sweep: { ...sweep, made: [...made], done } });
+  };
+  useSweep.setState({ running: true });
+  show();
+  await makeManyRuns([
+    {
+      plan,
+      charts: lab.charts,
+      lines: [],
+      take: ({ figures }, place) => {
+        made[place] = figures;
+        done++;
+        if (performance.now() - shownAtMs > SHOWN_EVERY_MS) show();
+      },
+    },
+  ]);
+  // Meanwhile the user has opened another lab or started another sweep.
+  if (useSweep.getState().sweep?.plan !== plan) return;
+  show();
+  useSweep.setState({ running: false });
+}
+
+export function stopSweep(): void {
+  stopManyRuns();
+  useSweep.setState({ running: false });
+}
+
+/** A point of a sweep: its knobs, and the spread of a figure over the seeds made so far. */
+export interface Point {
+  number: number;
+  values: readonly ParamValue[];
+  spread: Spread;
+}
+
+/** All points of a sweep with the spread of one figure. */
+export function pointsOf({ plan, made }: Sweep, figure: number): Point[] {
+  const seeds = seedCount(plan);
+  return Array.from({ length: pointCount(plan) }, (_, number) => {
+    const runs = made.slice(number * seeds, (number + 1) * seeds);
+    const varied = variedAt(plan, number);
+    return {
+      number,
+      values: plan.axes.map(({ target }) => varied[target] ?? ''),
+      spread: spreadOf(runs.flatMap((figures) => (figures ? [figures[figure] ?? NaN] : []))),
+    };
+  });
+}
+
+/** Opens the first run of a point from its start. Undo returns to the previous run. */
+export async function openPoint({ spec, plan, labId }: Sweep, point: number): Promise<void> {
+  if (useLab.getState().labId !== labId) return;
+  const { seed } = runAt(plan, point * seedCount(plan));
+  const varied = variedAt(plan, point);
+  const knobs = { ...plan.knobs, ...varied };
+  const words = Object.entries(varied)
+    .map(([target, value]) => `${target} ${String(value)}`)
+    .join(', ');
+  const start = { spec: { ...spec, knobs, seed, log: createLog(plan.inputs) } };
+  if (!(await controller.openInstead(`open ${words}`, start))) return;
+  notify(`Opened: ${words}, seed ${seed}. Undo takes you back.`, 'calm', undefined, 'sweep');
+}
+
+/** The rows of the sweep for a CSV file: one row per run, one column per knob and figure. */
+export function sweepRows({ plan, figures, made }: Sweep): string[][] {
+  const names = figures.map(
+    ({ chart, label, unit }) => `${chart}: ${label}${unit === '' ? '' : ` (${unit})`}`,
+  );
+  const head = [...plan.axes.map(({ target }) => target), 'seed', ...names];
+  const rows = made.flatMap((values, run) => {
+    if (!values) return [];
+    const { point, seed } = runAt(plan, run);
+    const varied = variedAt(plan, point);
+    return [
+      [
+        ...plan.axes.map(({ target }) => String(varied[target] ?? '')),
+        String(seed),
+        ...values.map((value) => (Number.isFinite(value) ? String(value) : 'unknown')),
+      ],
+    ];
+  });
+  return [head, ...rows];
+}

@@ -1,0 +1,43 @@
+import { useShallow } from 'zustand/react/shallow';
+import type { Side } from '../../diagram/canvas/side';
+import { usePinnedRun } from '../../state/run/pinned-run';
+import { formatSince } from '../../../ui/format';
+import { useLab } from '../../state/run/store';
+import styles from './run-caption.module.css';
+import { knobDifferences } from '../comparison/knob-differences';
+
+/** The caption of a canvas: the name of its run, the different settings, and the broken promise. */
+export function RunCaption({ side }: { side: Side }) {
+  const own = side === 'own';
+  const pinned = useLab((state) => state.baseline !== null);
+  const knobs = useLab(
+    useShallow((state) =>
+      knobDifferences(state).map(({ title, here, there }) => `${title}: ${own ? here : there}`),
+    ),
+  );
+  if (!pinned) return null;
+  return (
+    <>
+      <strong>{own ? 'This run' : 'Baseline'}</strong>
+      <span className={styles.knobs}>
+        {knobs.length === 0 ? 'the same settings in both' : knobs.join(' · ')}
+      </span>
+      <Broken own={own} />
+    </>
+  );
+}
+
+function Broken({ own }: { own: boolean }) {
+  const here = useLab((state) => state.invariants);
+  const there = usePinnedRun((state) => state.invariants);
+  const titles = useLab((state) => state.opened?.invariants);
+  const broken = (own ? here : there).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const first = broken.toSorted((a, b) => a.brokenAtUs - b.brokenAtUs)[0];
+  if (!first) return null;
+  const title = titles?.find(({ id }) => id === first.id)?.title ?? first.id;
+  return (
+    <span className={styles.broken}>
+      {title}: broken at {formatSince(first.brokenAtUs)}
+    </span>
+  );
+}

@@ -1,0 +1,33 @@
+import type { WhyAsk } from '../../protocol/messages';
+import { Button } from '../../ui/button';
+import { replayRequest } from '../state/why/ask-why';
+import { showChain } from '../state/why/store';
+
+/** The button *Why?*, which shows the causes of an event or a state. */
+export function WhyButton({
+  ask,
+  about,
+  className,
+  tabIndex,
+  refusal,
+}: {
+  ask: WhyAsk;
+  /** The subject of the question, for screen readers. */
+  about: string;
+  className?: string;
+  tabIndex?: number;
+  refusal?: string | null;
+}) {
+  return (
+    <Button
+      size="small"
+      className={className}
+      tabIndex={tabIndex}
+      refusal={refusal}
+      aria-label={`Why? ${about}`}
+      onClick={() => void (ask.about === 'request' ? replayRequest(ask.request) : showChain(ask))}
+    >
+      Why?
+    </Button>
+  );
+}

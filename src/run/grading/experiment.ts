@@ -1,0 +1,37 @@
+/** Runs an experiment from beginning to verdict, without a page. */
+import { US_PER_S } from '../../kernel/time';
+import type { Catalogue } from '../../scenario/catalogue';
+import { experimentSetup } from '../../scenario/experiment';
+import type { Claims, Experiment, Lab } from '../../scenario/types';
+import { createLog } from '../history/log';
+import { Session } from '../session';
+import { viewOf } from '../metrics/view';
+
+/** The finished run of an experiment, or of the run beside it. */
+export function experimentRun(
+  catalogue: Catalogue,
+  lab: Lab,
+  experiment: Experiment,
+  beside = false,
+): Session {
+  const { inputs, ...setup } = experimentSetup(lab, experiment, beside);
+  const session = new Session(
+    catalogue,
+    { ...setup, log: createLog(inputs) },
+    { clockMs: () => 0, recorded: false },
+  );
+  session.advance(experiment.untilSec * US_PER_S);
+  return session;
+}
+
+/** Runs an experiment and checks its claim. */
+export function judgeExperiment(
+  catalogue: Catalogue,
+  lab: Lab,
+  experiment: Experiment,
+  claims: Claims,
+): { held: boolean; says: string } {
+  const run = viewOf(experimentRun(catalogue, lab, experiment));
+  const other = experiment.beside ? viewOf(experimentRun(catalogue, lab, experiment, true)) : run;
+  return claims[experiment.id](run, other);
+}

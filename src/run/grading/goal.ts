@@ -1,0 +1,173 @@
+/** Judges a try at a goal: the run of the guide with other knobs, beside the run as the guide has it. */
+import { askedBetween } from '../../kernel/asked';
+import type { Input } from '../../kernel/input';
+import { RunStopped } from '../../kernel/stopped';
+import { US_PER_S } from '../../kernel/time';
+import { nodeOf } from '../../kernel/world';
+import { ScenarioProblem, type KnobValues } from '../../scenario/build';
+import type { Catalogue } from '../../scenario/catalogue';
+import { stopUs, type Aim, type Goal, type Guide } from '../../scenario/guide';
+import {
+  isWithin,
+  knobsProblem,
+  PATIENCE_SEC,
+  type GuideLab,
+  type Judged,
+  type Trouble,
+} from '../../scenario/guide-goal';
+import { inputWords } from '../../scenario/words';
+import { beginFigure } from '../beats/figure';
+import { machinesOf, showFace } from '../cards/faces';
+import type { Session } from '../session';
+import { viewOf } from '../metrics/view';
+import { advance, runTo, type Steps } from './walk';
+
+const PATIENCE_US = PATIENCE_SEC * US_PER_S;
+/** Requests are counted by the window in which they were asked. */
+const WINDOW_US = 100_000;
+/** A try must give at least this share of the good answers that the guide's own run gives. */
+const LEAST_ANSWERS = 0.5;
+/** A try may have so many times the events of the guide's own run, and always this many. */
+const MOST_EVENTS = { times: 20, always: 1_000_000 };
+
+interface Measured extends Pick<Judged, 'figures' | 'hung'> {
+  answers: number;
+  events: number;
+  /** For each input, what it has hit: which of its nodes were there, and which of them led. */
+  hit: string[];
+  /** Ids of the inputs that had no effect. */
+  refused: string[];
+}
+
+export class GoalJudge {
+  private readonly begin: (knobs: KnobValues) => Session;
+  private readonly lab: GuideLab;
+  private readonly goal: Goal;
+  private readonly untilUs: number;
+  private own: { measured: Measured; trouble: Trouble; inputs: readonly Input[] } | null = null;
+
+  /** @throws Error when the stop has no goal */
+  constructor(catalogue: Catalogue, lab: GuideLab, guide: Guide, index: number) {
+    const stop = guide.stops.at(index);
+    if (!stop?.goal) throw new Error(`Stop ${index + 1} has no goal.`);
+    this.begin = (knobs) => runTo(catalogue, lab, guide, index, knobs);
+    this.lab = lab;
+    this.goal = stop.goal;
+    this.untilUs = stopUs(stop);
+  }
+
+  /** @throws Error when the guide's own run cannot be made, or lacks what the goal names */
+  *judge(knobs: KnobValues): Steps<Judged> {
+    const own = (this.own ??= yield* this.ownRun());
+    const refused = (refusal: string): Judged => ({ isMet: false, figures: [], hung: 0, refusal });
+    const problem = knobsProblem(own.trouble, this.goal, knobs);
+    if (problem !== null) return refused(problem);
+    try {
+      const most = Math.max(MOST_EVENTS.always, MOST_EVENTS.times * own.measured.events);
+      const tried =
+        Object.keys(knobs).length === 0 ? own.measured : yield* this.measure(this.begin(knobs), most);
+      if (!tried) return refused('With these knobs the run takes too long to compute.');
+      const { figures, hung } = tried;
+      const refusal = unfairness(own.measured, tried, own.inputs);
+      const isMet = refusal === null && this.goal.aims.every((aim, i) => isWithin(aim, figures[i]));
+      return { isMet, figures, hung, refusal };
+    } catch (error) {
+      if (error instanceof ScenarioProblem || error instanceof RunStopped) return refused(error.message);
+      throw error;
+    }
+  }
+
+  private *ownRun(): Steps<NonNullable<GoalJudge['own']>> {
+    const session = this.begin({});
+    const { inputs } = session.branch;
+    const sources = session.model.nodes.filter(({ kind }) => kind.isSource).map(({ id }) => id);
+    const measured = yield* this.measure(session, Infinity);
+    if (!measured) throw new Error('The run of the guide has no end.');
+    return { measured, inputs, trouble: { lab: this.lab, inputs, isSource: (id) => sources.includes(id) } };
+  }
+
+  /** @returns null when the run has too many events */
+  private *measure(session: Session, most: number): Steps<Measured | null> {
+    const { aims, fromSec } = this.goal;
+    const { inputs } = session.branch;
+    const fromUs = Math.round(fromSec * US_PER_S);
+    const hit: string[] = [];
+    let readers: (() => number)[] = [];
+    const times = new Set([fromUs, ...inputs.map(({ atUs }) => Math.max(0, atUs - 1)), this.untilUs]);
+    for (const us of [...times].sort((a, b) => a - b)) {
+      if (!(yield* advance(session, us, most))) return null;
+      if (us === fromUs) readers = [ANSWERS, ...aims].map((aim) => beginAim(session, aim));
+      for (const input of inputs) if (Math.max(0, input.atUs - 1) === us) hit.push(hitBy(session, input));
+    }
+    const [answers, ...atStop] = readers.map((read) => read());
+    const waiting = aims.map((aim) => (aim.stat === 'failed' ? beginWaiting(session, aim.metric) : null));
+    for (let us = this.untilUs; us < this.untilUs + PATIENCE_US && waiting.some((one) => one?.().open);) {
+      us += PATIENCE_US / 20;
+      if (!(yield* advance(session, us, most))) return null;
+    }
+    const lates = waiting.map((one) => one?.().lost ?? 0);
+    const figures = atStop.map((figure, i) => (Number.isFinite(figure) ? rounded(figure) + lates[i] : null));
+    const refused = session.refusals.take().map(({ input }) => input.id);
+    return {
+      figures,
+      hung: waiting.find(Boolean)?.().open ?? 0,
+      answers,
+      events: session.sim.world.events,
+      hit,
+      refused,
+    };
+  }
+}
+
+const ANSWERS: Aim = { says: '', metric: 'throughputPerSec', stat: 'count' };
+
+/** A figure is judged as it is shown. */
+function rounded(figure: number): number {
+  return Math.abs(figure) >= 100 ? Math.round(figure) : Number(figure.toPrecision(3));
+}
+
+function beginAim(session: Session, { says, metric, stat }: Aim): () => number {
+  if (stat === 'broken') return () => Number(!viewOf(session).held(metric));
+  if (stat !== 'failed') return beginFigure(session, { says, metric, stat });
+  const failures = metric === '*' ? 'errorsPerSec' : `${metric}.requests.{failed,rejected,timedOut,dropped}`;
+  return beginFigure(session, { says, metric: failures, stat: 'count' });
+}
+
+/** Follows the requests that are under way: how many still are, and how many have no good answer. */
+function beginWaiting(session: Session, source: string): () => { open: number; lost: number } {
+  const toUs = session.playheadUs - (session.playheadUs % WINDOW_US);
+  const sums = () =>
+    askedBetween(session.sim.world.metrics, 0, toUs, nodeOf(session.sim.world, source)?.index);
+  const before = sums().givenUp;
+  return () => {
+    const { asked, answered, givenUp } = sums();
+    return { open: asked - answered - givenUp, lost: asked - answered - before };
+  };
+}
+
+function hitBy({ sim, playheadUs }: Session, { action, target }: Input): string {
+  const names = action === 'set' ? [target.slice(0, target.lastIndexOf('.'))] : target.split(/<?->|[ ,|#]+/);
+  const states = names.map((name) => {
+    const node = nodeOf(sim.world, name);
+    if (!node?.present) return 'absent';
+    const leading = sim.kindOf(node).tells?.leads?.mode;
+    const leads =
+      showFace(sim, node, playheadUs).leads ?? machinesOf(sim, node).some(({ mode }) => mode === leading);
+    return leads ? 'leads' : 'present';
+  });
+  return states.join();
+}
+
+/** Why a try has not faced the trouble of the guide, or null. */
+function unfairness(own: Measured, tried: Measured, inputs: readonly Input[]): string | null {
+  for (const [i, input] of inputs.entries()) {
+    const [words, was, is] = [inputWords(input), own.hit[i].split(','), tried.hit[i].split(',')];
+    const isVoid = tried.refused.includes(input.id) && !own.refused.includes(input.id);
+    if (isVoid || was.some((one, k) => (one === 'absent') !== (is[k] === 'absent')))
+      return `With these knobs, “${words}” does not happen as in the task.`;
+    if (was.some((one, k) => one === 'leads' && is[k] !== one))
+      return `With these knobs another node leads, so “${words}” misses the leader.`;
+  }
+  if (tried.answers >= LEAST_ANSWERS * own.answers) return null;
+  return `Good answers fell from ${own.answers} to ${tried.answers}, and at least half must stay.`;
+}

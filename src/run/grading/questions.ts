@@ -1,0 +1,134 @@
+/**
+ * The predictions that the author of a guide can ask for. A question names whose state it is about, and is offered only
+ * when exactly one of its answers is true at the next stop.
+ */
+import type { MachineView } from '../../kernel/contract';
+import type { Catalogue } from '../../scenario/catalogue';
+import type { Guide, GuideAnswer, Stop } from '../../scenario/guide';
+import { GUIDE_LIMITS } from '../../scenario/guide-file';
+import type { GuideLab } from '../../scenario/guide-goal';
+import { machinesOf } from '../cards/faces';
+import { holds } from './facts';
+import type { Session } from '../session';
+import { viewOf } from '../metrics/view';
+import { walk, type Steps } from './walk';
+
+type Question = NonNullable<Stop['question']>;
+
+export interface AskedQuestion extends Question {
+  /** The index of the answer that comes true. */
+  right: number;
+}
+
+/** What a run has at a stop. */
+interface Seen {
+  atSec: number;
+  failed: number;
+  answered: number;
+  held: { id: string; title: string }[];
+  nodes: { id: string; group: string; up: boolean; machines: MachineView[] }[];
+}
+
+export function* questionsOf(catalogue: Catalogue, lab: GuideLab, guide: Guide): Steps<AskedQuestion[][]> {
+  const all: AskedQuestion[][] = guide.stops.map(() => []);
+  let before: Seen | null = null;
+  yield* walk(catalogue, lab, guide, (session, index) => {
+    const now = seenIn(session, guide.stops[index]);
+    if (before && !guide.stops[index].run) all[index - 1] = between(before, now, session);
+    before = now;
+  });
+  return all;
+}
+
+function seenIn(session: Session, { atSec }: Stop): Seen {
+  const { sim, model } = session;
+  const view = viewOf(session);
+  return {
+    atSec,
+    failed: Math.round(view.count('errorsPerSec', 0)),
+    answered: view.count('throughputPerSec', 0),
+    held: model.invariants.filter(({ id }) => view.held(id)),
+    nodes: sim.world.nodes
+      .filter(({ present }) => present)
+      .map((node) => ({
+        id: node.id,
+        group: model.nodes[node.index].group,
+        up: node.up,
+        machines: machinesOf(sim, node),
+      })),
+  };
+}
+
+function between(before: Seen, now: Seen, session: Session): AskedQuestion[] {
+  const judged = (question: Question): AskedQuestion[] => {
+    const { answers } = question;
+    const rights = answers.flatMap(({ when }, i) => (when.every((fact) => holds(session, fact)) ? [i] : []));
+    const fits = rights.length === 1 && answers.length > 1 && answers.length <= GUIDE_LIMITS.answers;
+    return fits ? [{ ...question, right: rights[0] }] : [];
+  };
+  const errors = { metric: 'errorsPerSec', stat: 'count', fromSec: before.atSec } as const;
+  // The count of a window that a stop cuts is shared out by time, so the fact can differ from what has happened.
+  const failing = judged({
+    asks: 'Will any request fail?',
+    answers: [
+      { text: 'Yes', when: [{ ...errors, atLeast: 1 }] },
+      { text: 'No', when: [{ ...errors, atMost: 0 }] },
+    ],
+  }).filter(({ right }) => (right === 0) === now.failed > before.failed && now.failed + now.answered > 0);
+  const promises = before.held.map(({ id, title }) => ({
+    asks: `Will “${title}” hold?`,
+    answers: [true, false].map((held) => ({ text: held ? 'Yes' : 'No', when: [{ promise: id, held }] })),
+  }));
+  return [...failing, ...[...ofRoles(now), ...ofMachines(before, now), ...promises].flatMap(judged)];
+}
+
+/** Tells whether a machine is the state of its node, and not of another node, a policy or one case of many. */
+function isRole({ title }: MachineView): boolean {
+  return title === 'Role';
+}
+
+/** `Which of the servers will be “Leader”?` */
+function ofRoles({ nodes }: Seen): Question[] {
+  return [...new Set(nodes.map(({ group }) => group))].flatMap((group) => {
+    const members = nodes.filter((node) => node.group === group);
+    const role = members.flatMap(({ machines }) => machines).find(isRole);
+    return (role?.chart.modes ?? []).map(({ id: mode, title }) => ({
+      asks: `Which of the ${group} will be “${title}”?`,
+      answers: members.map(({ id: node }) => ({
+        text: node,
+        node,
+        when: [{ node, machine: role?.id, mode }],
+      })),
+    }));
+  });
+}
+
+function ofMachines(before: Seen, now: Seen): Question[] {
+  const ids = now.nodes.map(({ id }) => id);
+  return now.nodes.flatMap(({ id: node, up, machines }) => {
+    const earlier = before.nodes.find(({ id }) => id === node);
+    // A machine that follows the latest transaction or key has another subject at the next stop.
+    const lasting = (up ? machines : (earlier?.machines ?? []).filter(isRole)).filter(
+      ({ id, title }) =>
+        !title.startsWith('One ') &&
+        (title === 'Role' || earlier?.machines.some((one) => one.id === id && one.title === title) === true),
+    );
+    return lasting.map((machine) => {
+      const modes = machine.chart.modes.map(({ id: mode, title }): GuideAnswer => ({
+        text: title,
+        when: [{ node, machine: machine.id, mode }],
+      }));
+      const down = isRole(machine) ? [{ text: 'Down', when: [{ node, up: false }] }] : [];
+      return { asks: askedOf(node, machine, ids), answers: [...modes, ...down] };
+    });
+  });
+}
+
+function askedOf(node: string, machine: MachineView, nodes: readonly string[]): string {
+  const { id, title } = machine;
+  if (isRole(machine)) return `In which state will ${node} be?`;
+  if (nodes.includes(id)) return `What will ${node} think of ${id}?`;
+  const callee = id.split('/')[0];
+  const towards = callee !== id && callee !== 'downstream' ? ` for ${callee}` : '';
+  return `In which state will “${title}” of ${node}${towards} be?`;
+}

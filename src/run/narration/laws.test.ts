@@ -1,0 +1,123 @@
+/** The line on random drawings with random faults: its numbers are the run's, it tells an outage whole, and names what was drawn. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { cardOf, cardsOf, groupOf } from '../../builder/cards';
+import { setParam } from '../../builder/edits';
+import { made } from '../../builder/testing/draw';
+import { drawings, pick } from '../../builder/testing/random';
+import { US_PER_S } from '../../kernel/time';
+import { inputsOf } from '../../labs/testing/runs';
+import { buildModel } from '../../scenario/build';
+import { builtIn as kinds } from '../../scenario/parts';
+import { onNodes } from '../../scenario/targets';
+import type { Scenario } from '../../scenario/types';
+import { createLog } from '../history/log';
+import { viewOf } from '../metrics/view';
+import { Session } from '../session';
+import { tell, Without } from './index';
+import { textOf } from './parts';
+import { askedIn, wrongFigures, type Heard } from './testing/figures';
+
+const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;
+const LOOKS_SEC = [3, 5.5, 6.5, 9.5, 12];
+const ON_NODES = ['crash #', 'kill #', 'pause #', 'isolate #', 'slow # 5', 'slow # 30'];
+const ON_LINKS = ['cut #', 'loss # 0.02', 'loss # 0.3', 'latency # 400ms'];
+
+const number = fc.noBias(fc.nat(9999));
+const fault = fc.record({ what: number, where: number, when: number, isOfGroup: fc.boolean() });
+type Fault = typeof fault extends fc.Arbitrary<infer T> ? T : never;
+
+function faultIn({ nodes, links }: Scenario, { what, where, when, isOfGroup }: Fault, i: number): string {
+  const present = nodes.filter((node) => node.present !== false);
+  const nameOf = (id: string): string =>
+    isOfGroup ? (nodes.find((node) => node.id === id)?.group ?? id) : id;
+  const words = pick([...ON_NODES, ...ON_LINKS, 'spike clients 5'], what);
+  const target = ON_LINKS.includes(words)
+    ? pick(links, where).between.map(nameOf).join('<->')
+    : nameOf(pick(present, where).id);
+  const times = i === 0 ? ['2s', '2s..7s'] : ['2s', '2s..7s', '5s', '5s..7s'];
+  return `${pick(times, when)} ${words.replace('#', target)}`;
+}
+
+function sessionOf(scenario: Scenario, faults: readonly string[]): Session {
+  const log = createLog(onNodes(buildModel(kinds, scenario), inputsOf(faults)));
+  const spec = { scenario, knobs: {}, seed: scenario.seed, invariants: [], log };
+  return new Session(kinds, spec, { clockMs: () => 0 });
+}
+
+/** The names that the builder made up, and a fault of a router that is told as one of its card. */
+function undrawn(scenario: Scenario, faults: readonly string[], text: string): string[] {
+  const drawn = cardsOf(scenario).flatMap(({ name, members }) => [name, ...members.map(({ id }) => id)]);
+  const hidden = scenario.nodes.map(groupOf).filter((name) => !drawn.includes(name));
+  const [first] = text.split(' ');
+  const isRouter = cardOf(scenario, first)?.part?.trio && cardOf(scenario, first)?.name === first;
+  const [target] = faults[0].split(' ').slice(2);
+  const isTorn = faults.length === 1 && /is still (down|paused|slow|cut|disturbed)|All faults/.test(text);
+  return [
+    ...hidden.filter((name) => text.includes(name)).map((name) => `nobody has drawn ${name}`),
+    ...(isRouter && !text.startsWith(`${first} and`) ? [`only the router of ${first} was hit`] : []),
+    ...(isTorn ? [`the fault of ${target} is told as several`] : []),
+  ];
+}
+
+/** The time since which clients ask and get no answer, if that is 3 s or more, and requests have failed. */
+function outageSince({ session }: Heard): number | null {
+  const { lastSec, untilSec, count } = viewOf(session);
+  const since = lastSec('requests.completed');
+  const isAsked = count('requests.arrived', untilSec - 1) > 10;
+  return isAsked && since >= 1.5 && since <= untilSec - 3 && askedIn({ session, text: '' }, since).givenUp > 0
+    ? since
+    : null;
+}
+
+function untold(heard: Heard): string[] {
+  const { session, text } = heard;
+  const { count, untilSec, rate } = viewOf(session);
+  const since = outageSince(heard);
+  if (since === null)
+    return /nobody is served/i.test(text) && count('requests.completed', untilSec - 0.5) > 0
+      ? ['answers come']
+      : [];
+  if (!/nobody is served.*\d requests? failed/i.test(text)) return ['the outage is not told'];
+  if (askedIn(heard, heard.fromSec).givenUp < askedIn(heard, since).givenUp)
+    return ['the outage began earlier'];
+  if (session.branch.inputs.some(({ untilUs }) => (untilUs ?? Infinity) > session.playheadUs)) return [];
+  if (!/failed[^.]*\. \w/.test(text)) return ['what keeps the outage going is not told'];
+  const { retry, to } = session.model.nodes[0].params;
+  const called = session.model.nodes.filter(({ group }) => group === to);
+  const load = (from: number, until?: number): number =>
+    called.reduce((all, { id }) => all + rate(`${id}.requests.arrived`, from, until), 0);
+  return retry && untilSec >= 12 && load(untilSec - 5) > 2 * load(0, 2) && !text.includes('Retries')
+    ? ['the retries are not told']
+    : [];
+}
+
+it('the line agrees with the figures, tells an outage whole, and names only what was drawn', () => {
+  let outages = 0;
+  const holds = (drawn: Scenario, picked: Fault[], retries: boolean): void => {
+    const scenario = made(setParam(kinds, drawn, 'clients', 'retry', retries));
+    const faults = picked.map((one, i) => faultIn(scenario, one, i));
+    const [session, other] = [sessionOf(scenario, faults), new Without(Infinity)];
+    const others = new Map<string, Session>();
+    for (const sec of LOOKS_SEC) {
+      session.advance(sec * US_PER_S);
+      const { parts = [], aboutInput = '' } = tell(session, other) ?? {};
+      const [fromUs = 0] = parts.flatMap(({ link }) => (link && 'asked' in link ? link.asked : []));
+      const rest = faults.filter((_, i) => !aboutInput.startsWith(`i${i + 1}`));
+      const text = textOf(parts);
+      const without = (): Session => {
+        const run = others.get(aboutInput) ?? sessionOf(scenario, rest);
+        others.set(aboutInput, run);
+        run.advance(sec * US_PER_S);
+        return run;
+      };
+      const heard = { session, text, fromSec: fromUs / US_PER_S, without };
+      if (outageSince(heard) !== null) outages++;
+      const wrong = [...wrongFigures(heard), ...untold(heard), ...undrawn(scenario, faults, text)];
+      expect(wrong, `${faults.join(', ')}, at ${sec} s: ${text}`).toEqual([]);
+    }
+  };
+  const faults = fc.array(fault, { minLength: 1, maxLength: 2 });
+  fc.assert(fc.property(drawings, faults, fc.boolean(), holds), { numRuns, seed: 1 });
+  expect(outages).toBeGreaterThan(numRuns / 5);
+}, 3_600_000);

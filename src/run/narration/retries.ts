@@ -1,0 +1,55 @@
+/** Retries that keep an outage going: a part gets many more requests than its callers do. */
+import { cardOf } from '../../builder/cards';
+import { unitOf } from '../../builder/palette';
+import type { ModelNode } from '../../kernel/model';
+import { US_PER_S } from '../../kernel/time';
+import { grouped } from '../../nodes/serving/phrases';
+import { wiresOf } from '../../scenario/wiring';
+import type { Look } from './look';
+import { node, say } from './parts';
+import type { ToldPart } from './told';
+
+const LATELY_US = 5 * US_PER_S;
+/** So many times the usual requests, and the usual calls for each request, are no chance. */
+const MANY = 1.5;
+const FEWEST_PER_SEC = 5;
+
+function mayRetry({ params, kind }: ModelNode): boolean {
+  return params.retry === true || kind.tells?.retries === true;
+}
+
+function whoGets({ session }: Look, name: string, members: readonly ModelNode[]): ToldPart[] {
+  if (members.length === 1) return say`${node(members[0].id)} gets`;
+  const card = cardOf(session.spec.scenario, name);
+  return card && card.name !== name
+    ? say`the ${unitOf(card.part)[1]} of ${card.name} get`
+    : say`${name} gets`;
+}
+
+/** The part that retries load most, with its requests now and before; null when there is none. */
+export function retryLoad(look: Look): ToldPart[] | null {
+  const fromUs = Math.max(look.deed.healedUs ?? look.atUs, look.nowUs - LATELY_US);
+  if (look.nowUs - fromUs < US_PER_S) return null;
+  const ratesOf = (nodes: readonly ModelNode[]): { now: number; usual: number } => {
+    const names = [...new Set(nodes)].map(({ id }) => `${id}.requests.arrived`);
+    const count = names.reduce((sum, name) => sum + look.count(name, fromUs), 0);
+    const usual = names.reduce((sum, name) => sum + look.usualCount(name, US_PER_S), 0);
+    return { now: (count * US_PER_S) / (look.nowUs - fromUs), usual };
+  };
+  const wires = wiresOf(look.session.model).filter(({ from, to }) => !to.includes(from));
+  const loads = [...new Set(wires.filter(({ from }) => mayRetry(from)).map(({ name }) => name))].flatMap(
+    (name) => {
+      const incoming = wires.filter((wire) => wire.name === name);
+      const [{ to }] = incoming;
+      const [own, callers] = [ratesOf(to), ratesOf(incoming.map(({ from }) => from).filter(mayRetry))];
+      // A cold cache raises the calls too, but not above one for each request.
+      const callsEach = Math.max(1, own.usual / Math.max(1, callers.usual));
+      const isRetried = own.now > Math.max(FEWEST_PER_SEC, MANY * own.usual, MANY * callsEach * callers.now);
+      return isRetried && own.usual >= 1 ? [{ who: whoGets(look, name, to), ...own }] : [];
+    },
+  );
+  const most = loads.sort((a, b) => b.now / b.usual - a.now / a.usual).at(0);
+  if (!most) return null;
+  const [now, usual] = [most.now, most.usual].map((rate) => grouped(Math.round(rate)));
+  return say`retries keep the load high: ${most.who} ${now} requests a second instead of ${usual}`;
+}

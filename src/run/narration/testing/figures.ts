@@ -1,0 +1,249 @@
+/** Reads each number of a line, and works it out again from the metrics. It shares no code with the line. */
+import { askedBetween } from '../../../kernel/asked';
+import { meanOf } from '../../../kernel/histogram';
+import { US_PER_S } from '../../../kernel/time';
+import { histogramOf } from '../../metrics/metrics-of';
+import { viewOf } from '../../metrics/view';
+import type { Session } from '../../session';
+
+export interface Heard {
+  session: Session;
+  text: string;
+  /** Where the line begins to count requests. */
+  fromSec: number;
+  /** The same run without the newest fault. */
+  without: () => Session;
+}
+
+const WORDS = 'no one two three four five six seven eight nine ten'.split(' ');
+const NUMBER = String.raw`(?:\d[\d,.]*|${WORDS.slice(1).join('|')})`;
+const SHARE = `(nearly all|${NUMBER} in ${NUMBER})`;
+const TIME = String.raw`([\d.]+ m?s)`;
+const numberOf = (word: string): number =>
+  WORDS.includes(word.toLowerCase()) ? WORDS.indexOf(word.toLowerCase()) : Number(word.replaceAll(',', ''));
+const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
+const nowOf = ({ session }: Heard): number => session.playheadUs / US_PER_S;
+
+/** Words such as *one in three* are round: they may be off by a fifth. */
+function isShare(words: string, share: number): boolean {
+  if (/nearly all/i.test(words)) return share > 0.9;
+  const [some, all] = words.split(' in ').map(numberOf);
+  return some < all && Math.abs(some / all - share) <= 0.21 * share;
+}
+
+const isTime = (words: string, ms: number): boolean =>
+  words.endsWith('ms')
+    ? Math.abs(parseFloat(words) - ms) <= 0.5
+    : Math.abs(1000 * parseFloat(words) - ms) <= 50;
+
+/** The requests of the clients that the line is about, by the time at which they were asked. */
+export function askedIn(
+  { session, text }: Pick<Heard, 'session' | 'text'>,
+  fromSec: number,
+  toSec = Infinity,
+) {
+  const named = /requests? from ((?:[\w-]+(?:, | and )?)+)/.exec(text)?.[1].split(/, | and /);
+  const [fromUs, toUs] = [fromSec, toSec].map((sec) => Math.round(sec * US_PER_S));
+  const sums = session.model.nodes.flatMap(({ id, kind }, index) =>
+    kind.isSource && (named?.includes(id) ?? true)
+      ? askedBetween(session.sim.world.metrics, fromUs, toUs, index)
+      : [],
+  );
+  const [asked, answered, givenUp] = (['asked', 'answered', 'givenUp'] as const).map((key) =>
+    sum(sums.map((one) => one[key])),
+  );
+  return { asked, answered, givenUp };
+}
+
+const beginnings = ({ session }: Heard): number[] => [
+  ...new Set(session.branch.inputs.map(({ atUs }) => atUs / US_PER_S)),
+];
+
+/** The times at which a fault began or ended. */
+function edges(heard: Heard): number[] {
+  const ends = heard.session.branch.inputs.map(({ untilUs }) => (untilUs ?? Infinity) / US_PER_S);
+  return [...new Set([...beginnings(heard), ...ends])].filter((sec) => sec <= nowOf(heard));
+}
+
+type Stretch = [fromSec: number, toSec: number];
+/** *Before* means the 8 s before a fault, and *now* the last seconds, as far as they came after it. */
+const before = (heard: Heard): Stretch[] => beginnings(heard).map((sec) => [Math.max(0, sec - 8), sec]);
+const lately = (heard: Heard, seconds: number, toSec = nowOf(heard)): Stretch[] =>
+  edges(heard).map((sec) => [Math.max(sec, toSec - seconds), toSec]);
+/** The newest requests cannot be judged yet, so such a stretch ends up to 3 s ago. */
+const judged = (heard: Heard, seconds: number): Stretch[] =>
+  Array.from({ length: 31 }, (_, i) => lately(heard, seconds, nowOf(heard) - i / 10)).flat();
+
+function arrivals({ session }: Heard, name: string, stretch: Stretch): number {
+  const nodes = session.model.nodes.filter(({ id, group }) => id === name || group === name);
+  return sum(nodes.map(({ id }) => viewOf(session).rate(`${id}.requests.arrived`, ...stretch)));
+}
+
+function tookMs({ session }: Heard, who: string, [fromSec, toSec]: Stretch): number {
+  const { model, sim } = session;
+  return /average/.test(who)
+    ? meanOf(histogramOf(model, sim.world.metrics, 'responseTimeMs', fromSec * US_PER_S, toSec * US_PER_S))
+    : viewOf(session).quantile('responseTimeMs', who.includes('ten') ? 0.9 : 0.5, fromSec, toSec);
+}
+
+/** The names that the faults of the run hit. */
+const victims = ({ session: { model, branch } }: Heard): string[] =>
+  model.nodes
+    .filter(({ id }) => branch.inputs.some(({ target }) => target === id))
+    .flatMap(({ id, group }) => [id, group]);
+
+const wasGiven = ({ session }: Heard, value: number): boolean =>
+  session.branch.inputs.some(({ args }) => Math.abs(Number(args[0]) - value) < 1e-9);
+
+type Claim = readonly [pattern: string, holds: (heard: Heard, ...words: string[]) => boolean];
+
+const CLAIMS: readonly Claim[] = [
+  [`(${NUMBER}) times (?:slower|the traffic)`, (heard, n) => wasGiven(heard, numberOf(n))],
+  [`loses (${NUMBER}) in (${NUMBER}) messages`, (heard, a, b) => wasGiven(heard, numberOf(a) / numberOf(b))],
+  [`loses (${NUMBER}) % of`, (heard, n) => wasGiven(heard, numberOf(n) / 100)],
+  [`take (${NUMBER}) ?ms longer`, (heard, n) => wasGiven(heard, 1000 * numberOf(n))],
+  [
+    `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|got no answer|got an error|(?:was|were) (?:refused|dropped|lost))`,
+    (heard, n) => numberOf(n) === askedIn(heard, heard.fromSec).givenUp,
+  ],
+  [
+    `(${NUMBER}) requests? (?:from [^.:]+? )?waits? for an answer`,
+    (heard, n) =>
+      judged(heard, 0)
+        .map(([, to]) => askedIn(heard, heard.fromSec, to))
+        .some(({ asked, answered }) => asked - answered === numberOf(n)),
+  ],
+  [
+    `(${NUMBER}) requests? from the time of the fault`,
+    (heard, n) =>
+      edges(heard)
+        .map((to) => askedIn({ ...heard, text: '' }, 0, to))
+        .some(({ asked, answered, givenUp }) => asked - answered - givenUp === numberOf(n)),
+  ],
+  [
+    `(${NUMBER}) of them because of`,
+    (heard, n) =>
+      numberOf(n) ===
+      askedIn(heard, heard.fromSec).givenUp -
+        askedIn({ ...heard, session: heard.without() }, heard.fromSec).givenUp,
+  ],
+  [
+    'as many as without',
+    (heard) =>
+      askedIn(heard, heard.fromSec).givenUp ===
+      askedIn({ ...heard, session: heard.without() }, heard.fromSec).givenUp,
+  ],
+  [
+    `(${NUMBER}) requests? (?:was|were) in it`,
+    (heard, n) =>
+      heard.session.branch.inputs.some(
+        ({ target, atUs }) =>
+          heard.session.model.nodeIndex.has(target) &&
+          viewOf(heard.session).count(`${target}.requests.lost`, atUs / US_PER_S) === numberOf(n),
+      ),
+  ],
+  [
+    `${SHARE} (?:requests )?(?:from [^.:]+? )?(?:fail now|still fail|still wait)`,
+    (heard, words) =>
+      judged(heard, 1.5)
+        .map((one) => askedIn(heard, ...one))
+        .some(({ asked, answered }) => isShare(words, 1 - answered / asked)),
+  ],
+  [
+    `(${NUMBER}) % of requests still fail`,
+    (heard, n) =>
+      judged(heard, 10)
+        .map((one) => askedIn(heard, ...one))
+        .some(({ givenUp, answered }) => Math.round((100 * givenUp) / (givenUp + answered)) === numberOf(n)),
+  ],
+  [
+    `(?:though only|: about) ${SHARE}`,
+    (heard, words) =>
+      before(heard).some((one) =>
+        victims(heard).some((name) =>
+          isShare(words, arrivals(heard, name, one) / viewOf(heard.session).rate('requests.arrived', ...one)),
+        ),
+      ),
+  ],
+  [
+    `((?:on average )?answers take|one answer in ten takes at least) ${TIME} instead of ${TIME}`,
+    (heard, who, now, usual) =>
+      [2, 4, 5].flatMap((sec) => lately(heard, sec)).some((one) => isTime(now, tookMs(heard, who, one))) &&
+      before(heard).some((one) => isTime(usual, tookMs(heard, who, one))),
+  ],
+  [
+    `answers may take ${TIME}`,
+    (heard, words) =>
+      before(heard).some((one) =>
+        isTime(words, 1.2 * viewOf(heard.session).quantile('responseTimeMs', 0.99, ...one)),
+      ),
+  ],
+  [
+    String.raw`(the copies of )?(\S+) gets? (${NUMBER}) requests a second instead of (${NUMBER})`,
+    (heard, copies, card, now, usual) => {
+      const name = copies ? `${card}-replicas` : card;
+      const is = (n: string) => (one: Stretch) => Math.abs(arrivals(heard, name, one) - numberOf(n)) <= 0.501;
+      return lately(heard, 5).some(is(now)) && before(heard).some(is(usual));
+    },
+  ],
+  [
+    `(${NUMBER}) of (${NUMBER}) copies are enough`,
+    ({ session }, some, all) =>
+      session.model.nodes.some(({ params }) => params.replicas === numberOf(all)) &&
+      numberOf(some) === Math.floor(numberOf(all) / 2) + 1,
+  ],
+  // The line quotes a note of the log, with what its node knew then.
+  [
+    String.raw`(?:sees that|reports: “) ?([^”]+?)(?=”|\.(?: |$))`,
+    ({ session }, note) => session.marks.some(({ text }) => text.toLowerCase().includes(note.toLowerCase())),
+  ],
+  [
+    `after ${TIME}`,
+    (heard, words) =>
+      heard.session.marks.some(
+        ({ kind, atUs }) =>
+          kind === 'mode' && beginnings(heard).some((sec) => isTime(words, atUs / 1000 - sec * 1000)),
+      ),
+  ],
+];
+
+/** What the kinds count as harm: a gauge now, or a counter of all nodes of the kind since a fault began. */
+function harmClaims({ session }: Heard): Claim[] {
+  const { nodes, catalog } = session.model;
+  const harms = nodes.flatMap((node) => (node.kind.tells?.harm ?? []).map((harm) => ({ node, ...harm })));
+  const sizesOf = (heard: Heard, { node, metric }: (typeof harms)[number]): number[] => {
+    const place = catalog.places.get(`${node.id}.${metric}`);
+    if (place?.type === 'gauge') return [session.sim.world.metrics.gauges[place.index]];
+    const names = place
+      ? nodes.filter(({ kind }) => kind === node.kind).map(({ id }) => `${id}.${metric}`)
+      : [metric];
+    const ends = /since the fault began/.test(heard.text) ? [nowOf(heard)] : [nowOf(heard), ...edges(heard)];
+    return beginnings(heard).flatMap((from) =>
+      ends.map((to) => sum(names.map((name) => viewOf(session).count(name, from, to)))),
+    );
+  };
+  const phrases = [...new Set(harms.flatMap(({ one, many }) => [one, many]))].sort(
+    (a, b) => b.length - a.length,
+  );
+  return phrases.map((phrase) => [
+    String.raw`(${NUMBER}) ${phrase}(?: at ([\w-]+))?`,
+    (heard, n, id) =>
+      harms
+        .filter(({ node, one, many }) => [one, many].includes(phrase) && (!id || id === node.id))
+        .some((harm) => sizesOf(heard, harm).map(Math.round).includes(numberOf(n))),
+  ]);
+}
+
+/** The pieces of a line whose numbers are wrong, or that this file cannot read. */
+export function wrongFigures(heard: Heard): string[] {
+  const wrong: string[] = [];
+  // A status of HTTP is a name.
+  let rest = heard.text.replace(/(answers|passes on the) [45]\d\d/, '');
+  for (const [pattern, holds] of [...CLAIMS, ...harmClaims(heard)])
+    for (const [piece, ...words] of rest.matchAll(new RegExp(pattern, 'gi'))) {
+      if (!holds(heard, ...words)) wrong.push(`wrong: ${piece}`);
+      rest = rest.replace(piece, '');
+    }
+  const unread = new RegExp(String.raw`\b\d.*|${SHARE}`, 'i').exec(rest);
+  return unread ? [...wrong, `not read: ${unread[0]}`] : wrong;
+}

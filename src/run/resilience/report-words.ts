@@ -1,0 +1,122 @@
+/** The sentences of a report, for the page and the command line. */
+import { cardsOf } from '../../builder/cards';
+import { US_PER_S } from '../../kernel/time';
+import type { Scenario } from '../../scenario/types';
+import { counted } from '../../scenario/wording';
+import { LEAST_DEFAULT_MS, TOO_MUCH } from './comparing';
+import type { Failure, Load, Range, Report, Sample } from './findings';
+import type { Fault, Part } from './jobs';
+
+export const NO_REPORT = {
+  noClients: 'This system has no clients, so there are no requests that a failure could harm.',
+  noRequests: 'The clients of this system send no steady requests, so there is no harm to count.',
+  noParts: 'There are only clients, so add a part that answers them.',
+  noAnswers: 'No request gets a good answer even without a failure, so run the system and repair that first.',
+  tooHeavy:
+    'This system has too much traffic for so many runs, so lower its rates and its workers by the same factor.',
+};
+
+function span(range: Range, show: (value: number) => string): string {
+  return [...new Set(range.map(show))].join('–');
+}
+
+/** It is 100 only for all. */
+export const wholePercent = (share: number): number =>
+  share < 1 ? Math.min(99, Math.round(100 * share)) : 100;
+
+/** `28–37 %` */
+export function percents(range: Range | number): string {
+  const show = (share: number): string => String(wholePercent(share));
+  return `${typeof range === 'number' ? show(range) : span(range, show)} %`;
+}
+
+export function amounts(range: Range): string {
+  return span(range, (value) => Number(value.toPrecision(value < 100 ? 2 : 3)).toLocaleString('en'));
+}
+
+export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?: Range): string {
+  const { name, isZone, members, unit, hasPrimary } = part;
+  if (isZone) return `zone ${name} goes down`;
+  const leader = hasPrimary ? 'the primary' : 'the leader';
+  const member = isLeader ? leader : hasPrimary ? 'a replica' : `1 of ${members} ${unit}`;
+  const who = members === 1 ? name : name === unit && !isLeader ? member : `${member} of ${name}`;
+  if (fault.action === 'slow') return `${who} is ${factors ? amounts(factors) : fault.factor} times slower`;
+  return `${who} ${fault.action === 'crash' ? 'crashes silently' : 'refuses connections'}`;
+}
+
+/** The warning for a system that fails by itself; else null. */
+export function calmWords({ calm }: Report): string | null {
+  if (calm.harmed[1] < TOO_MUCH / 2) return null;
+  return `Even without a failure, ${percents(calm.harmed)} of requests are harmed. The numbers include them.`;
+}
+
+/** What a failure does besides its number; may be empty. */
+export function failureNote({ spreads, also }: Failure): string {
+  const spread = spreads && `Harms ${percents(spreads.harmed)} of ${spreads.to}, which do not need it`;
+  return [spread, also].flatMap((one) => (one === null ? [] : `${one}.`)).join(' ');
+}
+
+/** The rows about more load: one, or two with an autoscaler. */
+export function loadRows(report: Report): { title: string; note: string; run: Sample }[] {
+  const { load, slowRise } = report;
+  if (!load) return [];
+  if (!slowRise) return [loadRow(load, report, '')];
+  return [
+    loadRow(load, report, ' after a sudden step'),
+    loadRow(slowRise, report, ' after a slow rise, with all servers started'),
+  ];
+}
+
+function loadRow(load: Load, { seeds }: Report, when: string) {
+  const { tips, perSec, times, full, fallsBehind, why, heldSec, isClosedLoop, also, run } = load;
+  const notes = [
+    `That is ${amounts(times)} times the usual load${tips && times[1] < 1 ? ', so it is over its limit now' : ''}.`,
+    full.length > 0 && `The part that is full: ${full.join(' or ')}.`,
+    fallsBehind && 'Clients notice nothing, but messages pile up.',
+    why ?? false,
+    tips && load.seeds < seeds.length && `It tips over in only ${load.seeds} of ${seeds.length} tries.`,
+    isClosedLoop && 'Users wait for their answers, which limits the load.',
+    also !== null && !fallsBehind && `${also}.`,
+    !fallsBehind && `Each load was held for only ${heldSec} s, so a safe load is lower.`,
+  ];
+  return {
+    title: `${tips ? 'Tips over at' : 'Does not tip over up to'} ${amounts(perSec)} requests a second${when}`,
+    run,
+    note: notes.filter((note) => note !== false).join(' '),
+  };
+}
+
+/** A run shows more boxes for some cards than the report breaks. */
+export function sparedWords(scenario: Scenario): string[] {
+  return cardsOf(scenario)
+    .filter(({ nodes, members }) => nodes.length > members.length)
+    .map(
+      ({ name, part }) =>
+        `Of ${name}, only the ${part?.unit?.[1] ?? 'servers'} were broken. Its other boxes in a run stand for a driver and a managed service.`,
+    );
+}
+
+export function rateWords({ asked, fromUs, toUs }: Sample): string {
+  const perSec = (asked * US_PER_S) / (toUs - fromUs);
+  return `${amounts([perSec, perSec])} requests a second`;
+}
+
+/** How the number of a row comes from its run. */
+export function sampleWords({ fromUs, toUs, asked, harmed, unsent, share }: Sample, limitMs: number): string {
+  const when = `From ${fromUs / US_PER_S} to ${toUs / US_PER_S} s`;
+  const count = `${harmed.toLocaleString('en')} of ${counted(asked, 'request')}`;
+  const more = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
+  return `${percents(share)} harmed in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
+}
+
+export const SLOWNESS_HEADING = 'How slow a part must get to do harm';
+
+export function methodWords({ runs, seeds, cuts, calm: { p99Ms } }: Report): string {
+  return [
+    `Without a failure, 99 % of answers come within ${amounts([p99Ms, p99Ms])} ms.`,
+    `The default limit is ${2 * p99Ms < LEAST_DEFAULT_MS ? `${LEAST_DEFAULT_MS} ms` : 'about twice that'}.`,
+    `Each failure was tried ${seeds.length} times with different random traffic and at different moments, which gives the ranges.`,
+    `${counted(runs, 'run')} in all.`,
+    ...cuts,
+  ].join(' ');
+}

@@ -1,0 +1,53 @@
+/** The figures of a run that are useful for a comparison with other runs: one for each line of its lab's charts. */
+import { isLevel, type ChartSeries, type ChartSpec } from '../../scenario/types';
+import type { RunSummary } from '../metrics/view';
+
+/** One number for a whole run, without the warm-up. */
+export interface Figure {
+  /** Title of the chart it belongs to. */
+  chart: string;
+  unit: string;
+  label: string;
+  series: ChartSeries;
+}
+
+/** The statistic for a whole run, where the chart shows single values. */
+const WHOLE = {
+  last: { field: 'last', words: ', at the end' },
+  highest: { field: 'mean', words: ', mean' },
+  lowest: { field: 'mean', words: ', mean' },
+} as const;
+
+/** The figures of some charts. Lines of single members are left out, because members can differ between runs. */
+export function figuresOf(charts: readonly ChartSpec[]): Figure[] {
+  return charts.flatMap(({ title, unit, series }) =>
+    series
+      .filter(({ of }) => of === undefined)
+      .map((one) => {
+        const words = isLevel(one.stat) ? WHOLE[one.stat].words : '';
+        return { chart: title, unit, label: one.label + words, series: one };
+      }),
+  );
+}
+
+/** The value of a figure in a run; NaN when there was nothing to measure. */
+export function figureOf({ series }: Figure, { metrics }: Pick<RunSummary, 'metrics'>): number {
+  const { stat, over = '' } = series;
+  const names = typeof series.metric === 'string' ? [series.metric] : series.metric;
+  const sum = (of: readonly string[], field: string, otherwise: number): number =>
+    of.reduce((total, name) => total + fieldOf(metrics, name, field, otherwise), 0);
+  if (stat === 'ratio') {
+    const all = sum([over], 'count', 0);
+    return all > 0 ? sum(names, 'count', 0) / all : NaN;
+  }
+  // The summary leaves out counters that are 0 and histograms without samples. The former have the value 0, the
+  // latter have none.
+  const counts = stat === 'rate' || stat === 'count';
+  return sum(names, isLevel(stat) ? WHOLE[stat].field : stat, counts ? 0 : NaN);
+}
+
+function fieldOf(metrics: RunSummary['metrics'], name: string, field: string, otherwise: number): number {
+  if (!Object.hasOwn(metrics, name)) return otherwise;
+  const values: Readonly<Record<string, number>> = { ...metrics[name] };
+  return Object.hasOwn(values, field) ? values[field] : otherwise;
+}

@@ -1,0 +1,108 @@
+/** Shards of a sweep: the marks in their lines, and the way to join them to the whole sweep. */
+import { murmur3 } from '../../kernel/hash';
+import { ENGINE_REVISION } from '../../scenario/revision';
+import { runCount, type SweepPlan } from './sweep-plan';
+import type { RunSummary } from '../metrics/view';
+
+/** A shard: its number, and the number of all shards. */
+export interface Shard {
+  part: number;
+  of: number;
+}
+
+/** The mark of a shard, which stands in each line beside the data of the run. */
+export interface ShardMark {
+  /** The id of the sweep. All its shards have the same id; other sweeps and other versions have different ones. */
+  id: string;
+  /** Number of the run in the sweep, from 1, and the number of all runs. */
+  run: number;
+  runs: number;
+  /** The shard that made the run, such as `2/8`. */
+  shard: string;
+}
+
+/** A run as one line of a shard. */
+export type ShardLine = RunSummary & { sweep: ShardMark };
+
+/** The marks for the lines of a shard. @param run index of the run in the order of the sweep, from 0 */
+export function markOf(plan: SweepPlan, { part, of }: Shard): (run: number) => ShardMark {
+  const text = JSON.stringify([ENGINE_REVISION, plan]);
+  const id = [1, 2].map((seed) => murmur3(text, seed).toString(16).padStart(8, '0')).join('');
+  const runs = runCount(plan);
+  return (run) => ({ id, run: run + 1, runs, shard: `${part}/${of}` });
+}
+
+/** Reads a line; null when it is not a line of a shard. */
+export function parseShardLine(text: string): ShardLine | null {
+  let line: unknown;
+  try {
+    line = JSON.parse(text);
+  } catch {
+    return null;
+  }
+  return isShardLine(line) ? line : null;
+}
+
+function isShardLine(line: unknown): line is ShardLine {
+  if (typeof line !== 'object' || line === null || !('sweep' in line)) return false;
+  const { sweep } = line;
+  if (typeof sweep !== 'object' || sweep === null) return false;
+  const { id, run, runs, shard } = sweep as Partial<Record<keyof ShardMark, unknown>>;
+  const whole =
+    Number.isInteger(run) && Number.isInteger(runs) && Number(run) >= 1 && Number(run) <= Number(runs);
+  return whole && typeof id === 'string' && typeof shard === 'string' && /^\d+\/[1-9]\d*$/.test(shard);
+}
+
+/** The line as the whole sweep would have written it, without the mark. */
+export function wholeLine({ sweep: _, ...summary }: ShardLine): string {
+  return JSON.stringify(summary);
+}
+
+/** Collects the lines of shards from any number of files, and reports problems. */
+export class Joining<P extends { name: string }> {
+  private first: ShardMark | null = null;
+  private readonly found = new Map<number, P>();
+
+  /**
+   * Notes a line.
+   * @param place the position of the line, and the name of its file
+   * @returns the problem with the line, in a sentence, or null
+   */
+  note(line: ShardLine | null, place: P): string | null {
+    if (!line) return `A line is not of a shard of a sweep: ${place.name}.`;
+    const { sweep } = line;
+    this.first ??= sweep;
+    if (sweep.id !== this.first.id || sweep.runs !== this.first.runs) {
+      return `A line is of another sweep than those before it: ${place.name}.`;
+    }
+    const before = this.found.get(sweep.run);
+    if (before) return `Two lines are the same run: ${before.name} and ${place.name}.`;
+    this.found.set(sweep.run, place);
+    return null;
+  }
+
+  /** The missing lines at the end, in a sentence, or null. */
+  problem(): string | null {
+    if (!this.first) return 'There is no line in any of the files.';
+    const { runs, shard } = this.first;
+    const missing = runs - this.found.size;
+    if (missing === 0) return null;
+    const of = Number(shard.split('/')[1]);
+    const parts = new Set<number>();
+    for (let run = 1; run <= runs; run++) if (!this.found.has(run)) parts.add(((run - 1) % of) + 1);
+    const named = [...parts]
+      .sort((a, b) => a - b)
+      .slice(0, 5)
+      .map((part) => `${part}/${of}`);
+    const others = parts.size > named.length ? [`${parts.size - named.length} more`] : [];
+    return `Of ${runs} runs ${missing} are missing, all from shard ${[...named, ...others].join(', ')}.`;
+  }
+
+  /** The positions of the lines, in the order of the whole sweep. */
+  *places(): Generator<P> {
+    for (let run = 1; run <= this.found.size; run++) {
+      const place = this.found.get(run);
+      if (place) yield place;
+    }
+  }
+}

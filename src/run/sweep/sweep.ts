@@ -1,0 +1,151 @@
+/** Makes the runs of a sweep. */
+import type { Model } from '../../kernel/model';
+import { Simulation } from '../../kernel/simulation';
+import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
+import type { Catalogue } from '../../scenario/catalogue';
+import { pointCount, runAt, runCount, variedAt, type SweepPlan } from './sweep-plan';
+import { summarise, type RunSummary, type Summarised } from '../metrics/view';
+
+const MOST_POINTS = 10_000;
+const MOST_RUNS = 10_000_000;
+
+/** All knobs of a point: first those that are the same in all runs, then the varied ones. */
+function knobsAt(plan: SweepPlan, point: number): KnobValues {
+  return { ...plan.knobs, ...variedAt(plan, point) };
+}
+
+function modelAt(catalogue: Catalogue, plan: SweepPlan, point: number): Model {
+  return buildModel(
+    catalogue,
+    plan.scenario,
+    knobsAt(plan, point),
+    plan.scenario.seed,
+    plan.invariants,
+    plan.inputs,
+  );
+}
+
+/**
+ * Checks every point before the first run.
+ * @throws ScenarioProblem when the scenario, a knob or a value is invalid, or there are too many runs
+ */
+export function checkSweep(catalogue: Catalogue, plan: SweepPlan): void {
+  const targets = plan.axes.map(({ target }) => target);
+  if (targets.length > 2) {
+    throw new ScenarioProblem(`A sweep varies at most two knobs, not ${targets.length}.`);
+  }
+  if (targets.length === 2 && targets[0] === targets[1])
+    throw new ScenarioProblem(`${targets[0]} is varied twice.`);
+  const fixed = targets.find((target) => Object.hasOwn(plan.knobs, target));
+  if (fixed !== undefined) throw new ScenarioProblem(`${fixed} is both set and varied.`);
+  const points = pointCount(plan);
+  const runs = runCount(plan);
+  if (points > MOST_POINTS || runs > MOST_RUNS) {
+    throw new ScenarioProblem(
+      `A sweep has at most ${MOST_POINTS} points and ${MOST_RUNS} runs, not ${points} and ${runs}.`,
+    );
+  }
+  for (let point = 0; point < points; point++) modelAt(catalogue, plan, point);
+}
+
+/** The parts of a run that no summary needs. Leaving them out saves time; they then keep their initial values. */
+export type Spared = readonly ('hash' | 'invariants' | 'past')[];
+
+/** The result of a run, with a sentence for each input that had no effect. */
+export interface Swept {
+  summary: RunSummary;
+  refusals: string[];
+}
+
+/** A run of a sweep that is not finished. */
+export interface UnderWay {
+  run: Summarised;
+  /** Handles at most this many events. @returns whether the run has ended */
+  goOn(limit?: number): boolean;
+  /** The result of the run, once it has ended. */
+  swept(): Swept;
+}
+
+/** Makes the runs of one sweep, in any order. Data that the runs of a point share is made once. */
+export class Sweeper {
+  readonly plan: SweepPlan;
+  private readonly catalogue: Catalogue;
+  private readonly without: Spared;
+  private point = -1;
+  private model: Model | null = null;
+
+  constructor(catalogue: Catalogue, plan: SweepPlan, without: Spared = []) {
+    this.catalogue = catalogue;
+    this.plan = plan;
+    this.without = without;
+  }
+
+  /**
+   * Makes one run.
+   * @param run index of the run in the order of the sweep, from 0
+   * @param events the run ends after this many events at the latest
+   * @throws ScenarioProblem in the same cases as `checkSweep`
+   */
+  run(run: number, events = Infinity): Swept {
+    // The summary needs only totals.
+    const under = this.begin(run, ['past']);
+    under.goOn(events);
+    return under.swept();
+  }
+
+  /**
+   * Begins one run, which the caller continues in parts.
+   * @param spared further parts that the run may leave out
+   * @throws ScenarioProblem in the same cases as `checkSweep`
+   */
+  begin(run: number, spared: Spared = []): UnderWay {
+    const { plan } = this;
+    const { point, seed } = runAt(plan, run);
+    const model = this.modelFor(point);
+    const sim = new Simulation(model, { seed, without: [...this.without, ...spared] });
+    const refusals: string[] = [];
+    sim.onRefusal = (_, sentence) => {
+      refusals.push(sentence);
+    };
+    sim.setInputs(plan.inputs);
+    const done = { model, sim, playheadUs: plan.untilUs, spec: { seed, knobs: knobsAt(plan, point) } };
+    return {
+      run: done,
+      goOn: (limit = Infinity) => {
+        sim.advance(plan.untilUs, limit);
+        return sim.nextUs() > plan.untilUs;
+      },
+      swept: () => ({ summary: summarise(done, plan.lab, plan.inputWords), refusals }),
+    };
+  }
+
+  private modelFor(point: number): Model {
+    if (this.model === null || this.point !== point) this.model = modelAt(this.catalogue, this.plan, point);
+    this.point = point;
+    return this.model;
+  }
+}
+
+/** Puts results that arrive in any order back into their order. */
+export class InOrder<T> {
+  private readonly early = new Map<number, T>();
+  private readonly take: (value: T, place: number) => void;
+  private next = 0;
+
+  /** @param take receives the values in order */
+  constructor(take: (value: T, place: number) => void) {
+    this.take = take;
+  }
+
+  /** Adds the value of a place. Each place is added once, starting at 0. */
+  note(place: number, value: T): void {
+    this.early.set(place, value);
+    for (;;) {
+      const due = this.early.get(this.next);
+      if (due === undefined) return;
+      this.early.delete(this.next);
+      this.take(due, this.next);
+      this.next++;
+    }
+  }
+}

@@ -1,0 +1,100 @@
+/** The acts of the user: which of them touch a node or a link, and what they are called in a caption. */
+import { parseLinkTarget, parseMessageTarget, parseParamTarget, type Input } from '../../kernel/input';
+import type { LostMessage } from '../../kernel/message';
+import type { Model } from '../../kernel/model';
+import { clipsOf, type Clip } from '../history/log';
+import type { Traced } from '../history/past';
+import { touchesLink } from '../trace/reasons';
+import { numberWord } from '../narration/quantities';
+
+const HEALS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
+
+/** All that the user did until a time, except healing; the oldest first. */
+export function actsUntil({ branch, marks }: Traced, untilUs: number): Clip[] {
+  return clipsOf(branch.inputs, marks).filter(
+    ({ input }) => input.atUs <= untilUs && !HEALS.includes(input.action),
+  );
+}
+
+/** Tells whether an act was in force at some time between two others. */
+export function overlaps({ input, endsAtUs }: Clip, fromUs: number, toUs: number): boolean {
+  return input.atUs <= toUs && (endsAtUs ?? Infinity) >= fromUs;
+}
+
+/** Tells whether an act is aimed at a node, at its group, or at one of their knobs. */
+export function hits(model: Model, { action, target }: Input, id: string): boolean {
+  const name = action === 'set' ? (parseParamTarget(target)?.node ?? '') : target;
+  return name === id || model.groups.get(name)?.some((index) => model.nodes[index].id === id) === true;
+}
+
+const LOSES = { cut: ['cut', 'isolate', 'partition'], loss: ['loss'], down: ['crash', 'kill', 'leave'] };
+
+/** The act that lost a message. */
+export function actOfLoss(acts: readonly Clip[], lost: LostMessage & { atUs: number }): Clip | undefined {
+  const { message, why, atUs } = lost;
+  const { from, to, number } = message;
+  return acts.findLast((clip) => {
+    const { action, target } = clip.input;
+    if (why === 'input') return action === 'drop' && target === `${from}->${to}#${number}`;
+    if (!LOSES[why].includes(action) || !overlaps(clip, atUs, atUs)) return false;
+    return why === 'down' ? target === to : touchesLink(action, target, from, to);
+  });
+}
+
+const VERBS: Readonly<Partial<Record<string, string>>> = {
+  crash: 'crashed %',
+  kill: 'killed %',
+  pause: 'paused %',
+  skew: 'moved the clock of %',
+  drift: 'changed the clock of %',
+  memory: 'limited the memory of %',
+  isolate: 'cut % off',
+  partition: 'split the network',
+  join: 'added %',
+  leave: 'removed %',
+  cut: 'cut %',
+  latency: 'slowed %',
+  loss: 'made % lose messages',
+  duplicate: 'made % repeat messages',
+  reorder: 'made % reorder messages',
+  drop: 'dropped %',
+  delay: 'delayed %',
+  deliver: 'delivered % early',
+  copy: 'duplicated %',
+};
+
+/**
+ * What the user did, after *you*: `crashed {s2}`.
+ * @param named the caption has named the link already, or this node
+ */
+export function actWords(model: Model, input: Input, named = ''): string {
+  const { action, target, args } = input;
+  const value = Number(args[0]);
+  const it = objectOf(model, target, named);
+  if (action === 'slow') return value < 1 ? `sped ${it} up` : `slowed ${it} down`;
+  if (action === 'spike')
+    return value < 1 ? 'lowered the traffic' : `sent ${numberWord(value)} times the traffic`;
+  if (action === 'set') {
+    const { node = target, param = '' } = parseParamTarget(target) ?? {};
+    const title = kindOf(model, node)?.params[param]?.title;
+    return `changed ${title === undefined ? 'a setting' : `“${title}”`} of ${objectOf(model, node, '')}`;
+  }
+  if (action === 'do') {
+    const title = kindOf(model, target)?.actions?.[String(args[0])]?.title ?? String(args[0]);
+    return `told ${it}: “${title}”`;
+  }
+  return (VERBS[action] ?? 'changed %').replace('%', it);
+}
+
+function kindOf({ groups, nodes }: Model, name: string): Model['nodes'][number]['kind'] | undefined {
+  const index = groups.get(name)?.[0];
+  return index === undefined ? undefined : nodes[index].kind;
+}
+
+function objectOf(model: Model, target: string, named: string): string {
+  if (parseMessageTarget(target)) return 'a message';
+  const link = parseLinkTarget(target);
+  if (link) return named === 'link' ? 'the link' : `the link {${link.from}}–{${link.to}}`;
+  if (target === named) return 'it';
+  return model.nodeIndex.has(target) ? `{${target}}` : target;
+}

@@ -1,0 +1,164 @@
+/** The caption that names the cause, and ends at what the user did. */
+import { parseLinkTarget } from '../../kernel/input';
+import type { Clip } from '../history/log';
+import { countWords, numberWord } from '../narration/quantities';
+import { actWords, hits, overlaps } from './acts';
+import type { Case } from './case';
+import type { Caption } from './story';
+import type { Blame } from './trouble';
+import { caption, namesWords } from './wording';
+import { isStale } from './wrongs';
+
+export interface Cause {
+  caption: Caption;
+  act: Clip | null;
+}
+
+/** @returns null when the trace shows no cause */
+export function causeOf(told: Case): Cause | null {
+  const { blame, loss } = told.trouble;
+  if (blame) return { caption: blamed(told, blame), act: blame.act };
+  if (loss) {
+    const { from, to } = loss.message;
+    const says =
+      loss.why === 'down' ? `{${to}} is down.` : `The link from {${from}} to {${to}} loses some messages.`;
+    if (loss.why === 'down' || loss.why === 'loss')
+      return { caption: caption({ ...loss, node: to }, 'lost', says), act: null };
+  }
+  return crowded(told) ?? afterAct(told);
+}
+
+/** A cause that lasts is told halfway through the wait, and not before it has begun. */
+function midway({ trouble: { hop, arrival, node }, one, endUs }: Case, act?: Clip | null) {
+  const fromUs = arrival?.atUs ?? one.start.atUs;
+  const halfUs = Math.round((fromUs + Math.min(endUs, hop?.answeredUs ?? hop?.endedUs ?? endUs)) / 2);
+  const lastUs = act?.lasts && (act.endsAtUs ?? 0) > fromUs ? (act.endsAtUs ?? 0) - 1 : Infinity;
+  return { node, atUs: Math.min(endUs, Math.max(Math.min(halfUs, lastUs), act?.input.atUs ?? 0)) };
+}
+
+function stateWords({ input: { action, args } }: Clip): string {
+  if (action === 'slow') return `works ${numberWord(Number(args[0]))} times slower`;
+  return action === 'pause' ? 'stands still' : 'is down';
+}
+
+function blamed(told: Case, blame: Blame): Caption {
+  const { model, trouble, one } = told;
+  const { node, loss, refusal, hop } = trouble;
+  const { input } = blame.act;
+  const you = (named = ''): string => `you ${actWords(model, input, named)}`;
+  const at = midway(told, blame.act);
+  if (blame.how === 'node') {
+    const isUncopied = one.wrong?.name === 'lostWrites' && input.action !== 'slow';
+    const state = `{${blame.node}} ${isUncopied ? 'stops before the next primary has a copy' : stateWords(blame.act)}`;
+    const opened =
+      refusal?.policy === 'circuit-breaker' &&
+      `Too many calls to {${blame.node}} failed: ${you(blame.node)}.`;
+    const label = input.action === 'slow' ? 'slow' : input.action === 'pause' ? 'paused' : 'down';
+    return caption({ ...at, node: blame.node }, label, opened, `${state}: ${you(blame.node)}.`);
+  }
+  if (blame.how === 'apart') {
+    const names = namesWords(blame.others);
+    const isOld = isStale(one.wrong?.name);
+    const isAll = blame.loss.why !== 'loss' && blame.loss.why !== 'input';
+    const what = isOld
+      ? `{${node}} has missed messages from ${names}`
+      : `{${node}} ${isAll ? 'cannot reach' : 'loses messages to'} ${names}`;
+    const isDown = blame.loss.why === 'down' && !isOld;
+    const deed =
+      isDown && blame.others.length > 1 ? `you took them down` : you(isDown ? blame.others[0] : 'link');
+    return caption(at, 'cut off', `${what}: ${deed}.`, `{${node}} loses messages: ${you('link')}.`);
+  }
+  if (!loss) {
+    const says = `Messages between {${hop?.from ?? node}} and {${node}} are late: ${you('link')}.`;
+    return caption(at, 'slow link', says);
+  }
+  const { from, to, role } = loss.message;
+  const there = { ...loss, node: to };
+  if (loss.why === 'down') return caption(there, 'down', `{${to}} is down and gets nothing: ${you(to)}.`);
+  const what = role === 'reply' ? 'The answer' : 'It';
+  const named = parseLinkTarget(input.target) ? 'link' : '';
+  return caption(
+    role === 'reply' ? { ...there, node: from } : there,
+    'lost',
+    `${what} never reaches {${to}}: ${you(named)}.`,
+  );
+}
+
+/** The others in the node are the cause. */
+function crowded(told: Case): Cause | null {
+  const { crowd, trouble, acts, model, scan, endUs } = told;
+  const { arrival, node } = trouble;
+  if (!crowd || !arrival) return null;
+  const earlier = acts.filter(({ input }) => input.atUs <= arrival.atUs);
+  const you = (act: Clip, named = ''): string => `you ${actWords(model, act.input, named)}`;
+  const cause = (act: Clip | null, label: string, ...says: (string | false)[]): Cause => ({
+    act,
+    caption: caption(midway(told, act), label, ...says),
+  });
+  const { heldBy, sameKey, retries, abandoned } = crowd;
+  const isCrowded = arrival.isQueued || crowd.isFull;
+  const holder =
+    heldBy &&
+    earlier.findLast((act) => overlaps(act, arrival.atUs, endUs) && hits(model, act.input, heldBy.node));
+  if (isCrowded && heldBy && holder) {
+    const held = `${heldBy.workers} of ${heldBy.of} workers wait for {${heldBy.node}}`;
+    const { caption: said } = cause(
+      holder,
+      'no free worker',
+      `${held}: ${you(holder, heldBy.node)}.`,
+      `${held}.`,
+    );
+    return { act: holder, caption: { ...said, node: heldBy.node } };
+  }
+  const act = earlier.findLast(({ input }) => hits(model, input, node)) ?? earlier.at(-1) ?? null;
+  if (told.missed !== null && sameKey > 1) {
+    const herd = `{${node}} has ${sameKey + 1} reads of this key`;
+    const emptied = earlier.findLast(({ input }) => hits(model, input, told.missed ?? ''));
+    return cause(
+      emptied ?? null,
+      'same key',
+      !!emptied && `${herd}: ${you(emptied)}.`,
+      !!emptied && `${herd}, after your change to {${told.missed}}.`,
+      `${herd} at once.`,
+    );
+  }
+  if (!isCrowded) return null;
+  const before = [...scan.requests.values()]
+    .flatMap(({ arrivals }) =>
+      arrivals.filter((each) => each.node === node && each.atUs < (act?.input.atUs ?? 0)),
+    )
+    .map(({ ahead }) => ahead);
+  const hasGrown = act !== null && before.length > 0 && before.every((ahead) => ahead < arrival.ahead / 2);
+  const grew = hasGrown && `The queue grew after ${you(act)}.`;
+  const stuck =
+    retries > arrival.ahead / 3
+      ? `${countWords(retries, 'of them is a retry', 'of them are retries')}.`
+      : abandoned > arrival.ahead / 3 && `Nobody waits for ${abandoned} of them.`;
+  if (!grew && !stuck) return null;
+  return cause(
+    grew ? act : null,
+    stuck ? 'backlog' : 'queue grew',
+    grew && stuck && `${grew} ${stuck}`,
+    grew,
+    !grew && stuck,
+  );
+}
+
+/** No way leads from an act to the request. The act is named only when such harm was not there before it. */
+function afterAct(told: Case): Cause | null {
+  const { acts, model, trouble, one } = told;
+  const earlier = acts.filter(({ input }) => input.atUs <= told.endUs);
+  const act = earlier.findLast(({ input }) => hits(model, input, trouble.node)) ?? earlier.at(-1);
+  if (!act || !told.isNewSince(act.input.atUs)) return null;
+  const you = `you ${actWords(model, act.input)}`;
+  const what = one.wrong ? 'This' : told.fate === 'failed' ? 'Such failures' : 'Such waits';
+  return {
+    act,
+    caption: caption(
+      midway(told, act),
+      'your act',
+      `${what} began after ${you}.`,
+      `${what} began after your last change.`,
+    ),
+  };
+}

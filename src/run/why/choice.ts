@@ -1,0 +1,138 @@
+/** Judges the fate of requests, and chooses the one that is told. */
+import { US_PER_MS } from '../../kernel/time';
+import { victimOf } from '../metrics/harm-columns';
+import type { Clip } from '../history/log';
+import { messageOf, type Followed, type Scan } from './scan';
+import type { Fate, ReplayAsk } from './story';
+import { troubleOf } from './trouble';
+import { isStale } from './wrongs';
+
+/** A request is slow when it takes this many times the median, and longer than nearly all did before the acts. */
+const SLOW = { medians: 3, share: 0.95, leastUs: 20 * US_PER_MS };
+/** So many of the latest requests of each fate are looked at, until one leads to an act. */
+const LOOKED_AT = 30;
+
+interface Usual {
+  medianUs: number;
+  slowUs: number;
+}
+
+export class Choice {
+  private readonly scan: Scan;
+  private readonly acts: readonly Clip[];
+  private readonly all: Followed[];
+  private readonly usual = new Map<string, Usual | null>();
+  /** The first act in the stretch that was read, or its start. */
+  private readonly actUs: number;
+  private readonly hasCalm: boolean;
+
+  constructor(scan: Scan, acts: readonly Clip[]) {
+    this.scan = scan;
+    this.acts = acts;
+    // Records that travel in the batch of another have no way of their own.
+    this.all = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
+    this.actUs = acts.find(({ input }) => input.atUs >= scan.fromUs)?.input.atUs ?? scan.fromUs;
+    this.hasCalm = this.actUs === scan.fromUs || this.all.some(({ end }) => end && end.atUs < this.actUs);
+  }
+
+  /** How long the source of a request waited for its answers before the acts, or else all along. */
+  usualOf({ start: { node } }: Followed): Usual | null {
+    if (!this.usual.has(node)) {
+      const good = this.all.filter(({ start, end }) => start.node === node && end?.status === 'completed');
+      const calm = good.filter(({ end }) => (end?.atUs ?? 0) < this.actUs);
+      const times = (calm.length > 0 ? calm : good).map((one) => this.tookUs(one)).sort((a, b) => a - b);
+      const [medianUs, highUs] = [0.5, SLOW.share].map((share) => times[Math.floor(times.length * share)]);
+      const slowUs = Math.max(SLOW.medians * medianUs, highUs, SLOW.leastUs);
+      this.usual.set(node, times.length > 0 ? { medianUs, slowUs } : null);
+    }
+    return this.usual.get(node) ?? null;
+  }
+
+  /** @returns null while it is too early to say, and when the end of the request was not seen */
+  fateOf(one: Followed): Fate | null {
+    if (one.wrong) return 'wrong';
+    // Where nothing was answered before the act, no time is usual: a lost message shows the harm.
+    const isLate =
+      this.tookUs(one) > (this.usualOf(one)?.slowUs ?? Infinity) ||
+      (!this.hasCalm && one.entries.some(({ kind }) => kind === 'drop'));
+    if (one.end) return one.end.status !== 'completed' ? 'failed' : isLate ? 'slow' : 'answered';
+    const isAnswered = one.entries.some((entry) => {
+      const { to, status } = messageOf(entry) ?? {};
+      return entry.kind === 'deliver' && to === one.start.node && status === 'completed';
+    });
+    return isLate && !isAnswered && !this.hasSourceEnded(one) ? 'open' : null;
+  }
+
+  isNewSince(fate: Fate, us: number): boolean {
+    const before = this.all.filter(({ end }) => end && end.atUs < us);
+    return before.length > 0 && before.every((one) => this.fateOf(one) !== fate);
+  }
+
+  of({ about, isAnswered, not = [], harm }: ReplayAsk): Followed | undefined {
+    if (about?.about === 'request') {
+      const asked = this.all.find(({ number }) => number === about.request);
+      return asked && (asked.end || !this.hasSourceEnded(asked)) ? asked : undefined;
+    }
+    const left = this.all.filter(({ number }) => !not.includes(number)).reverse();
+    const fitting = left.filter((one) =>
+      about?.about === 'node'
+        ? one.start.node === about.node ||
+          one.refusals.some(({ to }) => to === about.node) ||
+          one.entries.some((entry) => messageOf(entry)?.to === about.node)
+        : about?.about !== 'lost' || (one.start.atUs >= about.fromUs && one.start.atUs < about.toUs),
+    );
+    if (isAnswered) return fitting.find((one) => this.fateOf(one) === 'answered');
+    if (about?.about === 'event' && this.scan.broken.some(({ event }) => event === about.event))
+      return left.find(({ wrong }) => wrong?.event === about.event) ?? this.ranked(left)[0].at(0);
+    const ranks = this.ranked(fitting);
+    // The words that were clicked count failed requests.
+    if (about?.about === 'lost' && ranks[1].length > 0) return this.best([ranks[1]]);
+    const victim = victimOf(harm?.metric);
+    return this.best([ranks[1].filter(({ start }) => start.node === victim)]) ?? this.best(ranks);
+  }
+
+  /** The harmed requests since the acts, the worst harm first. */
+  private ranked(some: readonly Followed[]): Followed[][] {
+    const since = some.filter((one) => (one.wrong?.atUs ?? one.end?.atUs ?? Infinity) >= this.actUs);
+    const having = (fate: Fate): Followed[] => since.filter((one) => this.fateOf(one) === fate);
+    const wrong = having('wrong');
+    const slow = having('slow');
+    const longestUs = slow.reduce((most, one) => Math.max(most, this.tookUs(one)), 0);
+    return [
+      wrong.filter((one) => !isStale(one.wrong?.name)),
+      having('failed'),
+      wrong.filter((one) => isStale(one.wrong?.name)),
+      slow.filter((one) => this.tookUs(one) > longestUs / 2),
+      having('open').reverse(),
+    ];
+  }
+
+  /** One that leads to an act. Else one whose harm is new: a few requests are slow in any run. */
+  private best(ranks: readonly Followed[][]): Followed | undefined {
+    const isNew = (one: Followed): boolean => {
+      const fate = this.fateOf(one);
+      if (fate !== 'slow' && fate !== 'open') return true;
+      return this.tookUs(one) > 2 * (this.usualOf(one)?.slowUs ?? 0);
+    };
+    const looked = ranks.map((rank) => rank.slice(0, LOOKED_AT));
+    for (const rank of looked) {
+      const blamed = rank.find((one) => troubleOf(this.scan, this.acts, one).blame);
+      const fate = rank.length > 0 ? this.fateOf(rank[0]) : null;
+      const found = blamed ?? (fate && this.isNewSince(fate, this.actUs) ? rank.find(isNew) : undefined);
+      if (found) return found;
+    }
+    return looked.flat().find(isNew);
+  }
+
+  private tookUs({ start, end }: Followed): number {
+    return (end?.atUs ?? this.scan.untilUs) - start.atUs;
+  }
+
+  /** A source that goes down forgets what it has asked. */
+  private hasSourceEnded({ start }: Followed): boolean {
+    return this.scan.traced.marks.some(
+      ({ node, life, atUs }) =>
+        node === start.node && life === 'ends' && atUs >= start.atUs && atUs <= this.scan.untilUs,
+    );
+  }
+}

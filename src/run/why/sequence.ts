@@ -1,0 +1,123 @@
+/** Where no request shows the harm: the act of the user and what followed, in the order of time. It claims no cause. */
+import { parseLinkTarget, parseParamTarget } from '../../kernel/input';
+import type { Model } from '../../kernel/model';
+import type { Clip } from '../history/log';
+import type { Mark } from '../history/marks';
+import { countWords } from '../narration/quantities';
+import { spell } from '../words';
+import { actWords } from './acts';
+import type { Scan } from './scan';
+import type { Caption, ReplayAsk } from './story';
+import { caption, fits, inOrder } from './wording';
+
+/** @returns null when nothing that can be told has followed */
+export function sequenceOf(scan: Scan, act: Clip, harm: ReplayAsk['harm']): Caption[] | null {
+  const { model } = scan.traced;
+  const { atUs, target } = act.input;
+  const hit = parseLinkTarget(target)?.to ?? parseParamTarget(target)?.node ?? target;
+  const node = model.nodeIndex.has(hit) ? hit : '';
+  const first = caption(
+    { node, atUs },
+    'your act',
+    `You ${actWords(model, act.input)}.`,
+    'You changed the system.',
+  );
+  const counted =
+    harm && harm.total > 0
+      ? caption(
+          { node: '', atUs: scan.untilUs },
+          'harm',
+          `The result: ${countWords(Math.round(harm.total), '', '').trim()} ${harm.says}.`,
+        )
+      : null;
+  const last = brokenOf(scan, atUs) ?? harmOf(scan, atUs) ?? counted;
+  const untilUs = last?.atUs ?? scan.untilUs;
+  const news = newsOf(scan, atUs, untilUs);
+  // The answers of the system say more than a lost message.
+  const followed = [...news, ...lossOf(scan, act, untilUs)].slice(0, last ? 2 : 3);
+  followed.sort((a, b) => a.atUs - b.atUs);
+  const all = [first, ...followed, ...(last ? [last] : [])];
+  return all.length > 1 ? inOrder(all) : null;
+}
+
+function lossOf({ losses }: Scan, { input }: Clip, untilUs: number): Caption[] {
+  const loss = losses.find(({ atUs, why }) => atUs >= input.atUs && atUs <= untilUs && why !== 'loss');
+  if (!loss) return [];
+  const { from, to } = loss.message;
+  return [caption({ ...loss, node: from }, 'lost', `A message from {${from}} no longer reaches {${to}}.`)];
+}
+
+/** Notes and changes of mode of a sort that did not occur just before the act, each sort once. */
+function newsOf({ traced: { marks, model }, fromUs }: Scan, sinceUs: number, untilUs: number): Caption[] {
+  const sortOf = ({ text }: Mark): string => text.replace(/\d+/g, '#');
+  const seen = new Set(marks.filter(({ atUs }) => atUs >= fromUs && atUs < sinceUs).map(sortOf));
+  return marks.flatMap((mark) => {
+    if (mark.atUs <= sinceUs || mark.atUs > untilUs || seen.has(sortOf(mark))) return [];
+    const says = markWords(model, mark);
+    if (says === null || !fits(says)) return [];
+    seen.add(sortOf(mark));
+    return caption(mark, mark.node, says);
+  });
+}
+
+function markWords(model: Model, { kind, node, text, moved }: Mark): string | null {
+  const index = model.nodeIndex.get(node);
+  if (index === undefined) return null;
+  if (kind === 'note' || kind === 'life') {
+    const rest = text.startsWith(`${node} `) ? text.slice(node.length + 1) : text;
+    const [word] = rest.split(' ');
+    const isClause = /^[a-z]+s:?$/.test(word) && !model.groups.has(word);
+    const named = rest
+      .replace(/[{}]/g, '')
+      .replace(/[\w-]+/g, (one) => (model.nodeIndex.has(one) && /\d/.test(one) ? `{${one}}` : one));
+    return `{${node}}${isClause ? '' : ':'} ${named.replace(/\.$/, '')}.`;
+  }
+  if (!moved) return null;
+  const { machine, change } = moved;
+  const [it, policy = ''] = machine.split('/');
+  const answer = (model.policies.get(policy) ?? model.nodes[index].kind.tells)?.answers?.[change.to];
+  if (answer !== undefined && (model.nodeIndex.has(it) || !answer.includes('{it}')))
+    return `${answer.replaceAll('{me}', `{${node}}`).replaceAll('{it}', `{${it}}`)}.`;
+  if (machine === '') return `{${node}} is now “${spell(change.to)}”.`;
+  return model.nodeIndex.has(it) ? `{${node}} now counts {${it}} as “${spell(change.to)}”.` : null;
+}
+
+function brokenOf({ broken }: Scan, sinceUs: number): Caption | null {
+  const entry = broken.findLast(({ atUs }) => atUs >= sinceUs);
+  if (!entry) return null;
+  const { title, says } = entry.subject as { title: string; says: string };
+  const [first] = says.replace(/[{}]/g, '').split(/(?<=\.) (?=[A-Z])/);
+  return caption(
+    { ...entry, node: '' },
+    'promise broken',
+    first,
+    `The promise “${title}” breaks.`,
+    'A promise breaks.',
+  );
+}
+
+/** The harm that a kind has declared: counted since the act and not before it, or else piled up at the end. */
+function harmOf({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: number): Caption | null {
+  for (const { id, kind } of model.nodes) {
+    for (const { metric, one, many } of kind.tells?.harm ?? []) {
+      const all = counts.filter((each) => each.node === id && each.metric === metric);
+      const last = all.at(-1);
+      if (!last || all[0].atUs < sinceUs) continue;
+      const words = countWords(
+        all.reduce((sum, { by }) => sum + by, 0),
+        one,
+        many,
+      );
+      return caption(last, 'harm', `At {${id}}, ${words}.`, `${words}.`);
+    }
+  }
+  const worst = piled.toSorted((a, b) => b.now - b.before - (a.now - a.before)).at(0);
+  if (!worst || worst.now < 2 * worst.before + 5) return null;
+  const words = countWords(worst.now, worst.harm.one, worst.harm.many);
+  return caption(
+    { node: worst.node, atUs: untilUs },
+    'piles up',
+    `At {${worst.node}}, ${words}.`,
+    `${words}.`,
+  );
+}

@@ -1,0 +1,117 @@
+/** Follows one failed request down its calls, to the place at which it failed or at which its time went. */
+import type { ModelNode } from '../../../kernel/model';
+import { US_PER_MS } from '../../../kernel/time';
+import type { ServiceTables } from '../../../nodes/serving/operations';
+import type { Followed } from '../scan';
+import { isOf, troubleOf, wentWell } from '../trouble';
+import type { Hop } from '../../trace/hop';
+import type { Cause, Evidence } from './evidence';
+import { misfitOf, refusalOf } from './refusal';
+
+/** The caller has stopped waiting. An answer can also pass on that another caller has. */
+function isGivenUp({ end, deadlineUs, endedUs, answeredUs }: Hop): boolean {
+  return answeredUs === null || end === 'lost' || (deadlineUs > 0 && (endedUs ?? Infinity) >= deadlineUs);
+}
+
+/** A call whose timeout makes its caller answer at once stands in the trace as not needed. */
+function isNeeded({ end, endedUs, deadlineUs }: Hop): boolean {
+  return end !== 'unneeded' || endedUs === deadlineUs;
+}
+
+export function causeOf(evidence: Evidence, one: Followed): Cause {
+  const { hops } = troubleOf(evidence.scan, [], one);
+  const way = wayOf(hops, one.end?.atUs ?? 0);
+  const hop = way.at(-1);
+  const node = evidence.node(hop?.to ?? one.start.node);
+  const circle = circleOf(evidence, hops, node);
+  if (circle) return circle;
+  const part = node.group;
+  const arrival = one.arrivals.find(({ message }) => hop && isOf(hop, message));
+  const loss = evidence.scan.losses.find(
+    ({ message }) => message.request === one.number && way.some((each) => isOf(each, message)),
+  );
+  if (loss) {
+    const { from, to } = loss.message;
+    const ends = [from, to].map((id) => `{${evidence.node(id).group}}`).sort();
+    return {
+      part,
+      says:
+        loss.why === 'down'
+          ? `{${to}} is not running`
+          : `the link between ${ends.join(' and ')} loses messages`,
+    };
+  }
+  const hasCalled = hops.some(({ parent }) => hops[parent] === hop);
+  const misfit = hasCalled && hop ? null : misfitOf(evidence, node, hop);
+  if (misfit !== null) return { part, says: misfit };
+  const late = way.find(isGivenUp);
+  if (!hop || !late) return { part, ...refusalOf(evidence, { node, hop, arrival, one }) };
+  const limitUs = (late.deadlineUs || (late.endedUs ?? one.end?.atUs ?? 0)) - late.sentUs;
+  const limit = `the timeout of {${evidence.node(late.from).group}} (${msWords(limitUs / US_PER_MS)})`;
+  const workMs = workOf(node, hop);
+  if (workMs * US_PER_MS >= limitUs)
+    return { part, says: `{${part}} works ${msWords(workMs)} on each, which ${limit} does not allow` };
+  const waited = hop.spans.find(({ name }) => name === 'waiting');
+  if (arrival?.isQueued && (!waited || waited.toUs - waited.fromUs > limitUs / 2))
+    return {
+      part,
+      says: `{${part}} is overloaded, and its queue is too long for ${limit}`,
+      crowded: arrival,
+    };
+  if ((hop.arrivedUs ?? Infinity) - hop.sentUs > limitUs / 4)
+    return { part, says: `the link to {${part}} is too slow for ${limit}` };
+  if (Number(node.params.hangRatio) > 0) return { part, says: `{${part}} hangs, as its hangRatio says` };
+  return { part, says: `{${part}} ${hasCalled ? 'and its calls take' : 'takes'} too long for ${limit}` };
+}
+
+const msWords = (ms: number): string => `${Number(ms.toPrecision(3)).toLocaleString('en')} ms`;
+
+/** The mean time of a node's own work, as far as its parameters tell it. */
+function workOf({ params, tables = {} }: ModelNode, { type }: Hop): number {
+  const { operations }: ServiceTables = tables;
+  if (operations) return 0;
+  return Number(type === 'write' && 'writeTimeMs' in params ? params.writeTimeMs : params.serviceTimeMs) || 0;
+}
+
+/** The calls from the source on. An error leads to the call that ended last, and a timeout to the one that took the time. */
+function wayOf(hops: readonly Hop[], endUs: number): Hop[] {
+  const endOf = (hop: Hop): number => hop.endedUs ?? endUs;
+  const way: Hop[] = [];
+  for (let next = hops.findLast(({ parent }) => parent < 0); next;) {
+    const hop: Hop = next;
+    way.push(hop);
+    const calls = hops.filter((call) => hops[call.parent] === hop && isNeeded(call));
+    const failed = calls.findLast(
+      (call) => !wentWell(call) && !calls.some(({ sentUs }) => sentUs > call.sentUs),
+    );
+    next = way.some(isGivenUp)
+      ? calls.find((call) => Math.min(endOf(call), endOf(hop)) - call.sentUs > (endOf(hop) - hop.sentUs) / 2)
+      : failed;
+  }
+  return way;
+}
+
+/** Once a circle holds all workers, later requests do not get round it any more. */
+function circleOf(evidence: Evidence, hops: readonly Hop[], node: ModelNode): Cause | null {
+  const deepest = hops.toSorted((a, b) => a.depth - b.depth).at(-1);
+  const back: string[] = [];
+  for (let hop = deepest; hop; hop = hop.parent < 0 ? undefined : hops[hop.parent])
+    if (hop.type === deepest?.type) back.push(hop.to);
+  // Services may call each other back once, with different operations.
+  const again = back.find((id) => back.filter((other) => other === id).length > 2);
+  const stuck =
+    evidence.hasCounted(node, 'requests.completed') && new Set(back).size === back.length
+      ? null
+      : evidence.circleThrough(node);
+  const ids =
+    again === undefined
+      ? stuck?.map(({ id }) => id)
+      : back.slice(back.indexOf(again), back.lastIndexOf(again));
+  if (!ids) return null;
+  const parts = [...new Set(ids.map((id) => `{${evidence.node(id).group}}`))].sort();
+  const who =
+    parts.length > 1
+      ? `${parts.slice(0, -1).join(', ')} and ${parts[parts.length - 1]} call each other`
+      : `${parts[0]} calls itself`;
+  return { part: '', says: `${who} in a circle` };
+}

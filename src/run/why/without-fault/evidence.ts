@@ -1,0 +1,65 @@
+/** What is known about the nodes of a run while its failed requests are followed. */
+import type { ModelNode } from '../../../kernel/model';
+import { isCall, wiresOf, type Wire } from '../../../scenario/wiring';
+import { machinesOf } from '../../cards/faces';
+import { countOf, hasMetric } from '../../metrics/metrics-of';
+import type { Arrival, Scan } from '../scan';
+
+export interface Cause {
+  /** A clause, with names in braces. */
+  says: string;
+  /** The group or single node at which it lies. */
+  part: string;
+  /** The request came to a node that had no free worker. */
+  crowded?: Arrival;
+}
+
+export class Evidence {
+  readonly scan: Scan;
+  private readonly wires: readonly Wire[];
+
+  constructor(scan: Scan) {
+    this.scan = scan;
+    this.wires = wiresOf(scan.traced.model);
+  }
+
+  node(id: string): ModelNode {
+    const { nodes, nodeIndex } = this.scan.traced.model;
+    return nodes[nodeIndex.get(id) ?? 0];
+  }
+
+  wiresFrom(node: ModelNode): Wire[] {
+    return this.wires.filter(({ from }) => from === node);
+  }
+
+  /** Tells whether a counter of a node has grown in the stretch that was read. */
+  hasCounted({ id }: ModelNode, counter: string): boolean {
+    const { traced, fromUs, untilUs } = this.scan;
+    const name = `${id}.${counter}`;
+    return (
+      hasMetric(traced.model, name) &&
+      countOf(traced.model, traced.sim.world.metrics, name, fromUs, untilUs, untilUs) > 0
+    );
+  }
+
+  /** The mode of a node now; null when it does not run. */
+  modeOf({ id }: ModelNode): string | null {
+    const { sim } = this.scan.traced;
+    const node = sim.world.nodes[sim.indexOf(id)];
+    return node.up && node.present ? (machinesOf(sim, node).at(0)?.mode ?? '') : null;
+  }
+
+  /** The nodes on the shortest way of calls from a node back to it; null when there is none. */
+  circleThrough(start: ModelNode): ModelNode[] | null {
+    const ways = new Map([[start, [start]]]);
+    for (const [node, way] of ways) {
+      for (const next of this.wiresFrom(node)
+        .filter(isCall)
+        .flatMap(({ to }) => to)) {
+        if (next === start) return way;
+        if (!ways.has(next)) ways.set(next, [...way, next]);
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,112 @@
+/** Explains requests that fail although nothing was broken: reads the last seconds again, and finds the usual cause. */
+import { isGood, type Status } from '../../../kernel/message';
+import { US_PER_S } from '../../../kernel/time';
+import type { Traced } from '../../history/past';
+import { countOf } from '../../metrics/metrics-of';
+import { crowdAt } from '../crowd';
+import { messageOf, scanRun, type Followed, type Scan } from '../scan';
+import { capital, withLinks } from '../../narration/parts';
+import type { ToldPart } from '../../narration/told';
+import { causeOf } from './cause';
+import { Evidence, type Cause } from './evidence';
+
+/** What is read again. The second stretch is for requests that take longer to fail than the first one lasts. */
+const STRETCHES = [
+  { us: 10 * US_PER_S, events: 30_000 },
+  { us: 120 * US_PER_S, events: 240_000 },
+];
+/** Failures that are older are over. */
+export const LATELY_US = 5 * US_PER_S;
+/** So many failed requests are followed. */
+const SAMPLE = 40;
+
+const VERBS: Partial<Record<Status, string>> = { rejected: 'are refused', timedOut: 'time out' };
+
+export function hasFailedLately({ model, sim: { world } }: Traced, nowUs: number): boolean {
+  return countOf(model, world.metrics, 'errorsPerSec', Math.max(0, nowUs - LATELY_US), nowUs, nowUs) > 0;
+}
+
+const hasFailed = ({ end }: Followed): boolean =>
+  end !== null && !isGood(end.status) && end.status !== 'cancelled';
+
+/** `All writes are refused: pg has no primary.` Null when no request has failed lately. */
+export function whyFailing(traced: Traced, nowUs: number): ToldPart[] | null {
+  if (!hasFailedLately(traced, nowUs)) return null;
+  for (const { us, events } of STRETCHES) {
+    const lengthUs = Math.min(us, nowUs, Math.ceil((events * nowUs) / traced.sim.world.events));
+    const scan = scanRun(traced, nowUs - lengthUs, nowUs);
+    const failed = [...scan.requests.values()].filter(hasFailed);
+    if (failed.length === 0) continue;
+    const sentence = `${whatFails(scan, failed)}: ${usualCause(scan, failed)}.`;
+    // Only a node can be pointed at.
+    const plain = sentence.replace(/\{(.*?)\}/g, (all, name: string) =>
+      traced.model.nodeIndex.has(name) ? all : name,
+    );
+    return capital(withLinks(plain));
+  }
+  return null;
+}
+
+/** The cause alone, for the requests that some sources send in a stretch. Undefined when none of them fails. */
+export function whyFailed(
+  traced: Traced,
+  sources: readonly string[],
+  fromUs: number,
+  toUs: number,
+): string | undefined {
+  const scan = scanRun(traced, fromUs, toUs);
+  const failed = [...scan.requests.values()].filter(
+    (one) => hasFailed(one) && sources.includes(one.start.node),
+  );
+  return failed.length > 0 ? usualCause(scan, failed).replace(/[{}]/g, '') : undefined;
+}
+
+function usualCause(scan: Scan, failed: readonly Followed[]): string {
+  const evidence = new Evidence(scan);
+  const every = Math.ceil(failed.length / SAMPLE);
+  const causes = failed.filter((_, i) => i % every === 0).map((one) => causeOf(evidence, one));
+  const times = ({ says }: Cause): number => causes.filter((other) => other.says === says).length;
+  const usual = causes.reduce((best, one) => (times(one) >= times(best) ? one : best));
+  const held = usual.crowded && crowdAt(scan.traced, usual.crowded)?.heldBy;
+  const says = held ? `${usual.says}. Its workers wait for {${evidence.node(held.node).group}}` : usual.says;
+  const others = causes.filter(({ part }) => part !== usual.part);
+  const second = others.find((one) => times(one) >= causes.length / 5);
+  return second ? `${says}. Also, ${second.says}` : says;
+}
+
+/** The only value of a list, however often it is there. */
+function only<T>(values: readonly T[]): T | undefined {
+  return new Set(values).size === 1 ? values[0] : undefined;
+}
+
+function typeOf({ entries }: Followed): string | undefined {
+  return entries.length > 0 ? messageOf(entries[0])?.type : undefined;
+}
+
+/** `All writes are refused`, `40 % of the requests of robot time out`. */
+function whatFails({ requests, untilUs }: Scan, failed: readonly Followed[]): string {
+  // Among the newest requests, only the quick ones have ended.
+  const longestUs = failed.reduce((us, { start, end }) => Math.max(us, (end?.atUs ?? 0) - start.atUs), 0);
+  let all = [...requests.values()].filter(({ start, end }) => end && start.atUs <= untilUs - longestUs);
+  /** What sets the failed requests apart, if chance would have let some of the others fail too. */
+  const narrowed = (by: (one: Followed) => string | undefined): string | undefined => {
+    const value = only(failed.map(by));
+    const alike = all.filter((one) => by(one) === value);
+    if (value === undefined || (failed.length / alike.length) * (all.length - alike.length) < 5) return;
+    all = alike;
+    return value;
+  };
+  const source = narrowed(({ start }) => start.node);
+  const type = narrowed((one) => ['read', 'write'].find((name) => name === typeOf(one)));
+  const share = all.filter(hasFailed).length / all.length;
+  const amount =
+    share === 1
+      ? 'all'
+      : share > 0.98
+        ? 'nearly all'
+        : share < 0.01
+          ? 'a few'
+          : `${Math.round(share * 100)} % of the`;
+  const verb = VERBS[only(failed.map(({ end }) => end?.status)) ?? 'failed'] ?? 'fail';
+  return `${amount} ${type ?? 'request'}s${source === undefined ? '' : ` of {${source}}`} ${verb}`;
+}

@@ -1,0 +1,53 @@
+/** Small helpers for the words of captions. */
+import { US_PER_MS } from '../../kernel/time';
+import { timeWords } from '../narration/quantities';
+import type { Moment } from './scan';
+import type { Caption } from './story';
+
+const MOST_WORDS = 14;
+
+export function fits(says: string): boolean {
+  return says.split(' ').length <= MOST_WORDS;
+}
+
+/** A caption with the first of its wordings that is short enough. The last one always is. */
+export function caption(
+  { atUs, event, node }: Omit<Moment, 'event'> & { event?: number },
+  label: string,
+  ...wordings: (string | false | undefined)[]
+): Caption {
+  const all = wordings.filter((one) => typeof one === 'string');
+  const says = (all.find(fits) ?? all[all.length - 1]).replace(/^one of/, 'One of');
+  return { says, label, node, atUs, event };
+}
+
+/** A caption that would come before the one above it comes with that one. */
+export function inOrder(captions: readonly Caption[]): Caption[] {
+  const ordered: Caption[] = [];
+  for (const one of captions) {
+    const last = ordered.at(-1);
+    const isEarly = last && (one.atUs - last.atUs || (one.event ?? Infinity) - (last.event ?? Infinity)) < 0;
+    ordered.push(isEarly ? { ...one, atUs: last.atUs, event: last.event } : one);
+  }
+  return ordered;
+}
+
+export function tookWords(us: number): string {
+  return us < US_PER_MS ? 'under 1 ms' : timeWords(us);
+}
+
+/** `{s1} or {s2}`; more than three are counted. */
+export function namesWords(ids: readonly string[]): string {
+  if (ids.length > 3) return `${ids.length} other nodes`;
+  const names = ids.map((id) => `{${id}}`);
+  return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names[names.length - 1]}` : names[0];
+}
+
+/** The sender of a request. A name such as `clients` stands for many. */
+export function senderWords(id: string): string {
+  return /[^s]s$/.test(id) ? `one of the {${id}}` : `{${id}}`;
+}
+
+export function withoutBraces(says: string): string {
+  return says.replace(/[{}]/g, '');
+}
