@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario/types';
 import { readChallenge } from './file';
 import { CHALLENGES } from './list/index';
 import { markOf, readChallengeLink, readDesignResult, resultPath, type DesignResult } from './result';
-import type { Challenge, Verdict } from './types';
+import type { Challenge, ChallengeVerdict } from './types';
 import { euros, reasonsOf } from './words';
 
 interface Pile {
@@ -55,7 +55,7 @@ async function pilesOf({ challenges: { links, files }, unread }: Gathered): Prom
     .sort((a, b) => b.handed.length - a.handed.length);
 }
 
-function cellOf(challenge: Challenge, verdict: Verdict) {
+function cellOf(challenge: Challenge, verdict: ChallengeVerdict) {
   const { passes, cost, held, seeds, scenario } = verdict;
   return {
     outcome: passes ? ('good' as const) : ('bad' as const),
@@ -75,14 +75,14 @@ function cellOf(challenge: Challenge, verdict: Verdict) {
  */
 export async function challengeTables(
   gathered: Gathered,
-  judge: (challenge: Challenge, design: Scenario) => Promise<Verdict>,
+  judge: (challenge: Challenge, design: Scenario) => Promise<ChallengeVerdict>,
   onWay?: (share: number) => void,
 ): Promise<ClassTable[]> {
   const piles = await pilesOf(gathered);
   const tables: ClassTable[] = [];
   for (const [k, { challenge, handed, copies }] of piles.entries()) {
-    const marked: (Sender & { verdict: Verdict })[] = [];
-    const verdicts = new Map<string, Verdict>();
+    const marked: (Sender & { verdict: ChallengeVerdict })[] = [];
+    const verdicts = new Map<string, ChallengeVerdict>();
     for (const [i, one] of handed.entries()) {
       const key = JSON.stringify(one.design.nodes);
       try {

@@ -12,7 +12,7 @@ import { sketchOf } from './design';
 import { offPalette, truePart } from './fairness';
 import { COMMON } from './list/offers';
 import { MOST } from './schema';
-import type { Challenge, Verdict } from './types';
+import type { Challenge, ChallengeVerdict } from './types';
 
 export interface Made {
   scenario: Scenario;
@@ -162,7 +162,7 @@ export const targetsOf = (answered: number, ms: number): Challenge['targets'] =>
 ];
 
 /** The draft with the rules that its reference keeps, and with limits that it meets with a margin. */
-export function fitted(draft: Challenge, { broken, cost, targets }: Verdict): Challenge {
+export function fitted(draft: Challenge, { broken, cost, targets }: ChallengeVerdict): Challenge {
   const [answered, ms] = targets.map(({ worst }) => worst?.value ?? 0);
   const failed = 100 - answered;
   return {

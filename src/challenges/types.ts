@@ -125,7 +125,7 @@ export interface TargetVerdict {
   each: (TrialRun & Figure)[];
 }
 
-export interface Verdict extends Admitted {
+export interface ChallengeVerdict extends Admitted {
   challenge: string;
   passes: boolean;
   /** The seeds that were run, and those in which all targets, rules and the budget held. */

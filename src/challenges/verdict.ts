@@ -10,7 +10,7 @@ import {
   type Target,
   type TargetVerdict,
   type Tried,
-  type Verdict,
+  type ChallengeVerdict,
 } from './types';
 
 export const unitOf = ({ of, over }: Target): string => (over ? '%' : UNITS[of]);
@@ -88,7 +88,7 @@ export class Jury {
   }
 
   /** It counts seeds in their order, up to the second bad one. So it is the same for any number of workers. */
-  verdict(): Verdict {
+  verdict(): ChallengeVerdict {
     const { challenge, admitted } = this;
     const counted: (readonly Tried[])[] = [];
     for (let next = this.done.get(1); next && !this.isLost(counted); next = this.done.get(counted.length + 1))

@@ -1,5 +1,12 @@
 /** A verdict in words, the same on the page, on the command line and in the table of a class. */
-import { SEEDS, SPARED_SEEDS, type Challenge, type Target, type TrialRun, type Verdict } from './types';
+import {
+  SEEDS,
+  SPARED_SEEDS,
+  type Challenge,
+  type Target,
+  type TrialRun,
+  type ChallengeVerdict,
+} from './types';
 import { unitOf } from './verdict';
 
 export const PASS_MARK = `${SEEDS - SPARED_SEEDS} of ${SEEDS} rounds must hold, each with its own seed.`;
@@ -25,7 +32,7 @@ export const runWords = ({ trials }: Challenge, { trial, about, seed }: TrialRun
 /** Each reason why a design has not passed. */
 export function reasonsOf(
   challenge: Challenge,
-  { problems, broken, cost, budget, targets }: Verdict,
+  { problems, broken, cost, budget, targets }: ChallengeVerdict,
 ): string[] {
   return [
     ...problems,
@@ -39,7 +46,7 @@ export function reasonsOf(
   ];
 }
 
-export function verdictWords({ passes, held, seeds, problems }: Verdict): string {
+export function verdictWords({ passes, held, seeds, problems }: ChallengeVerdict): string {
   if (passes) return `Passed: it held in ${held} of ${seeds} rounds.`;
   if (problems.length > 0) return 'Not passed: this design cannot be tried.';
   return `Not passed: it failed in ${seeds - held} of the first ${seeds} rounds.`;

@@ -6,7 +6,7 @@ import { offeredIn } from '../challenges/fairness';
 import { readChallenge, writeChallenge } from '../challenges/file';
 import { CHALLENGES } from '../challenges/list/index';
 import { closingWords } from '../challenges/means';
-import { RULES, type Challenge, type Verdict } from '../challenges/types';
+import { RULES, type Challenge, type ChallengeVerdict } from '../challenges/types';
 import { euros, figureWords, PASS_MARK, runWords, spanWords, verdictWords } from '../challenges/words';
 import { PALETTE } from '../builder/palette';
 import { bytesOf } from '../library/bytes';
@@ -101,7 +101,7 @@ export async function showChallenges(
     ]);
 }
 
-function verdictLines(challenge: Challenge, verdict: Verdict): string[] {
+function verdictLines(challenge: Challenge, verdict: ChallengeVerdict): string[] {
   const { problems, targets, broken, cost, budget, passes } = verdict;
   const { means, lesson } = closingWords(builtIn, challenge, verdict.scenario);
   const row = (isMet: boolean, says: string): string => `  ${isMet ? 'met   ' : 'missed'}  ${says}`;
@@ -142,7 +142,7 @@ export async function verdictOn(
   challenge: Challenge,
   design: Scenario,
   workers?: string,
-): Promise<Verdict> {
+): Promise<ChallengeVerdict> {
   await loadParts({ nodes: [...design.nodes, ...allNodes(challenge.given)] }, []);
   return judgeDesign(
     host,

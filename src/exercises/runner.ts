@@ -5,7 +5,7 @@ import { sentBy } from '../nodes/own-code/flood';
 import { CLIENTS } from '../nodes/own-code/messages';
 import { itemsOf, OWN_CLIENTS } from '../nodes/own-code/own-clients/state';
 import { fanOut } from '../nodes/own-code/promises/support/fan-out';
-import type { Found, Memo } from '../nodes/own-code/promises/support/memo';
+import type { FoundViolation, Memo } from '../nodes/own-code/promises/support/memo';
 import { UNTIL_US } from '../nodes/own-code/rules';
 import { playMoves } from '../run/search/aimed';
 import { drawMoves } from '../run/search/moves';
@@ -49,7 +49,7 @@ export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob)
     const past = pastLimit(figures, ops);
     if (!past) return { ...answer, figures };
     const why = past.id === 'messages' && fanOut(memo, sent, sim.world.events);
-    const found: Found = { kind: 'limit', says: past.says, nodes: [], line: 0, ...why };
+    const found: FoundViolation = { kind: 'limit', says: past.says, nodes: [], line: 0, ...why };
     return { ...answer, figures, failure: failureOf(sim, trial, found) };
   };
 }
@@ -65,7 +65,7 @@ function doubtOf({ doubt, calm }: Memo): string {
 function failureOf(
   sim: Simulation,
   { seed, inputs }: Trial,
-  { kind, says, nodes, line, cause, sketch }: Found,
+  { kind, says, nodes, line, cause, sketch }: FoundViolation,
 ): Failure {
   const { nowUs: atUs, events } = sim.world;
   // What begins later has no part in it.

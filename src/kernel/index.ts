@@ -77,7 +77,7 @@ export { definePolicy, PASS, REFUSE, type AnyPolicyKind, type Before, type Polic
 export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
 export { forEachPending, NO_EVENT, type EventHandle } from './queue';
 export { createStreams, nextUniform, streamOffset } from './random';
-export { unlinked, type Letter, type Step, type StepWords, type Wording } from './steps';
+export { unlinked, type Letter, type ProtocolStep, type StepWords, type Wording } from './steps';
 export type { Task } from './tasks';
 export type { Absence, Acted, Answers, Harm, Tells, Trouble } from './tells';
 export { US_PER_MS, US_PER_S } from './time';

@@ -21,7 +21,7 @@ import { PROBE, type Probe } from './probe';
 import { ARG, AT, CAUSE, LINK_STRIDE, META, PARKED_US, STRIDE } from './queue';
 import { earliest, pendingInOrder, pushEvent, takeEarliest, type EventHandle } from './queue';
 import { streamOffset } from './random';
-import type { Step } from './steps';
+import type { ProtocolStep } from './steps';
 import { RunStopped } from './stopped';
 import { countArrival } from './requests';
 import { MOST_AT_ONCE, standstill } from './too-much';
@@ -63,7 +63,7 @@ export class Simulation {
   /** Number of the event that caused the current one. */
   cause = 0;
   /** The steps that nodes tell are added to this list. Null while nobody listens. */
-  heard: Step[] | null = null;
+  heard: ProtocolStep[] | null = null;
 
   /** A cache of node indices by the end of their ids, which avoids most look-ups in the map. */
   private readonly lastAsked = new Array<number>(16).fill(0);

@@ -7,7 +7,7 @@ import type { Named, NodeId } from './message';
 import type { Simulation } from './simulation';
 
 /** What a node has just done, in the words of its protocol. */
-export interface Step {
+export interface ProtocolStep {
   /** One or two short sentences in the present tense. Ids in braces become links: `{s1} votes for {s5} in term 1.` */
   says: string;
   /** It changes nothing that matters. The step buttons pass over it, and only a step by one event tells it. */
@@ -27,7 +27,7 @@ export interface Step {
  * Words a fact that an algorithm has returned; null when there is nothing to say. It changes nothing.
  * @param nodes all nodes as they are now, for what no single node can know
  */
-export type Wording<F> = (fact: F, me: NodeId, nodes: readonly SeenNode[]) => Step | null;
+export type Wording<F> = (fact: F, me: NodeId, nodes: readonly SeenNode[]) => ProtocolStep | null;
 
 /** Gives a step to whoever listens. */
 export function tell<F>({ heard, world }: Simulation, me: NodeId, say: Wording<F>, fact: F): void {

@@ -1,6 +1,6 @@
 /** The verdict on a design, in Node. */
 import { admit } from '../challenges/admit';
-import { SPARED_SEEDS, type Challenge, type Verdict } from '../challenges/types';
+import { SPARED_SEEDS, type Challenge, type ChallengeVerdict } from '../challenges/types';
 import { Jury } from '../challenges/verdict';
 import type { Scenario } from '../scenario/types';
 import type { Host } from './host';
@@ -12,7 +12,7 @@ export async function judgeDesign(
   challenge: Challenge,
   design: Scenario,
   threads: number,
-): Promise<Verdict> {
+): Promise<ChallengeVerdict> {
   const admitted = admit(host.catalogue, challenge, design);
   const [jury, plan] = [new Jury(challenge, admitted), { challenge, scenario: admitted.scenario }];
   // Most bad designs have failed before a thread could start.

@@ -6,7 +6,7 @@ import { admit } from '../admit';
 import { designOf } from '../design';
 import { CHALLENGES } from '../list/index';
 import { trierOf } from '../seed';
-import type { Challenge, Sketch, Verdict } from '../types';
+import type { Challenge, Sketch, ChallengeVerdict } from '../types';
 import { Jury } from '../verdict';
 
 export function byId(id: string): Challenge {
@@ -23,7 +23,11 @@ export function done(edit: Edit): Scenario {
 export const drawn = (challenge: Challenge, sketch: Sketch | undefined = challenge.reference): Scenario =>
   done(designOf(builtIn, challenge, sketch));
 
-export async function judged(challenge: Challenge, design: Scenario, seeds?: number): Promise<Verdict> {
+export async function judged(
+  challenge: Challenge,
+  design: Scenario,
+  seeds?: number,
+): Promise<ChallengeVerdict> {
   const admitted = admit(builtIn, challenge, design);
   const jury = new Jury(challenge, admitted, seeds);
   await jury.work((seed) => Promise.resolve(finish(trierOf(builtIn, { challenge, ...admitted })(seed))));

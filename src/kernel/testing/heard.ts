@@ -3,11 +3,11 @@ import { expect } from 'vitest';
 import type { NextEvent } from '../events';
 import type { Message } from '../message';
 import type { Simulation } from '../simulation';
-import type { Step } from '../steps';
+import type { ProtocolStep } from '../steps';
 
 export interface HeardEvent {
   next: NonNullable<NextEvent>;
-  steps: readonly Step[];
+  steps: readonly ProtocolStep[];
   /** The message that has arrived; null for other events. */
   message: Message | null;
 }
@@ -18,7 +18,7 @@ export interface HeardEvent {
  */
 export function* heardEvents(sim: Simulation, unheard: Simulation, untilUs: number): Generator<HeardEvent> {
   for (let next = sim.peek(); next && next.atUs <= untilUs; next = sim.peek()) {
-    const steps: Step[] = (sim.heard = []);
+    const steps: ProtocolStep[] = (sim.heard = []);
     sim.step();
     yield { next, steps, message: next.kind === 'deliver' ? (next.subject as Message) : null };
   }

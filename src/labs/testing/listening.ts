@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import type { Message } from '../../kernel/message';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
-import type { Step } from '../../kernel/steps';
+import type { ProtocolStep } from '../../kernel/steps';
 import { heardEvents } from '../../kernel/testing/heard';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt } from '../../kernel/trace';
@@ -22,7 +22,7 @@ export interface Schedule {
 
 /** A step with what was true around its event. `F` is what a test notes of the world. */
 export interface Told<F> {
-  step: Step;
+  step: ProtocolStep;
   /** The node at which the event has happened. */
   me: string;
   /** The message that has arrived, and those that were sent. */

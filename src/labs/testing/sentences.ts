@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import type { SeenNode } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
 import { Simulation } from '../../kernel/simulation';
-import type { Step } from '../../kernel/steps';
+import type { ProtocolStep } from '../../kernel/steps';
 import { heardEvents } from '../../kernel/testing/heard';
 import { US_PER_MS } from '../../kernel/time';
 import { stepThrough } from '../../run/stepping/index';
@@ -86,7 +86,7 @@ function listen<S>(
   unheard: Simulation,
   { untilMs, copyOf, mustTell }: Hearing<S>,
   problems: string[],
-  check: (step: Step, around: Around<S>) => void,
+  check: (step: ProtocolStep, around: Around<S>) => void,
 ): void {
   const all = new Map<string, S>();
   const copy = (nodes: readonly SeenNode[]): void => {

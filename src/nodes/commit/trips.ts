@@ -1,5 +1,5 @@
 /** What the steps of coordinators and participants have in common: a transaction is a trip, and a case of its own. */
-import { diskOf, stateOf, US_PER_S, type NodeId, type SeenNode, type Step } from '../../kernel/index';
+import { diskOf, stateOf, US_PER_S, type NodeId, type SeenNode, type ProtocolStep } from '../../kernel/index';
 import type { CommitEffect, CommitMessage } from '../../patterns/two-phase-commit/index';
 import { linked } from '../serving/phrases';
 import { effectsBefore, lastEntries, type CrashPoint } from './committing';
@@ -45,7 +45,7 @@ export function crashStep(
   effects: readonly CommitEffect[],
   point: CrashPoint,
   nameOf: (place: number) => NodeId,
-): Step {
+): ProtocolStep {
   const of = tripName(transaction);
   const done = effectsBefore(effects, point);
   const [sent, next] = [firstSent(done), effects.at(done.length)];

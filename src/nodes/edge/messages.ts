@@ -1,6 +1,6 @@
 /** The messages of a gateway to the nodes that help it decide. Clients and services speak HTTP with it. */
 import type { Shared } from '../../kernel/index';
-import type { Access, Verdict } from '../../patterns/access/index';
+import type { Access, AccessVerdict } from '../../patterns/access/index';
 import type { Cause } from '../../patterns/edge/index';
 import type { Claims, TokenProblem } from '../../patterns/tokens/index';
 import type { HttpMessages } from '../serving/http';
@@ -19,7 +19,7 @@ export type Keys = {
 };
 
 export type PolicyMessages = {
-  authorise: { question: Access; answer: { readonly verdict: Verdict } };
+  authorise: { question: Access; answer: { readonly verdict: AccessVerdict } };
 };
 
 export type AuditMessages = {

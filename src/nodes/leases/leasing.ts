@@ -25,7 +25,7 @@ import {
   wantLease,
   type Answer,
   type Lease,
-  type Verdict,
+  type LeaseVerdict,
 } from '../../patterns/lease/index';
 import { timeout } from '../serving/traits/timeout';
 import type { LeaseMessages, LockEnd, LockMessages } from './messages';
@@ -142,7 +142,7 @@ function answerOf(end: Ended<LockMessages, 'acquire' | 'renew'>): Answer {
 }
 
 /** Handles the answer of a lock server, or a timeout. @returns the new state of the lease */
-export function onLeaseOutcome(ctx: Owner, leasing: Leasing, terms: LeaseTerms, end: LockEnd): Verdict {
+export function onLeaseOutcome(ctx: Owner, leasing: Leasing, terms: LeaseTerms, end: LockEnd): LeaseVerdict {
   const { lease } = leasing;
   const { round } = lease;
   if (end.type === 'unlock' || round === null) return 'open';

@@ -1,12 +1,12 @@
 /** The messages about orders. An order is known everywhere by the number of its logical request. */
-import type { RequestBody, Verdict } from '../serving/messages';
+import type { RequestBody, OrderVerdict } from '../serving/messages';
 
 export type OrderMessages = {
   /** An order. `accepted` stands for *202 Accepted*; any other good answer is the end of the order. */
-  write: { question: RequestBody; answer: Partial<Verdict> & { readonly accepted?: true } };
+  write: { question: RequestBody; answer: Partial<OrderVerdict> & { readonly accepted?: true } };
   status: { question: { readonly order: number }; answer: OrderStatus };
-  verdict: { question: Verdict; answer: null };
+  verdict: { question: OrderVerdict; answer: null };
 };
 
 export type OrderStatus =
-  { readonly is: 'open' | 'unknown' } | (Verdict & { readonly is: 'ended'; readonly endedAtUs: number });
+  { readonly is: 'open' | 'unknown' } | (OrderVerdict & { readonly is: 'ended'; readonly endedAtUs: number });

@@ -26,7 +26,7 @@ export type Sketch = {
 };
 
 /** What the promise `own-verdict` has found. */
-export type Verdict = {
+export type CodeVerdict = {
   name: 'own-verdict';
   ask: null;
   picture: {

@@ -1,6 +1,6 @@
 /** The messages of schedulers to the job store, the queue and the storage. */
 import type { OtherType, Shared } from '../../kernel/index';
-import type { Job, JobNotes, Step } from '../../patterns/scheduling/index';
+import type { Job, JobNotes, SchedulerStep } from '../../patterns/scheduling/index';
 import type { LockMessages } from '../leases/messages';
 import type { SparseBody } from '../serving/messages';
 import type { QueueMessages } from '../work-queue/messages';
@@ -16,7 +16,7 @@ export type JobStoreMessages = {
     refusal: Fenced;
   };
   aboutTo: {
-    question: { readonly token: number; readonly job: string; readonly step: Step };
+    question: { readonly token: number; readonly job: string; readonly step: SchedulerStep };
     answer: null;
     refusal: Fenced;
   };

@@ -160,7 +160,7 @@ export type RequestBody = Written & {
 };
 
 /** The end of an order: the service that has declined it, or nobody when it is done. */
-export type Verdict = { readonly declinedBy: string };
+export type OrderVerdict = { readonly declinedBy: string };
 
 /** The same content from a sender that leaves out some or all fields. */
 export type SparseBody = Partial<RequestBody> | null;

@@ -1,5 +1,5 @@
 /** Messages between an application, the fronts of its databases, and their shards. */
-import type { Change, Family, Found, Query, Read, Rules } from '../../patterns/access-paths/index';
+import type { Change, Family, FoundRows, Query, Read, Rules } from '../../patterns/access-paths/index';
 import type { CommitMessage } from '../../patterns/two-phase-commit/index';
 
 /** An application asks a database. Every answer brings the rules, as a driver learns what its server can do. */
@@ -8,12 +8,12 @@ export type FrontMessages = {
   query: { question: { readonly step: Query }; answer: QueryAnswer };
 };
 
-export type QueryAnswer = Found & { readonly rules: Rules; readonly shards: readonly string[] };
+export type QueryAnswer = FoundRows & { readonly rules: Rules; readonly shards: readonly string[] };
 
 /** A database asks one of its shards. */
 export type ShardMessages = {
-  fetch: { question: { readonly read: Read; readonly family: Family }; answer: Found };
-  change: { question: { readonly change: Change }; answer: Found };
+  fetch: { question: { readonly read: Read; readonly family: Family }; answer: FoundRows };
+  change: { question: { readonly change: Change }; answer: FoundRows };
   /** A step of two-phase commit. */
   settle: { question: SettleBody; answer: { readonly vote: CommitMessage } };
 };

@@ -4,6 +4,6 @@ export { AMOUNT } from './paths';
 export { beginPath, takeAnswer, TASKS } from './paths';
 export type { Change, Path, Query, ReadQuery, Task } from './paths';
 export { gather, perform, readsOf } from './reads';
-export type { Found, Read } from './reads';
+export type { FoundRows, Read } from './reads';
 export { FAMILIES, sameRules } from './rules';
 export type { Family, Rules } from './rules';

@@ -8,7 +8,7 @@ export type Read =
   | { readonly table: Table; readonly keys: readonly number[] }
   | { readonly customer: number; readonly share: { readonly place: number; readonly of: number } | null };
 
-export type Found = { readonly ids: readonly number[]; readonly rows: number };
+export type FoundRows = { readonly ids: readonly number[]; readonly rows: number };
 
 /** [AP5] The reads of a query, by the place of their shard. Of a join it is the first of two rounds. */
 export function readsOf(query: ReadQuery, { ordersBy }: Rules, shards: number): Map<number, Read> {
@@ -34,7 +34,7 @@ function byKeys(table: Table, keys: readonly number[], shards: number): Map<numb
 }
 
 /** [AP2] A shard reads. */
-export function perform(read: Read, family: Family): Found {
+export function perform(read: Read, family: Family): FoundRows {
   const layout = LAYOUTS[family];
   if ('customer' in read) {
     const { customer, share } = read;

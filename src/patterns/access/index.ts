@@ -38,10 +38,10 @@ export type Access = {
   readonly isManaged: boolean;
 };
 
-export type Verdict = 'allowed' | 'highRisk' | 'noRight' | 'unknownDevice';
+export type AccessVerdict = 'allowed' | 'highRisk' | 'noRight' | 'unknownDevice';
 
 /** [AC4] */
-export function decide({ user, permission, isManaged }: Access, isRisky: boolean): Verdict {
+export function decide({ user, permission, isManaged }: Access, isRisky: boolean): AccessVerdict {
   if (isRisky) return 'highRisk';
   if (!grants(roleOf(user), permission)) return 'noRight';
   return isManaged || permission.endsWith(':read') ? 'allowed' : 'unknownDevice';

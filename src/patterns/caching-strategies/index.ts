@@ -4,7 +4,7 @@ export {
   STRATEGIES,
   type CachingStrategy,
   type Progress,
-  type Step,
+  type CacheStep,
   type StepEnd,
   type Variant,
 } from './strategies';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nextStep, STRATEGIES, type CachingStrategy, type Step, type StepEnd, type Variant } from '.';
+import { nextStep, STRATEGIES, type CachingStrategy, type CacheStep, type StepEnd, type Variant } from '.';
 
 const RIGHT: Variant = { updatesInsteadOfDeleting: false, writesInParallel: false, bypassesCache: false };
 const UPDATES: Variant = { ...RIGHT, updatesInsteadOfDeleting: true };
@@ -10,11 +10,11 @@ const all = Object.keys(STRATEGIES) as CachingStrategy[];
 function stepsOf(
   strategy: CachingStrategy,
   op: 'read' | 'write',
-  ends: Partial<Record<Step, StepEnd>> = {},
+  ends: Partial<Record<CacheStep, StepEnd>> = {},
   variant = RIGHT,
-): Step[] {
-  const steps: Step[] = [];
-  let last: Step | null = null;
+): CacheStep[] {
+  const steps: CacheStep[] = [];
+  let last: CacheStep | null = null;
   while (last !== 'answer' && steps.length < 10) {
     last = nextStep(strategy, { op, last, ended: last === null ? 'well' : (ends[last] ?? 'well') }, variant);
     steps.push(last);
@@ -25,7 +25,13 @@ function stepsOf(
 describe('recipes', () => {
   it.each(all)('[CS1] %s always comes to an answer', (strategy) => {
     const ends: StepEnd[] = ['well', 'badly', 'unknown'];
-    const steps: Step[] = ['askCache', 'readThrough', 'readDatabase', 'writeDatabase', 'deleteFromCache'];
+    const steps: CacheStep[] = [
+      'askCache',
+      'readThrough',
+      'readDatabase',
+      'writeDatabase',
+      'deleteFromCache',
+    ];
     for (const variant of [RIGHT, UPDATES, PARALLEL]) {
       for (const op of ['read', 'write'] as const) {
         for (const ended of ends) {

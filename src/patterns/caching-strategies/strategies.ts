@@ -7,7 +7,7 @@
  */
 
 /** One thing to do next. */
-export type Step =
+export type CacheStep =
   /** Look the key up in the cache. */
   | 'askCache'
   /** Ask the cache, which asks the database when it does not have the key. */
@@ -42,7 +42,7 @@ export type StepEnd =
 export type Progress = {
   op: 'read' | 'write';
   /** The last completed step; null at the start. */
-  last: Step | null;
+  last: CacheStep | null;
   ended: StepEnd;
 };
 
@@ -56,7 +56,7 @@ export type Variant = {
   bypassesCache: boolean;
 };
 
-type Recipe = (progress: Progress, variant: Variant) => Step;
+type Recipe = (progress: Progress, variant: Variant) => CacheStep;
 
 type Strategy = {
   title: string;
@@ -88,7 +88,7 @@ const writeThenDelete: Recipe = ({ last, ended }, variant) => {
 };
 
 /** [CS5] A write of one step. */
-function handOver(step: Step): Recipe {
+function handOver(step: CacheStep): Recipe {
   return ({ last }) => (last === null ? step : 'answer');
 }
 
@@ -137,6 +137,6 @@ export const STRATEGIES = {
 export type CachingStrategy = keyof typeof STRATEGIES;
 
 /** [CS1] The next step of a request, under a strategy. */
-export function nextStep(strategy: CachingStrategy, progress: Progress, variant: Variant): Step {
+export function nextStep(strategy: CachingStrategy, progress: Progress, variant: Variant): CacheStep {
   return STRATEGIES[strategy][progress.op](progress, variant);
 }

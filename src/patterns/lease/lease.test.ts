@@ -14,7 +14,7 @@ import {
   wantLease,
   type Answer,
   type Lease,
-  type Verdict,
+  type LeaseVerdict,
 } from './index';
 
 const TRUST = 80;
@@ -23,7 +23,7 @@ const no: Answer = { agrees: false, isSilent: false };
 const silence: Answer = { agrees: false, isSilent: true };
 
 /** Asks the lock servers at one time and receives their answers at another. @returns the verdicts */
-function ask(lease: Lease, answers: readonly Answer[], atUs: number, heardUs = atUs): Verdict[] {
+function ask(lease: Lease, answers: readonly Answer[], atUs: number, heardUs = atUs): LeaseVerdict[] {
   const number = askServers(lease, answers.length, atUs, 'me');
   return answers.map((answer) => answerLease(lease, number, answer, TRUST, heardUs).verdict);
 }

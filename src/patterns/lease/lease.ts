@@ -36,10 +36,10 @@ export type Lease = {
 export type Answer = { agrees: true; token: number } | { agrees: false; isSilent: boolean };
 
 /** The state of the lease after an answer. `open`: not decided yet; `late`: all servers agreed, but too late. */
-export type Verdict = 'open' | 'granted' | 'renewed' | 'denied' | 'late' | 'lost' | 'unsure';
+export type LeaseVerdict = 'open' | 'granted' | 'renewed' | 'denied' | 'late' | 'lost' | 'unsure';
 
 export type Answered = {
-  verdict: Verdict;
+  verdict: LeaseVerdict;
   /** The change of mode; null when there was none. */
   change: Change | null;
 };
@@ -131,7 +131,12 @@ function heard({ agreed, refused, silent }: Round): number {
   return agreed + refused + silent;
 }
 
-function verdictOf(wasHolding: boolean, enoughAgree: boolean, isInTime: boolean, isTaken: boolean): Verdict {
+function verdictOf(
+  wasHolding: boolean,
+  enoughAgree: boolean,
+  isInTime: boolean,
+  isTaken: boolean,
+): LeaseVerdict {
   if (enoughAgree && isInTime) return wasHolding ? 'renewed' : 'granted';
   if (wasHolding) return isTaken ? 'lost' : 'unsure';
   return enoughAgree ? 'late' : 'denied';

@@ -6,7 +6,7 @@ import type { Operation, Value } from './operation';
 import { findOrder, type Found } from './search';
 
 /** The result of checking a history. Operations are named by their index in the given list. */
-export type Verdict =
+export type LinearizabilityVerdict =
   | {
       readonly verdict: 'linearizable';
       /**
@@ -57,7 +57,7 @@ export function checkHistory<S, C>(
   model: Model<S, C>,
   operations: readonly Operation<C>[],
   maxConfigurations = MAX_CONFIGURATIONS,
-): Verdict {
+): LinearizabilityVerdict {
   checkInstants(operations);
   const parts = Array.from(shards(model, operations), ([shard, indexes]): Part<S, C> => {
     const lineup = lineUp(model, operations, indexes);

@@ -1,6 +1,6 @@
 /** Checks whether a history of operations is linearizable. Rules [LIN1] … in `SPEC.md`. */
 export { checkHistory } from './check';
-export type { Verdict } from './check';
+export type { LinearizabilityVerdict } from './check';
 export { contradicted, createRegisterTold, replacedBefore, type RegisterTold } from './contradictions';
 export { createHistory, recordCall, recordReturn } from './history';
 export type { History, RecordedOperation } from './history';

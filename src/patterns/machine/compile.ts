@@ -9,7 +9,7 @@
 import type { AnyStateMachine, EventFromLogic } from 'xstate';
 import type { ChartEdge, ModeChart } from '../../kernel/contract';
 import { modesOf, readEdge, requireBare, requireFlat, type Mode } from './support';
-import type { CompiledMachine, MachineEvent, ModeOf, Row, Step } from './table';
+import type { CompiledMachine, MachineEvent, ModeOf, Row, MachineStep } from './table';
 import { withWords, type ChartWords } from './words';
 
 type Guard = (ask: { context: object; event: MachineEvent }, params: undefined) => boolean;
@@ -32,7 +32,7 @@ export function compileMachine<M extends AnyStateMachine>(
 ): CompiledMachine<ModeOf<M>, EventFromLogic<M>> {
   requireFlat(machine);
   const rows = new Map<string, ReadonlyMap<string, Row<string, MachineEvent>>>();
-  const stays = new Map<string, Step>();
+  const stays = new Map<string, MachineStep>();
   const edges: ChartEdge[] = [];
   for (const [name, mode] of modesOf(machine)) {
     requireBare(machine, name, mode);
@@ -68,8 +68,8 @@ function guardNamed(machine: AnyStateMachine, name: string): (event: MachineEven
 }
 
 /** All possible steps for an event: one per edge, and one for the case that all guards refuse. */
-function stepsOf(mode: string, candidates: readonly { guard: string; to: string }[]): Step[] {
-  const taken = candidates.map(({ guard, to }, k): Step => ({
+function stepsOf(mode: string, candidates: readonly { guard: string; to: string }[]): MachineStep[] {
+  const taken = candidates.map(({ guard, to }, k): MachineStep => ({
     to,
     taken: true,
     guard,
@@ -78,7 +78,7 @@ function stepsOf(mode: string, candidates: readonly { guard: string; to: string 
   return [...taken, stayingIn(mode, candidates)];
 }
 
-function stayingIn(mode: string, refused: Step['refused']): Step {
+function stayingIn(mode: string, refused: MachineStep['refused']): MachineStep {
   return { to: mode, taken: false, guard: '', refused };
 }
 

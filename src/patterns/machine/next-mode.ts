@@ -1,4 +1,4 @@
-import type { Change, CompiledMachine, MachineEvent, Step } from './table';
+import type { Change, CompiledMachine, MachineEvent, MachineStep } from './table';
 
 /**
  * The step of a machine from a mode on an event. It follows the first edge whose guard agrees, as in XState. The
@@ -8,7 +8,7 @@ export function nextMode<Mode extends string, Event extends MachineEvent>(
   machine: CompiledMachine<Mode, Event>,
   mode: Mode,
   event: Event,
-): Step<Mode> {
+): MachineStep<Mode> {
   const row = machine.rows.get(mode)?.get(event.type);
   if (row === undefined) return stay(machine, mode);
   const { guards, steps } = row;
@@ -17,14 +17,14 @@ export function nextMode<Mode extends string, Event extends MachineEvent>(
   return steps[edge];
 }
 
-function stay<Mode extends string>(machine: CompiledMachine<Mode, never>, mode: Mode): Step<Mode> {
+function stay<Mode extends string>(machine: CompiledMachine<Mode, never>, mode: Mode): MachineStep<Mode> {
   const step = machine.stays.get(mode);
   if (step === undefined) throw new Error(`The machine ${machine.chart.id} has no mode called ${mode}.`);
   return step;
 }
 
 /** A separate record of a step, which may be stored in a world and shown. */
-export function changeOf(from: string, event: MachineEvent, step: Step): Change {
+export function changeOf(from: string, event: MachineEvent, step: MachineStep): Change {
   return {
     event: event.type,
     from,

@@ -14,7 +14,7 @@ export type ModeOf<M extends AnyStateMachine> = StateValueFrom<M> & string;
  * The result of one event. Steps are made once, when the machine is compiled, and shared. So they never change and must
  * not be kept in a world: `changeOf` makes a record that may be kept.
  */
-export type Step<Mode extends string = string> = {
+export type MachineStep<Mode extends string = string> = {
   /** The mode after the event: the same as before when no edge was followed. */
   readonly to: Mode;
   /**
@@ -36,7 +36,7 @@ export interface Row<Mode extends string, Event extends MachineEvent> {
   /** One check per edge, in order. The check of an edge without a guard is always true. */
   readonly guards: readonly ((event: Event) => boolean)[];
   /** `steps[k]`: edge `k` was followed. The last step is for the case that all guards refuse. */
-  readonly steps: readonly Step<Mode>[];
+  readonly steps: readonly MachineStep<Mode>[];
 }
 
 /** A compiled machine. */
@@ -46,5 +46,5 @@ export type CompiledMachine<Mode extends string = string, Event extends MachineE
   /** For each mode, the rows by the type of the event. */
   readonly rows: ReadonlyMap<Mode, ReadonlyMap<string, Row<Mode, Event>>>;
   /** For each mode, the result of an event for which it has no edge. */
-  readonly stays: ReadonlyMap<Mode, Step<Mode>>;
+  readonly stays: ReadonlyMap<Mode, MachineStep<Mode>>;
 };

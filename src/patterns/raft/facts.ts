@@ -9,7 +9,7 @@ export type LogEnd = { readonly index: number; readonly term: number };
 export type Refusal = 'hasLeader' | 'oldTerm' | 'hasVoted' | 'logIsAhead';
 
 /** A server's answer to a request for its vote. */
-export type Verdict = {
+export type VoteVerdict = {
   readonly candidate: string;
   /** The term for which the vote was requested. */
   readonly term: number;
@@ -30,7 +30,7 @@ export type Fact =
   /** The election timer has fired. `failed` is the election or pre-vote of this server that it has ended. */
   | { type: 'timedOut'; failed: (Count & { term: number; isPreVote: boolean }) | null }
   | { type: 'stood'; term: number; isPreVote: boolean; isTransfer: boolean }
-  | { type: 'voted'; verdict: Verdict }
+  | { type: 'voted'; verdict: VoteVerdict }
   | ({ type: 'counted'; voter: string; granted: boolean; isPreVote: boolean } & Count)
   /** An answer to an election that is over, or one that came twice. */
   | { type: 'lateVote'; voter: string }

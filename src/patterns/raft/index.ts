@@ -2,7 +2,7 @@
 export type { ClientCommand } from './clients';
 export { isMember, quorumOf, reachedByMajority, votersOf } from './config';
 export type { Config } from './config';
-export type { Count, Fact, LogEnd, Verdict } from './facts';
+export type { Count, Fact, LogEnd, VoteVerdict } from './facts';
 export { handle } from './handle';
 export type { RaftEvent } from './handle';
 export { configAt, emptyDisk, entryAt, lastIndex, lastTerm, termAt } from './log';

@@ -1,6 +1,6 @@
 /** A server as plain data. The data in `durable` survives a crash; everything else is created again. */
 import { quorumOf, reachedByMajority, type Config } from './config';
-import type { Count, Verdict } from './facts';
+import type { Count, VoteVerdict } from './facts';
 import { configAt, emptyDisk, lastIndex, type Durable } from './log';
 import { compiled, type Role } from './machine';
 import type { RaftSettings } from './settings';
@@ -36,7 +36,7 @@ export type RaftServer = {
   votes: string[];
   refusals: string[];
   /** Its last answer to each candidate, the newest last. It is for views. */
-  verdicts: Verdict[];
+  verdicts: VoteVerdict[];
   /** The leader has requested this election. */
   transferred: boolean;
   /** A leader's records of the other servers; empty for all other roles. */

@@ -1,5 +1,5 @@
 /** The handling of one event: the inputs from the host, and the resulting effects. */
-import { changeOf, nextMode, type Change, type Step } from '../machine/index';
+import { changeOf, nextMode, type Change, type MachineStep } from '../machine/index';
 import type { Fact } from './facts';
 import type { Entry } from './log';
 import { compiled, type Role, type RoleEvent } from './machine';
@@ -73,7 +73,7 @@ export function setElectionTimer(server: RaftServer, turn: Turn, afterUs: number
 /**
  * Sends an event to the machine of roles. The caller handles the results of the step, except the end of a leadership.
  */
-export function changeRole(server: RaftServer, event: RoleEvent, turn: Turn): Step<Role> {
+export function changeRole(server: RaftServer, event: RoleEvent, turn: Turn): MachineStep<Role> {
   const { role } = server;
   const step = nextMode(compiled, role, event);
   if (!step.taken && step.refused.length === 0) return step;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
 import { nextMode } from '../machine';
-import { check, createRollout, judge, refuse, start, type Verdict } from './index';
+import { check, createRollout, judge, refuse, start, type RolloutVerdict } from './index';
 import { compiled, machine, type RolloutEvent, type RolloutMode } from './machine';
 
 const RULES = { leastRequests: 10, errorLimitRatio: 0.05 };
@@ -22,7 +22,7 @@ describe('a check', () => {
 });
 
 describe('a trial', () => {
-  it.each<[Verdict[], RolloutMode]>([
+  it.each<[RolloutVerdict[], RolloutMode]>([
     [['bad', 'unknown', 'bad'], 'rolledBack'],
     [['bad', 'good', 'bad'], 'onTrial'],
     [['good', 'unknown', 'unknown'], 'onTrial'],

@@ -3,12 +3,12 @@ import { changeOf, nextMode, type Change } from '../machine/index';
 import { compiled, type RolloutEvent, type RolloutMode } from './machine';
 import type { Tally } from './tally';
 
-export type Verdict = 'good' | 'bad' | 'unknown';
+export type RolloutVerdict = 'good' | 'bad' | 'unknown';
 
 export type Rollout = {
   mode: RolloutMode;
   /** Null before the first check of a trial. */
-  verdict: Verdict | null;
+  verdict: RolloutVerdict | null;
   /** Checks in a row. */
   bad: number;
   good: number;
@@ -26,7 +26,7 @@ export function judge(
   canary: Tally,
   counted: Tally,
   rules: { leastRequests: number; errorLimitRatio: number },
-): Verdict {
+): RolloutVerdict {
   if (canary.requests < rules.leastRequests) return 'unknown';
   return counted.errors > rules.errorLimitRatio * counted.requests ? 'bad' : 'good';
 }
@@ -40,7 +40,7 @@ export function start(rollout: Rollout): Change | null {
 /** [RO4] @param needs the checks in a row that end the trial */
 export function check(
   rollout: Rollout,
-  verdict: Verdict,
+  verdict: RolloutVerdict,
   needs: { bad: number; good: number },
 ): Change | null {
   rollout.verdict = verdict;

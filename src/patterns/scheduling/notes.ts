@@ -1,5 +1,5 @@
 /** The two durable notes of a launch. Rules [SJ8] … in `SPEC.md`. */
-import type { Job, Step } from './schedule';
+import type { Job, SchedulerStep } from './schedule';
 
 /** What the job store knows of a job. */
 export type JobNotes = {
@@ -13,7 +13,7 @@ export type JobNotes = {
 };
 
 /** [SJ8] Notes a step before anything is launched. @returns false for a note that has come before */
-export function noteStep(notes: JobNotes, { through, last }: Step): boolean {
+export function noteStep(notes: JobNotes, { through, last }: SchedulerStep): boolean {
   if (through <= notes.through) return false;
   notes.through = through;
   notes.isOpen = last === 'launched';

@@ -46,7 +46,7 @@ export function dueTimes(job: Job, after: number, upTo: number, byWallClock = fa
 }
 
 /** The next step for a job: it handles all due times up to `through`. `last` is what becomes of the last of them. */
-export type Step = {
+export type SchedulerStep = {
   readonly through: number;
   readonly missed: number;
   readonly last: 'launched' | 'skipped' | 'missed';
@@ -57,7 +57,7 @@ export type Step = {
  * @param due the due times that nobody has handled, the oldest first
  * @returns null when there is nothing to do
  */
-export function nextStep(due: readonly number[], now: number, catchUp: CatchUp): Step | null {
+export function nextStep(due: readonly number[], now: number, catchUp: CatchUp): SchedulerStep | null {
   if (due.length === 0) return null;
   const last = due.length - 1;
   if (catchUp === 'none' && due[last] < now)

@@ -2,7 +2,7 @@
  * The coordinator of one transaction. It asks all participants to prepare, decides, and writes the decision to its
  * disk. Then it sends the decision until all have acknowledged it, and removes the transaction.
  */
-import { nextMode, type Step } from '../machine/index';
+import { nextMode, type MachineStep } from '../machine/index';
 import { compiledCoordinator, type CoordinatorEvent, type CoordinatorMode } from './coordinator-machine';
 import {
   COORDINATOR,
@@ -38,7 +38,7 @@ export type CoordinatorInput =
 export type InputResult<Mode extends string, Event> = {
   readonly from: Mode;
   readonly event: Event | null;
-  readonly step: Step<Mode> | null;
+  readonly step: MachineStep<Mode> | null;
   readonly effects: readonly CommitEffect[];
 };
 export type CoordinatorResult = InputResult<CoordinatorMode, CoordinatorEvent>;

@@ -6,17 +6,17 @@ import { checkpointAtEvent } from './checkpoints';
 import type { Mark } from './marks';
 import { replayFrom, type Traced } from './past';
 
-export type Found = Finding & { blamed: readonly Blamed[] };
+export type FoundFailure = Finding & { blamed: readonly Blamed[] };
 
 /** Tells whether an event is the failure, or is blamed for it. */
-export function isKeyEvent(found: Found | null, event: number): boolean {
+export function isKeyEvent(found: FoundFailure | null, event: number): boolean {
   return found !== null && [found.event, ...found.blamed, found.sentIn].includes(event);
 }
 
 /** By the mark of the broken promise, which goes when the past before it is changed. */
-const known = new WeakMap<Mark, Found | null>();
+const known = new WeakMap<Mark, FoundFailure | null>();
 
-export function foundIn(traced: Traced): Found | null {
+export function foundIn(traced: Traced): FoundFailure | null {
   const { model, marks, kept } = traced;
   const index = model.invariants.findIndex(({ finding }) => finding);
   if (index < 0) return null;

@@ -1,14 +1,14 @@
 /** The messages of a user's code that an event has lost, as a step. */
 import type { LostMessage } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
-import { unlinked, type Step } from '../../kernel/steps';
+import { unlinked, type ProtocolStep } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
 import { nodes, textOf } from '../narration/parts';
 import { DROP_WORDS, quoteOf } from '../words';
 
 const MOST_NAMES = 4;
 
-export function lossSteps(model: Model, entries: readonly TraceEntry[]): Step[] {
+export function lossSteps(model: Model, entries: readonly TraceEntry[]): ProtocolStep[] {
   const lost = entries.flatMap((entry) => {
     const quote = entry.kind === 'drop' && quoteOf(model, entry);
     return quote ? { ...quote, why: (entry.subject as LostMessage).why } : [];

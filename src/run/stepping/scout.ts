@@ -2,7 +2,7 @@
 import type { ModeChart } from '../../kernel/contract';
 import type { NextEvent } from '../../kernel/events';
 import type { Simulation } from '../../kernel/simulation';
-import type { Step } from '../../kernel/steps';
+import type { ProtocolStep } from '../../kernel/steps';
 import { RunStopped } from '../../kernel/stopped';
 import { createRecorder, entryAt, type TraceEntry } from '../../kernel/trace';
 import { checkpointAtEvent } from '../history/checkpoints';
@@ -14,7 +14,7 @@ import { forCases } from '../for-cases';
 export interface Heard {
   event: number;
   trigger: NonNullable<NextEvent>;
-  steps: readonly Step[];
+  steps: readonly ProtocolStep[];
   entries: readonly TraceEntry[];
   /** The modes of the machines that have moved, with their titles. */
   modes: ModeChart['modes'];
@@ -45,7 +45,7 @@ export class Scout {
     const { sim, recorder } = this;
     const trigger = sim.peek();
     if (trigger === null) return null;
-    const steps: Step[] = [];
+    const steps: ProtocolStep[] = [];
     sim.heard = steps;
     recorder.first = recorder.written = 0;
     try {

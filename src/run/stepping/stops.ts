@@ -1,5 +1,5 @@
 /** Finds the events at which the step buttons stop. No search moves the run on screen. */
-import type { Step } from '../../kernel/steps';
+import type { ProtocolStep } from '../../kernel/steps';
 import { US_PER_S } from '../../kernel/time';
 import { checkpointAtEvent } from '../history/checkpoints';
 import type { Traced } from '../history/past';
@@ -26,7 +26,7 @@ function stopFor(heard: Heard, followed: string | null): Stop | null {
 }
 
 /** The same for somebody who takes up the case of its first step that `fits`. */
-function stopTakingUp(heard: Heard, fits: (step: Step) => boolean | undefined): Stop | null {
+function stopTakingUp(heard: Heard, fits: (step: ProtocolStep) => boolean | undefined): Stop | null {
   const taken = heard.steps.find((step) => step.of !== undefined && !step.isMinor && fits(step));
   return stopFor(heard, taken?.of ?? null);
 }

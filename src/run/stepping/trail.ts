@@ -1,6 +1,6 @@
 /** The few events that led to a failure. From the failure, the step buttons go by these and pass over all others. */
 import type { TraceEntry } from '../../kernel/trace';
-import { foundIn, isKeyEvent, type Found } from '../history/found';
+import { foundIn, isKeyEvent, type FoundFailure } from '../history/found';
 import { PastTrace, type Traced } from '../history/past';
 import { circumstances } from '../trace/case-story';
 import { blamedEntry, reasonsOf } from '../trace/reasons';
@@ -9,7 +9,7 @@ import { TRAIL } from './told-step';
 /** So many causes in a row are followed from each event that took part. */
 const MOST_CAUSES = 4;
 
-const known = new WeakMap<Found, number[]>();
+const known = new WeakMap<FoundFailure, number[]>();
 
 /**
  * The events in their order, for somebody who follows them, or who stands at the failure or at what is blamed for it.
@@ -25,7 +25,7 @@ export function trailFor(traced: Traced, follows: string | null): readonly numbe
   return trail;
 }
 
-function trailOf(past: PastTrace, found: Found): number[] {
+function trailOf(past: PastTrace, found: FoundFailure): number[] {
   const blamed = found.blamed.flatMap((one) => blamedEntry(past, one) ?? []);
   const faults = blamed.flatMap((entry) => (entry.kind === 'drop' ? reasonsOf(past, entry) : []));
   const events = [

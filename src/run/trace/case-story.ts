@@ -1,6 +1,6 @@
 /** The few entries that explain a failure which a promise has traced to earlier events. */
 import type { TraceEntry } from '../../kernel/trace';
-import { foundIn, isKeyEvent, type Found } from '../history/found';
+import { foundIn, isKeyEvent, type FoundFailure } from '../history/found';
 import type { PastTrace } from '../history/past';
 import { blamedEntry, reasonsOf } from './reasons';
 
@@ -42,7 +42,7 @@ export function caseStory(past: PastTrace, event: number): Told[] {
 }
 
 /** Where no lost message explains it: the last faults, and the last start and change of role of each named node. */
-export function circumstances(past: PastTrace, { event, atUs, nodes }: Found): { event: number }[] {
+export function circumstances(past: PastTrace, { event, atUs, nodes }: FoundFailure): { event: number }[] {
   const { branch, marks } = past.traced;
   const last = (id: string, kind: string) =>
     marks.findLast((mark) => mark.node === id && mark.kind === kind && mark.event <= event) ?? [];

@@ -15,7 +15,7 @@ import {
   checkHistory,
   keyValueModel,
   smallestPart,
-  type Verdict,
+  type LinearizabilityVerdict,
 } from '../../patterns/linearizability/index';
 import type { Session } from '../session';
 
@@ -159,7 +159,10 @@ function judge(recorded: readonly Recorded[]): Judged {
   return { ...none, verdict: 'linearizable', says, effects };
 }
 
-function flawOf(recorded: readonly Recorded[], verdict: Verdict & { verdict: 'notLinearizable' }): Flaw {
+function flawOf(
+  recorded: readonly Recorded[],
+  verdict: LinearizabilityVerdict & { verdict: 'notLinearizable' },
+): Flaw {
   const { misfit, order, shard, sentence } = verdict;
   const operations = recorded.map(({ checked }) => checked);
   const ofKey = [...operations.keys()].filter((index) => operations[index].command.key === shard);

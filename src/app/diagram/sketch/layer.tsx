@@ -1,7 +1,7 @@
 import { useStore } from '@xyflow/react';
 import { useLayoutEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Sketch, Verdict } from '../../../nodes/own-code/shown';
+import type { Sketch, CodeVerdict } from '../../../nodes/own-code/shown';
 import styles from '../canvas/canvas.module.css';
 import type { Box } from '../canvas/geometry';
 import { useOverlay } from '../canvas/overlay';
@@ -23,7 +23,7 @@ function useSketch(): Sketch | null {
   const found = useLab(
     ({ invariants }) => invariants.find(({ shows }) => shows?.name === 'own-verdict')?.shows,
   );
-  const sketch = checked ?? (found?.picture as Verdict['picture'] | undefined)?.sketch;
+  const sketch = checked ?? (found?.picture as CodeVerdict['picture'] | undefined)?.sketch;
   const event = useLab(({ life, position: { events }, step }) => {
     // The letter of the next step needs its link.
     const hasLetter = step?.size === 'protocol' && step.next?.letter && events !== sketch?.events[0];

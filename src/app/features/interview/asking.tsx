@@ -17,7 +17,7 @@ import {
   marksOf,
   type Mark,
   type Round,
-  type Step,
+  type ReviewStep,
 } from '../progress/answers';
 import { isUnstored } from '../../state/storage/storage';
 import { Heading } from './heading';
@@ -93,7 +93,7 @@ export function Asking({ id, round, isInLab }: RoundProps) {
 }
 
 /** Which question this is, and how the others went. */
-function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: Step }) {
+function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: ReviewStep }) {
   const { topic, at, steps } = round;
   const { lab } = step;
   const outcomes = outcomesOf(round);
@@ -117,7 +117,7 @@ function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: Step }
   );
 }
 
-function OwnAnswer({ lab, words }: Step) {
+function OwnAnswer({ lab, words }: ReviewStep) {
   return (
     <label className={styles.own}>
       {isUnstored(ANSWERS + lab)
@@ -135,7 +135,7 @@ function OwnAnswer({ lab, words }: Step) {
 }
 
 /** It is loaded while the visitor thinks. */
-function GoodAnswer({ step, isInLab }: { step: Step; isInLab: boolean }) {
+function GoodAnswer({ step, isInLab }: { step: ReviewStep; isInLab: boolean }) {
   const loaded = useLoaded(step.lab, loadAsked);
   if (step.isShown !== true) return null;
   if (loaded.state === 'failed') return <Missing what="The answer" {...loaded} />;

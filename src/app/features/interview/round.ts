@@ -1,8 +1,8 @@
 /** The course of a round of questions. Pure. */
-import type { Mark, Round, Step } from '../progress/answers';
+import type { Mark, Round, ReviewStep } from '../progress/answers';
 import type { Question } from './questions';
 
-type Asked = Pick<Step, 'lab' | 'words'>;
+type Asked = Pick<ReviewStep, 'lab' | 'words'>;
 
 export const isSame = (a: Asked, b: Asked): boolean => a.lab === b.lab && a.words === b.words;
 
@@ -50,7 +50,7 @@ export function withMark(round: Round, mark: Mark['is']): Round {
 }
 
 /** Each question of a round once, with its latest mark in this round. */
-export function outcomesOf(round: Round): Step[] {
+export function outcomesOf(round: Round): ReviewStep[] {
   return round.steps
     .filter((_, at) => !isRepeat(round, at))
     .map((step) => round.steps.findLast((one) => isSame(one, step) && one.mark !== undefined) ?? step);

@@ -3,14 +3,14 @@ import { Button } from '../../../ui/button';
 import { formatSpan } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { takeStep } from '../../state/run/steps';
-import type { Step } from '../../state/run/store';
+import type { CurrentStep } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import line from './speaking-line.module.css';
 import styles from './step-line.module.css';
 import { Words } from './words';
 
 /** In the place of the line: what a step did, what comes next, and the button that takes the next step. */
-export function StepLine({ step }: { step: Step }) {
+export function StepLine({ step }: { step: CurrentStep }) {
   return (
     <>
       <StepWords step={step} />
@@ -36,7 +36,7 @@ export function StepLine({ step }: { step: Step }) {
 /** A shorter wait is not worth its words. */
 const LEAST_WAIT_US = 1_000;
 
-export function StepWords({ step: { parts, next, at } }: { step: Step }) {
+export function StepWords({ step: { parts, next, at } }: { step: CurrentStep }) {
   const waitUs = next ? next.atUs - at.us : 0;
   return (
     <div className={styles.step} aria-live="polite">
@@ -55,7 +55,7 @@ export function StepWords({ step: { parts, next, at } }: { step: Step }) {
 }
 
 /** Takes the step that the line announces. */
-export function StepButton({ step: { next, size }, className }: { step: Step; className?: string }) {
+export function StepButton({ step: { next, size }, className }: { step: CurrentStep; className?: string }) {
   if (!next) return null;
   return (
     <Button className={className} onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}>

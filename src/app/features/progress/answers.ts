@@ -36,7 +36,7 @@ export const roundSchema = v.pipe(
 );
 
 export type Mark = v.InferOutput<typeof markSchema>;
-export type Step = v.InferOutput<typeof stepSchema>;
+export type ReviewStep = v.InferOutput<typeof stepSchema>;
 export type Round = v.InferOutput<typeof roundSchema>;
 
 /** Stands between two answers to one question. */

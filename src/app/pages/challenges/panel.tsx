@@ -4,7 +4,7 @@ import { navigate } from 'wouter/use-hash-location';
 import { designOf } from '../../../challenges/design';
 import { closingWords } from '../../../challenges/means';
 import { CHALLENGES } from '../../../challenges/list/index';
-import { SEEDS, type Challenge, type Verdict } from '../../../challenges/types';
+import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
 import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
 import { costOf } from '../../../builder/cost';
 import type { Scenario } from '../../../scenario/types';
@@ -168,7 +168,15 @@ function ToReference({ home }: { home: string }) {
   );
 }
 
-function Afterwards({ challenge, verdict, home }: { challenge: Challenge; verdict: Verdict; home: string }) {
+function Afterwards({
+  challenge,
+  verdict,
+  home,
+}: {
+  challenge: Challenge;
+  verdict: ChallengeVerdict;
+  home: string;
+}) {
   const { next, reference } = challenge;
   const { means, lesson } = useMemo(
     () => closingWords(kinds, challenge, verdict.scenario),

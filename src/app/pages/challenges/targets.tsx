@@ -1,6 +1,6 @@
 /** The targets, the budget and the rules of a challenge, each with its figure. */
 import { Check, Minus, Play, X } from 'lucide-react';
-import { RULES, type Challenge, type TrialRun, type Verdict } from '../../../challenges/types';
+import { RULES, type Challenge, type TrialRun, type ChallengeVerdict } from '../../../challenges/types';
 import { unitOf } from '../../../challenges/verdict';
 import { euros, figureWords, numberWords, spanWords } from '../../../challenges/words';
 import { Button } from '../../../ui/button';
@@ -13,7 +13,7 @@ export type Watch = (run: TrialRun, atSec: number) => void;
 interface Props {
   challenge: Challenge;
   /** Null while nothing was run. */
-  verdict: Verdict | null;
+  verdict: ChallengeVerdict | null;
 }
 
 const toneOf = (isMet: boolean | null) => (isMet === null ? undefined : isMet ? styles.good : styles.bad);

@@ -1,7 +1,7 @@
 /** Puts runs of an exercise on screen, and goes to the moments of a failure. */
 import { labOf } from '../../../exercises/lab';
 import { UNTIL_US } from '../../../nodes/own-code/rules';
-import type { Verdict } from '../../../nodes/own-code/shown';
+import type { CodeVerdict } from '../../../nodes/own-code/shown';
 import { createLog } from '../../../run/history/log';
 import { CODE_LAB } from '../../../scenario/types';
 import { useDialogs } from '../../state/dialogs';
@@ -74,7 +74,7 @@ export function findingIn({
   log,
 }: Pick<LabState, 'invariants' | 'spec' | 'log'>): Finding | null {
   if (!promise?.shows || promise.brokenAtUs < 0 || !spec) return null;
-  const { says, nodes, line, cause, sketch } = promise.shows.picture as Verdict['picture'];
+  const { says, nodes, line, cause, sketch } = promise.shows.picture as CodeVerdict['picture'];
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   return {
     seed: spec.seed,

@@ -1,6 +1,6 @@
 /** Has workers in the background judge a design. */
 import { useEffect, useRef, useState } from 'react';
-import { SEEDS, type Challenge, type Verdict } from '../../../challenges/types';
+import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
 import { Jury } from '../../../challenges/verdict';
 import type { Scenario } from '../../../scenario/types';
 import { WorkerPool } from './worker-pool';
@@ -14,8 +14,8 @@ export async function judgeIn(
   challenge: Challenge,
   design: Scenario,
   seeds = SEEDS,
-  onSeed: (verdict: Verdict) => boolean = () => true,
-): Promise<Verdict> {
+  onSeed: (verdict: ChallengeVerdict) => boolean = () => true,
+): Promise<ChallengeVerdict> {
   const admitted = await Promise.any(
     clients.map((client) => client.request('admit', 0, { challenge, scenario: design })),
   ).catch((error: unknown) => {
@@ -37,7 +37,7 @@ export async function judgeIn(
 }
 
 export interface Judging {
-  verdict: Verdict | null;
+  verdict: ChallengeVerdict | null;
   isDone: boolean;
   failure: string | null;
 }

@@ -1,7 +1,7 @@
 /** Steps through the run on screen. The store keeps the step at which it stands, until the run plays or jumps. */
 import type { Act, Position, StepSize, ToldStep } from '../../../protocol/messages';
 import { controller } from './controller';
-import { notify, useLab, type LabState, type Step } from './store';
+import { notify, useLab, type LabState, type CurrentStep } from './store';
 
 /** `step` is a step of the protocol where the run has one, and else one event. */
 export type Grain = 'step' | 'event' | 'meaningful';
@@ -84,7 +84,7 @@ async function stepInProtocol(to: 'next' | 'previous' | { afterUs: number }, non
   else if (answer) notify(none);
 }
 
-async function returnTo(step: Step): Promise<void> {
+async function returnTo(step: CurrentStep): Promise<void> {
   const answer = await controller.ask('seek', { us: step.at.us, events: step.at.events });
   if (answer) stand(step, answer.position, step.before);
 }
@@ -95,11 +95,11 @@ async function tell(size: StepSize, follows: string | null): Promise<void> {
   if (told && at) stand(told, at, null);
 }
 
-function stand(told: ToldStep, at: Position, before: Step | null): void {
+function stand(told: ToldStep, at: Position, before: CurrentStep | null): void {
   if (useLab.getState().life === 'paused') useLab.setState({ step: { ...told, at, before: cut(before) } });
 }
 
-function cut(step: Step | null, kept = STEPS_KEPT): Step | null {
+function cut(step: CurrentStep | null, kept = STEPS_KEPT): CurrentStep | null {
   return step && kept > 0 ? { ...step, before: cut(step.before, kept - 1) } : null;
 }
 

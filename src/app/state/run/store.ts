@@ -74,10 +74,10 @@ export interface RunPlace {
 }
 
 /** The step at which the run stands. */
-export interface Step extends ToldStep {
+export interface CurrentStep extends ToldStep {
   at: Position;
   /** The step from which the user came here, so that a step back returns to it. */
-  before: Step | null;
+  before: CurrentStep | null;
 }
 
 export interface LabState {
@@ -107,7 +107,7 @@ export interface LabState {
   invariants: Frame['invariants'];
   nextUs: Frame['nextUs'];
   /** The step that led here; null once the run has moved or changed in another way. */
-  step: Step | null;
+  step: CurrentStep | null;
   /** The time and the reason why the run cannot continue, in a sentence. */
   stopped: Frame['stopped'];
   /** The line about the last action of the user; null before the first one. */

@@ -1,7 +1,7 @@
 /** The state of an application: its tasks, and the requests that wait for them. */
 import type { Context, Status } from '../../../kernel/index';
 import type { Flights } from '../../../patterns/cache-refresh/index';
-import type { CachingStrategy, Step } from '../../../patterns/caching-strategies/index';
+import type { CachingStrategy, CacheStep } from '../../../patterns/caching-strategies/index';
 import type { CacheMessages, ClientRequest } from '../messages';
 import type { applicationParams } from './params';
 
@@ -27,7 +27,7 @@ export type Task = {
   writes: number;
   /** The strategy with which the task began. */
   strategy: CachingStrategy;
-  step: Step;
+  step: CacheStep;
   status: Status;
   value: number;
   version: number;

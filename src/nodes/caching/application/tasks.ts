@@ -6,7 +6,7 @@ import {
   nextStep,
   type CachingStrategy,
   type Progress,
-  type Step,
+  type CacheStep,
   type StepEnd,
 } from '../../../patterns/caching-strategies/index';
 import type { CacheMessages, GetBody } from '../messages';
@@ -98,7 +98,12 @@ function goOn(ctx: ApplicationContext, state: ApplicationState, id: number, task
 const NOBODY = -1;
 
 /** Makes the call for a step. */
-function callFor(ctx: ApplicationContext, task: Task, step: Exclude<Step, 'answer'>, data: number): void {
+function callFor(
+  ctx: ApplicationContext,
+  task: Task,
+  step: Exclude<CacheStep, 'answer'>,
+  data: number,
+): void {
   const { strategy, key, value, version, writes } = task;
   const { cache, database, fillRule: rule } = ctx.params;
   const ask = <T extends Questions<CacheMessages>>(
@@ -175,7 +180,7 @@ function tellCache(ctx: ApplicationContext, type: 'lock' | 'unlock', key: number
 }
 
 /** Steps that cannot fail a request: without the cache, a read goes to the database, and a write leaves the old copy. */
-const HELPING: readonly Step[] = ['askCache', 'deleteFromCache', 'updateCache'];
+const HELPING: readonly CacheStep[] = ['askCache', 'deleteFromCache', 'updateCache'];
 
 type CallEnd = Ended<CacheMessages>;
 

@@ -1,5 +1,11 @@
 /** The events of a coordinator in words, from the results that the algorithm has returned. */
-import { US_PER_MS, type NodeId, type SeenNode, type Step, type Wording } from '../../../kernel/index';
+import {
+  US_PER_MS,
+  type NodeId,
+  type SeenNode,
+  type ProtocolStep,
+  type Wording,
+} from '../../../kernel/index';
 import {
   beginnerOf,
   COORDINATOR,
@@ -42,7 +48,7 @@ function toldOf({ ctx, effects }: Turn): string {
   return receivers(effects, (place) => placesOf(ctx)[place]);
 }
 
-function crashed({ ctx, one, effects }: Turn): Step {
+function crashed({ ctx, one, effects }: Turn): ProtocolStep {
   return crashStep(ctx.id, one.id, effects, crashPoints[ctx.params.crashAt], (place) => placesOf(ctx)[place]);
 }
 
@@ -112,7 +118,7 @@ function senderOf({ ctx, input }: Reaction): string {
 }
 
 /** A message that has left the machine in its mode. */
-function unmoved(turn: Reaction, me: string): Step {
+function unmoved(turn: Reaction, me: string): ProtocolStep {
   const { one, input, effects } = turn;
   const [trip, from] = [tripName(one.id), senderOf(turn)];
   const [heard, answer] = [input.type === 'hears' ? input.says : null, firstSent(effects)];
@@ -126,7 +132,7 @@ function unmoved(turn: Reaction, me: string): Step {
 }
 
 /** The same message once more. Only the first repetition is a step, and a reminder now and then. */
-function repeated(turn: Reaction, nodes: readonly SeenNode[]): Step {
+function repeated(turn: Reaction, nodes: readonly SeenNode[]): ProtocolStep {
   const { ctx, state, one, effects } = turn;
   const { items, length } = state.durable.ended;
   const decided = items.findLast(({ transaction }, i) => i < length && transaction === one.id);

@@ -1,5 +1,11 @@
 /** The events of a participant in words, from the results that the algorithm has returned. */
-import { US_PER_MS, type NodeId, type SeenNode, type Step, type Wording } from '../../../kernel/index';
+import {
+  US_PER_MS,
+  type NodeId,
+  type SeenNode,
+  type ProtocolStep,
+  type Wording,
+} from '../../../kernel/index';
 import {
   beginnerOf,
   COORDINATOR,
@@ -38,7 +44,7 @@ function namer(ctx: ParticipantContext): (place: number) => NodeId {
   return (place) => (place === COORDINATOR ? ctx.params.coordinator : ctx.places(ctx.params.group)[place]);
 }
 
-function crashed({ ctx, effects }: Omit<Answer, 'id'>, id: number): Step {
+function crashed({ ctx, effects }: Omit<Answer, 'id'>, id: number): ProtocolStep {
   return crashStep(ctx.id, id, effects, crashPoints[ctx.params.crashAt], namer(ctx));
 }
 
@@ -115,7 +121,7 @@ export const sayReaction: Wording<Reaction> = (turn, me, nodes) => {
 };
 
 /** The step into the mode that the participant has now. */
-function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Step {
+function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): ProtocolStep {
   const { ctx, part, input, effects } = turn;
   const [trip, told] = [tripName(part.id), receivers(effects, namer(ctx))];
   switch (part.participation.mode) {
@@ -151,7 +157,7 @@ function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Step {
   }
 }
 
-function voted({ ctx, state, part, input }: Reaction, me: string, nodes: readonly SeenNode[]): Step {
+function voted({ ctx, state, part, input }: Reaction, me: string, nodes: readonly SeenNode[]): ProtocolStep {
   const disk = input.type === 'written' ? 'with its vote on disk' : 'before its vote is on disk';
   const lock =
     holderOf(state, part) === part.id ? `keeps ${rowOf(part)} locked` : `frees ${rowOf(part)} too early`;
@@ -165,7 +171,11 @@ function voted({ ctx, state, part, input }: Reaction, me: string, nodes: readonl
 }
 
 /** The participant asks for the decision. Only its first two questions are steps, and a reminder now and then. */
-function asked({ ctx, state, part, effects }: Reaction, me: string, nodes: readonly SeenNode[]): Step {
+function asked(
+  { ctx, state, part, effects }: Reaction,
+  me: string,
+  nodes: readonly SeenNode[],
+): ProtocolStep {
   const [trip, told] = [tripName(part.id), receivers(effects, namer(ctx))];
   const waitedUs = ctx.nowUs - part.doubtSinceUs;
   if (waitedUs === 0)
@@ -198,7 +208,7 @@ function decided({ ctx, part, input }: Reaction, me: string, decision: 'commit' 
   return `${me} ${why}, and decides to ${decision} ${trip}.`;
 }
 
-function aborting(turn: Reaction, me: string): Step {
+function aborting(turn: Reaction, me: string): ProtocolStep {
   const { part, event, held } = turn;
   const trip = tripName(part.id);
   if (event?.type === 'worked') {

@@ -1,5 +1,5 @@
 import { namesIn, type Context, type Message, type Shared } from '../../../kernel/index';
-import type { Verdict } from '../../../patterns/access/index';
+import type { AccessVerdict } from '../../../patterns/access/index';
 import type { CacheState } from '../../../patterns/cache/index';
 import type { Cause, HttpResponse, Order } from '../../../patterns/edge/index';
 import type { Limiters } from '../../../patterns/rate-limiting/index';
@@ -50,7 +50,7 @@ export type GatewayState = {
   keys: (Keys & Shared & { readonly askedAtUs: number }) | null;
   /** Its clock when it last checked a token. */
   checkedAtUs: number;
-  decisions: CacheState<Verdict>;
+  decisions: CacheState<AccessVerdict>;
   /** Its last decision was a kept one, or none, because the policy engine was silent. */
   without: '' | 'cached decisions' | 'fails open';
   answers: CacheState<Copy>;

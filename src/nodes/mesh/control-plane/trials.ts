@@ -7,7 +7,7 @@ import {
   judge,
   refuse,
   start,
-  type Verdict,
+  type RolloutVerdict,
 } from '../../../patterns/rollout/index';
 import type { SidecarReport } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
@@ -48,7 +48,7 @@ export function onCheck(ctx: ControlContext, state: ControlState): void {
   const { canary, file } = mesh.trials;
   state.seen = nothingSeen();
   state.othersFail = judge(seen.others, seen.others, params) === 'bad';
-  const noted = (verdict: Verdict): Verdict => {
+  const noted = (verdict: RolloutVerdict): RolloutVerdict => {
     ctx.count(COUNTERS[verdict]);
     return verdict;
   };

@@ -4,12 +4,12 @@ import { isFlooded } from '../flood';
 import { OWN_CLIENTS } from '../own-clients/state';
 import { OWN_NODE } from '../own-node/state';
 import { ASK_UNTIL_US } from '../rules';
-import type { Verdict } from '../shown';
+import type { CodeVerdict } from '../shown';
 import { blames, finding } from './support/case';
 import { explained } from './support/cause';
 import { excuseFor, hasFault, type Fault } from './support/fairness';
 import { clashOfClaims, flood, wrongAnswer } from './support/findings';
-import type { Found, Memo } from './support/memo';
+import type { FoundViolation, Memo } from './support/memo';
 import { followFaults } from './support/spells';
 import { witness } from './support/witness';
 
@@ -24,7 +24,7 @@ function observe(memo: Memo, entry: TraceEntry, world: SeenWorld): void {
   } else if (entry.kind !== 'node' && !memo.found) witness(memo, entry, world);
 }
 
-function note(memo: Memo, world: SeenWorld, found: Found, excuse: string): void {
+function note(memo: Memo, world: SeenWorld, found: FoundViolation, excuse: string): void {
   memo.foundAt = { event: world.events, atUs: world.nowUs };
   const says = excuse ? `${found.says} That does not count: ${excuse}.` : found.says;
   memo.found = { ...explained(found, memo, world), says, nodes: [...new Set(found.nodes)] };
@@ -58,7 +58,7 @@ function check(memo: Memo, world: SeenWorld, only: number): boolean {
 
 const says = ({ found, doubt }: Memo): string => found?.says ?? (doubt || 'No wrong answer so far.');
 
-const picture: Picture<Verdict, Memo> = {
+const picture: Picture<CodeVerdict, Memo> = {
   name: 'own-verdict',
   draw: (memo) => {
     const { nodes = [], value = '', line = 0, cause = null, sketch = null } = memo.found ?? {};

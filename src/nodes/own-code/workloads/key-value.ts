@@ -4,7 +4,7 @@ import {
   registerModel,
   type Operation,
   type RegisterCommand,
-  type Verdict,
+  type LinearizabilityVerdict,
 } from '../../../patterns/linearizability/index';
 import { shown, textOf } from './answers';
 import { causeAt, isOk, isRefused, isServed, NO_KEY, OTHER_VALUE } from './operation';
@@ -64,7 +64,7 @@ function found(op: Op): string {
 const left = (op: Op): string => (isOk(op) && written(op)) || found(op);
 
 /** Only a refused `cas` can need a search, since it does not tell what it has found. */
-function verdictOn(ops: readonly Op[]): Verdict['verdict'] {
+function verdictOn(ops: readonly Op[]): LinearizabilityVerdict['verdict'] {
   // A cas only expects values that were confirmed, so no chain of unanswered writes leads to a found value.
   const seen = new Set(ops.map(found));
   const unknown = ops.filter((op) => !isServed(op) && !isRefused(op) && written(op) !== '');

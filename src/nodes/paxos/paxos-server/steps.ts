@@ -2,7 +2,7 @@
  * One event of a server in words. What concerns a ballot is always told. What concerns one slot belongs to the case of
  * that slot, since several are open at once.
  */
-import { diskOf, type SeenNode, type Step, type Wording } from '../../../kernel/index';
+import { diskOf, type SeenNode, type ProtocolStep, type Wording } from '../../../kernel/index';
 import { isSame, quorumOf } from '../../../patterns/paxos/index';
 import type { Ballot, Fact, News, PaxosEvent, Vote } from '../../../patterns/paxos/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
@@ -49,7 +49,7 @@ export const sayAboutBallot: Wording<Happened> = (happened, id) => {
   return aside(happened, me);
 };
 
-function began(happened: Happened, { ballot, slot, wanted }: NewsOf<'asked'>, me: string): Step {
+function began(happened: Happened, { ballot, slot, wanted }: NewsOf<'asked'>, me: string): ProtocolStep {
   const { server, isTimeout } = happened;
   const timeout =
     factOf(happened, 'began')?.was === 'follower' ? 'hears from no leader' : 'makes no progress';
@@ -64,7 +64,7 @@ function began(happened: Happened, { ballot, slot, wanted }: NewsOf<'asked'>, me
   return { says: `${me} ${why}. ${does}`, notices: true };
 }
 
-function promises({ promise, isRepeated }: Of<'promised'>, who: string): Step {
+function promises({ promise, isRepeated }: Of<'promised'>, who: string): ProtocolStep {
   const { ballot, from, chosen, votes } = promise;
   if (isRepeated) return { says: `${who} repeats its promise for ${named(ballot)}.`, isMinor: true };
   const reports = [
@@ -105,7 +105,7 @@ function refuses({ ballot, promised, slot }: Of<'refused'>, me: string): string 
 }
 
 /** What is neither of a ballot's phase 1, nor of one slot. */
-function aside(happened: Happened, me: string): Step | null {
+function aside(happened: Happened, me: string): ProtocolStep | null {
   const { event } = happened;
   const forgot = newsOf(happened, 'forgot').at(0);
   if (forgot) {
@@ -187,7 +187,7 @@ function votes(
   { vote, before, isLearnt }: Of<'voted'>,
   me: string,
   nodes: readonly SeenNode[],
-): Step {
+): ProtocolStep {
   const { slot, ballot, value } = vote;
   const of = slotsText(slot);
   const what = `${quoted(value)} in ${of}`;
@@ -218,7 +218,7 @@ function votesCounted(
   happened: Happened,
   { voter, slot, value, voters, needs }: Of<'gotVote'>,
   me: string,
-): Step {
+): ProtocolStep {
   const of = slotsText(slot);
   if (voters.length > needs)
     return { says: `${me} no longer needs this answer from {${voter}}.`, of, isMinor: true };

@@ -1,5 +1,5 @@
 /** The steps of a request at a replica, in words. Each belongs to the case of its request, since several run at once. */
-import { diskOf, type SeenNode, type Step, type Wording } from '../../../kernel/index';
+import { diskOf, type SeenNode, type ProtocolStep, type Wording } from '../../../kernel/index';
 import { primaryOf, quorumOf, type Phase, type Proposal } from '../../../patterns/pbft/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { PBFT_REPLICA } from '../kinds';
@@ -80,7 +80,7 @@ function waits(
   happened: Happened,
   { request, isNew, isFromClient, startsTimer }: Of<'asked'>,
   me: string,
-): Step {
+): ProtocolStep {
   const { role, durable } = happened.replica;
   const [what, of, isMinor] = [quoted(request), caseOf(request), !isNew && !startsTimer];
   const timer = startsTimer ? ' It starts its view timer.' : '';
@@ -96,7 +96,7 @@ function hasReached({ replica }: Happened, phase: Phase): boolean {
   return replica.news.some((news) => news.type === 'reached' && news.phase === phase);
 }
 
-function accepts(happened: Happened, { proposal, signed }: Of<'offered'>, me: string): Step | null {
+function accepts(happened: Happened, { proposal, signed }: Of<'offered'>, me: string): ProtocolStep | null {
   const [what, number] = [quoted(proposal.request), numberOf(proposal)];
   if (signed)
     return signed.request.id === proposal.request.id
@@ -117,7 +117,7 @@ function counts(
   happened: Happened,
   { from, vote, proposal, signed, phase }: Of<'gotVote'>,
   me: string,
-): Step | null {
+): ProtocolStep | null {
   const [what, number, theirs] = [quoted(proposal.request), numberOf(proposal), `the ${vote} of {${from}}`];
   if (!signed)
     return {

@@ -1,5 +1,5 @@
 /** The steps that concern all requests, in words: changes of view, and checkpoints. */
-import type { Step, Wording } from '../../../kernel/index';
+import type { ProtocolStep, Wording } from '../../../kernel/index';
 import { liarsOf, primaryOf, quorumOf } from '../../../patterns/pbft/index';
 import { counted, ofNeeded } from '../../serving/phrases';
 import { andSends, factsOf, hasNews, type Happened, type Of } from './happened';
@@ -57,7 +57,11 @@ function leaves(happened: Happened, { from, hadBegun, view, why }: Of<'left'>, m
   return `${me} ${reason}. It wants ${next}, ${andSends(happened, 'a view change')}.`;
 }
 
-function hearsOfChange({ replica }: Happened, { change: { by, view } }: Of<'gotChange'>, me: string): Step {
+function hearsOfChange(
+  { replica }: Happened,
+  { change: { by, view } }: Of<'gotChange'>,
+  me: string,
+): ProtocolStep {
   const { id, durable, changes } = replica;
   const hears = `${me} hears that {${by}} wants view ${view}`;
   if (view > durable.view) return { says: `${hears}, but does not join: so few may all be liars.` };

@@ -1,6 +1,6 @@
 /** The steps of an election in words. */
-import { diskOf, stateOf, type SeenNode, type Step } from '../../../kernel/index';
-import { quorumOf, type Count, type Fact, type Verdict } from '../../../patterns/raft/index';
+import { diskOf, stateOf, type SeenNode, type ProtocolStep } from '../../../kernel/index';
+import { quorumOf, type Count, type Fact, type VoteVerdict } from '../../../patterns/raft/index';
 import { linked, ofNeeded } from '../../serving/phrases';
 import { RAFT_SERVER } from '../kinds';
 
@@ -21,7 +21,7 @@ export function stood(
   timeout: Of<'timedOut'> | undefined,
   me: string,
   nodes: readonly SeenNode[],
-): Step {
+): ProtocolStep {
   const inTerm = `term ${term}`;
   const does = isPreVote
     ? `asks whether the others would vote for it in ${inTerm}`
@@ -40,7 +40,7 @@ export function stood(
   return { says: `${before}{${me}} times out with ${votesWords(failed, failed.isPreVote)}. It ${does}.` };
 }
 
-export function voted(verdict: Verdict, me: string, nodes: readonly SeenNode[]): Step {
+export function voted(verdict: VoteVerdict, me: string, nodes: readonly SeenNode[]): ProtocolStep {
   const { candidate, term, isPreVote, refusal, votedFor } = verdict;
   const [who, whom, inTerm] = [`{${me}}`, `{${candidate}}`, `in term ${term}`];
   if (refusal !== null) return { says: `${who} refuses ${whom}: ${refusalWords(verdict, me)}.` };
@@ -51,7 +51,7 @@ export function voted(verdict: Verdict, me: string, nodes: readonly SeenNode[]):
 }
 
 function refusalWords(
-  { candidate, term, refusal, ownTerm, votedFor, own, theirs }: Verdict,
+  { candidate, term, refusal, ownTerm, votedFor, own, theirs }: VoteVerdict,
   me: string,
 ): string {
   if (refusal === 'hasLeader') return 'it still trusts the last leader';
@@ -64,7 +64,7 @@ function refusalWords(
 }
 
 /** Why a vote is granted, or which rule it breaks. */
-function grantWords({ votedFor, own, theirs }: Verdict): string {
+function grantWords({ votedFor, own, theirs }: VoteVerdict): string {
   if (votedFor !== '') return `, although it has voted for {${votedFor}}`;
   const lead = own.term - theirs.term || own.index - theirs.index;
   if (lead > 0) return ', although its own log is ahead';
@@ -72,7 +72,7 @@ function grantWords({ votedFor, own, theirs }: Verdict): string {
   return `: it has not voted yet, and ${lead === 0 ? same : 'its own log is behind'}`;
 }
 
-export function counted(fact: Of<'counted'>, me: string): Step {
+export function counted(fact: Of<'counted'>, me: string): ProtocolStep {
   const { voter, granted, isPreVote } = fact;
   const answer = `{${voter}} says ${granted ? 'yes' : 'no'}.`;
   return {
@@ -81,7 +81,7 @@ export function counted(fact: Of<'counted'>, me: string): Step {
   };
 }
 
-export function won({ term, voters, noOp }: Of<'won'>, me: string): Step {
+export function won({ term, voters, noOp }: Of<'won'>, me: string): ProtocolStep {
   const others = voters.filter((id) => id !== me);
   const by =
     others.length === 0

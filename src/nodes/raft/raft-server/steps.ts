@@ -1,5 +1,5 @@
 /** One event of a server in words, from the facts that the algorithm has returned. */
-import type { SeenNode, Step, Wording } from '../../../kernel/index';
+import type { SeenNode, ProtocolStep, Wording } from '../../../kernel/index';
 import type { Fact } from '../../../patterns/raft/index';
 import { ofNeeded } from '../../serving/phrases';
 import { counted, stood, voted, won } from './election-steps';
@@ -27,7 +27,12 @@ function isImplied(fact: Fact, facts: readonly Fact[]): boolean {
   return fact.type === 'heartbeat' && facts.length > 1;
 }
 
-function sayFact(fact: Fact, facts: readonly Fact[], id: string, nodes: readonly SeenNode[]): Step | null {
+function sayFact(
+  fact: Fact,
+  facts: readonly Fact[],
+  id: string,
+  nodes: readonly SeenNode[],
+): ProtocolStep | null {
   const me = `{${id}}`;
   switch (fact.type) {
     case 'timedOut':
@@ -65,7 +70,7 @@ function givesUp(was: string): string {
   return was === 'candidate' || was === 'preCandidate' ? ', and gives up its election' : '';
 }
 
-function sayAboutLog(fact: Fact, me: string): Step | null {
+function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
   switch (fact.type) {
     case 'heartbeat':
       return { says: `${me} hears from {${fact.leader}}, and restarts its election timer.`, isMinor: true };
@@ -112,7 +117,7 @@ function sayAboutLog(fact: Fact, me: string): Step | null {
   }
 }
 
-function confirmed(fact: Extract<Fact, { type: 'confirmed' }>, me: string): Step {
+function confirmed(fact: Extract<Fact, { type: 'confirmed' }>, me: string): ProtocolStep {
   const { follower, index, has, needs } = fact;
   const confirms = `{${follower}} confirms entry ${index}`;
   if (fact.isCommitted) return { says: `${confirms}, which is committed already.`, isMinor: true };

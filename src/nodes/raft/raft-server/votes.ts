@@ -9,7 +9,7 @@ import {
   type Durable,
   type LogEnd,
   type RequestVote,
-  type Verdict,
+  type VoteVerdict,
 } from '../../../patterns/raft/index';
 import { inThePast, majorityText, reignOf, seatsOf, votesText, type Reign } from '../../serving/elections';
 import type { Election, ElectionPicture, ShownVoter, VoteAnswer, VoteCount } from '../../serving/shown';
@@ -112,11 +112,11 @@ function voterOf(server: Server, round: Round, world: SeenWorld): Voter {
 }
 
 /** The vote comes first, and the refusal that tells most comes last. */
-function rankOf({ refusal }: Verdict): number {
+function rankOf({ refusal }: VoteVerdict): number {
   return [null, 'hasVoted', 'oldTerm', 'hasLeader', 'logIsAhead'].indexOf(refusal);
 }
 
-function reasonOf({ refusal, own, theirs, ownTerm }: Verdict): string {
+function reasonOf({ refusal, own, theirs, ownTerm }: VoteVerdict): string {
   if (refusal === 'hasVoted') return 'it has voted';
   if (refusal === 'hasLeader') return 'still has a leader';
   if (refusal === 'oldTerm') return `is in term ${ownTerm}`;

@@ -1,5 +1,5 @@
 /** The events of an orchestrator in words, from the changes that the algorithm has returned. */
-import type { NodeId, Sent, Step, StepWords, Wording } from '../../../kernel/index';
+import type { NodeId, Sent, ProtocolStep, StepWords, Wording } from '../../../kernel/index';
 import {
   asksOf,
   hasEnded,
@@ -98,7 +98,7 @@ export const sayEntered: Wording<Entered> = (turn, me) => {
   return { ...entered(turn, `{${me}}`, isAssumed), of: orderName(saga.id) };
 };
 
-function entered(turn: Entered, me: string, isAssumed: boolean): Step {
+function entered(turn: Entered, me: string, isAssumed: boolean): ProtocolStep {
   const { saga, params, entry, from } = turn;
   const order = orderName(saga.id);
   if (from === null)

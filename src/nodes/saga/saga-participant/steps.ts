@@ -1,5 +1,5 @@
 /** The events of a participant in words, from the results that the algorithm has returned. */
-import type { NodeId, SeenNode, Sent, Step, StepWords, Wording } from '../../../kernel/index';
+import type { NodeId, SeenNode, Sent, ProtocolStep, StepWords, Wording } from '../../../kernel/index';
 import {
   ORDER_SAGA,
   type Holding,
@@ -107,7 +107,7 @@ function outcomeOf({ told, before, answer, effect, refuses }: Booked): string {
 }
 
 /** What becomes of an order whose orchestrator is down; null while it runs. */
-function stuckWithout(orchestrator: SeenNode | undefined): Step | null {
+function stuckWithout(orchestrator: SeenNode | undefined): ProtocolStep | null {
   if (orchestrator === undefined || orchestrator.up) return null;
   const isLost = orchestrator.params.memoryOnly === true;
   const then = isLost

@@ -1,5 +1,5 @@
 import type { Asked } from '../../../kernel/index';
-import type { JobNotes, Step } from '../../../patterns/scheduling/index';
+import type { JobNotes, SchedulerStep } from '../../../patterns/scheduling/index';
 import type { Station } from '../../serving/station';
 import type { JobStoreMessages } from '../messages';
 
@@ -11,6 +11,6 @@ export type JobStoreState = {
     notes: JobNotes[];
     missed: number;
     /** The newest note, with its number. Without a step it is the note *launched*. */
-    latest: { number: number; job: string; due: number; step: Step | null } | null;
+    latest: { number: number; job: string; due: number; step: SchedulerStep | null } | null;
   };
 };

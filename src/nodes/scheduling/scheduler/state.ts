@@ -1,5 +1,5 @@
 import type { Context } from '../../../kernel/index';
-import type { Job, Step } from '../../../patterns/scheduling/index';
+import type { Job, SchedulerStep } from '../../../patterns/scheduling/index';
 import type { Leasing } from '../../leases/leasing';
 import type { Run, SchedulerMessages } from '../messages';
 import type { schedulerParams } from './params';
@@ -8,8 +8,8 @@ export type SchedulerContext = Context<typeof schedulerParams, SchedulerMessages
 
 /** What the leader does next for a job. All but `prepare` are calls, which it repeats until they succeed. */
 export type Task =
-  | { readonly does: 'lastRun'; readonly step: Step; readonly due: number }
-  | { readonly does: 'aboutTo'; readonly step: Step }
+  | { readonly does: 'lastRun'; readonly step: SchedulerStep; readonly due: number }
+  | { readonly does: 'aboutTo'; readonly step: SchedulerStep }
   | { readonly does: 'findRun' | 'prepare' | 'launch' | 'launched'; readonly run: Run };
 
 /** The leader's work on one job. */

@@ -1,6 +1,6 @@
 /** A service that takes part in orders: it may decline one, leave out needless calls, and report how one has ended. */
 import { mix32, real, ref, type Message, type Plain } from '../../../kernel/index';
-import type { Verdict } from '../messages';
+import type { OrderVerdict } from '../messages';
 import { clientFields } from '../client-fields';
 import type { PlannedCall } from './plan';
 import type { ServiceContext } from './context';
@@ -21,15 +21,15 @@ export const orderParams = {
 };
 
 /** The answer with which the service declines a request, or null. It is the same each time that the request comes. */
-export function decline({ id, params }: ServiceContext, { request }: Message): Verdict | null {
+export function decline({ id, params }: ServiceContext, { request }: Message): OrderVerdict | null {
   return params.declineRatio > 0 && mix32(request) / 2 ** 32 < params.declineRatio
     ? { declinedBy: id }
     : null;
 }
 
 /** The end of an order, as far as its steps have come. */
-export function verdictOf(answer: Plain): Verdict {
-  return { declinedBy: (answer as Partial<Verdict> | null)?.declinedBy ?? '' };
+export function verdictOf(answer: Plain): OrderVerdict {
+  return { declinedBy: (answer as Partial<OrderVerdict> | null)?.declinedBy ?? '' };
 }
 
 export function isDeclined(answer: Plain): boolean {

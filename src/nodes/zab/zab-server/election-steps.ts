@@ -1,11 +1,15 @@
 /** The steps of an election in words. */
-import { stateOf, type SeenNode, type Step } from '../../../kernel/index';
+import { stateOf, type SeenNode, type ProtocolStep } from '../../../kernel/index';
 import { isBetter, zxidText } from '../../../patterns/zab/index';
 import { counted, ofNeeded } from '../../serving/phrases';
 import { ZAB_SERVER } from '../kinds';
 import { endText, factOf, majorityOf, type Happened, type Of } from './happened';
 
-export function electionStep(happened: Happened, me: string, nodes: readonly SeenNode[]): Step | null {
+export function electionStep(
+  happened: Happened,
+  me: string,
+  nodes: readonly SeenNode[],
+): ProtocolStep | null {
   const { id, vote, votes } = happened.server;
   const looks = factOf(happened, 'looks');
   if (looks) {

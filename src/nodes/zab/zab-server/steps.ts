@@ -2,7 +2,7 @@
  * One event of a server in words. The phases before the broadcast are always told. Each change is a case of its own,
  * since several are open at once.
  */
-import type { Step, Wording } from '../../../kernel/index';
+import type { ProtocolStep, Wording } from '../../../kernel/index';
 import { lastZxid, zxidText } from '../../../patterns/zab/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { electionStep } from './election-steps';
@@ -22,7 +22,7 @@ const sayAboutRole: Wording<Happened> = (happened, id, nodes) => {
   return happened.server.leading ? leaderStep(happened, me) : followerStep(happened, me);
 };
 
-function followerStep(happened: Happened, me: string): Step | null {
+function followerStep(happened: Happened, me: string): ProtocolStep | null {
   const { vote, memory } = happened.server;
   const leader = `{${vote.leader}}`;
   if (factOf(happened, 'decided')) {
@@ -58,7 +58,7 @@ const LOSSES: Readonly<Record<Of<'lostFollower'>['why'], string>> = {
   closed: 'it has closed the connection',
 };
 
-function leaderStep(happened: Happened, me: string): Step | null {
+function leaderStep(happened: Happened, me: string): ProtocolStep | null {
   const { leading, deliveredZxid } = happened.server;
   if (!leading) return null;
   const [epoch, needs] = [`epoch ${leading.epoch}`, majorityOf(happened)];

@@ -11,10 +11,10 @@ import { NO_KEY, seconds, type Op } from '../../workloads/operation';
 import { clash } from './clash';
 import { fanOut } from './fan-out';
 import { lostTo, missing, overwritten, repeated } from './lost-and-repeated';
-import type { Found, Memo } from './memo';
+import type { FoundViolation, Memo } from './memo';
 import { arrowOf, crashOf, type Reason } from './reason';
 
-function reasonOf(found: Found, memo: Memo, world: SeenWorld): Reason | undefined {
+function reasonOf(found: FoundViolation, memo: Memo, world: SeenWorld): Reason | undefined {
   const { symptom, earlier, nodes } = found;
   const ids = world.nodes.flatMap(({ id, kind }) => (kind === OWN_NODE ? id : []));
   const facts = {
@@ -40,7 +40,7 @@ function answerWords({ ask, end, code, got }: Op): string {
 }
 
 /** What the clients have to do with it. */
-function clientArrows({ ops = [], symptom, expected }: Found): Arrow[] {
+function clientArrows({ ops = [], symptom, expected }: FoundViolation): Arrow[] {
   if (symptom === 'missing')
     return ops.slice(1).map(({ node, ask }) => ({ from: CLIENTS, to: node, label: labelOf(ask), since: 0 }));
   return ops.slice(0, 2).map((op, i) => ({
@@ -57,7 +57,7 @@ function clientArrows({ ops = [], symptom, expected }: Found): Arrow[] {
   }));
 }
 
-function lineOfAnswer({ ops, symptom }: Found, { nodes }: SeenWorld): number {
+function lineOfAnswer({ ops, symptom }: FoundViolation, { nodes }: SeenWorld): number {
   // These answers only report what has gone wrong elsewhere.
   const op =
     symptom === 'missing'
@@ -70,7 +70,7 @@ function lineOfAnswer({ ops, symptom }: Found, { nodes }: SeenWorld): number {
   return op && state ? handlerLine(state, op.ask.type) : 0;
 }
 
-export function explained(found: Found, memo: Memo, world: SeenWorld): Found {
+export function explained(found: FoundViolation, memo: Memo, world: SeenWorld): FoundViolation {
   const { events } = world;
   if (found.kind === 'limit')
     return found.symptom ? { ...found, ...fanOut(memo, sentBy(world.nodes), events) } : found;

@@ -9,9 +9,9 @@ import { shown } from '../../workloads/answers';
 import { workloads } from '../../workloads/by-name';
 import { causeAt, isServed, seconds, type Finding, type Known, type Op } from '../../workloads/operation';
 import { absentOf, hasFault } from './fairness';
-import type { Found, Memo } from './memo';
+import type { FoundViolation, Memo } from './memo';
 
-export function flood({ judged }: Memo, { nodes, nowUs }: SeenWorld): Found {
+export function flood({ judged }: Memo, { nodes, nowUs }: SeenWorld): FoundViolation {
   const [sent, by] = [sentBy(nodes), `by ${(nowUs / US_PER_S).toFixed(1)} s`];
   const isOfMessages = sent > MOST_EVENTS / 3;
   const says = isOfMessages
@@ -20,7 +20,11 @@ export function flood({ judged }: Memo, { nodes, nowUs }: SeenWorld): Found {
   return { kind: 'limit', says, nodes: [], line: 0, ...(isOfMessages && { symptom: 'flood' }) };
 }
 
-export function clashOfClaims({ claims }: Memo, node: SeenNode, { nowUs, events }: SeenWorld): Found | null {
+export function clashOfClaims(
+  { claims }: Memo,
+  node: SeenNode,
+  { nowUs, events }: SeenWorld,
+): FoundViolation | null {
   for (const { about, value, line } of stateOf(node, OWN_NODE)?.claims ?? []) {
     const first = claims.get(about);
     if (!first) claims.set(about, { $shared: true, node: node.id, atUs: nowUs, events, value, line });
@@ -46,7 +50,7 @@ export function clashOfClaims({ claims }: Memo, node: SeenNode, { nowUs, events 
 }
 
 /** Judges the operation that has just ended. An event ends at most one. */
-export function wrongAnswer(memo: Memo, clients: SeenNode, world: SeenWorld): Found | null {
+export function wrongAnswer(memo: Memo, clients: SeenNode, world: SeenWorld): FoundViolation | null {
   const state = stateOf(clients, OWN_CLIENTS);
   if (!state || state.durable.ops.length === memo.judged) return null;
   const ops = itemsOf(state.durable.ops);

@@ -29,7 +29,7 @@ export type Role = Shared & Readonly<{ node: string; event: number; leads: boole
 
 type Happened = Shared & { readonly node: string; readonly atUs: number; readonly events: number };
 
-export type Found = Finding & {
+export type FoundViolation = Finding & {
   kind: 'answer' | 'error' | 'limit';
   line: number;
   cause?: Cause;
@@ -38,7 +38,7 @@ export type Found = Finding & {
 };
 
 export type Memo = {
-  found: Found | null;
+  found: FoundViolation | null;
   foundAt: { event: number; atUs: number };
   isBroken: boolean;
   /** The sentence of a check that gave up. */

@@ -1,6 +1,6 @@
 /** The decisions of a circuit breaker in words, from what the algorithm has returned. */
 import { isGood } from '../../../../kernel/index';
-import type { NodeId, SeenNode, Status, Step, Wording } from '../../../../kernel/index';
+import type { NodeId, SeenNode, Status, ProtocolStep, Wording } from '../../../../kernel/index';
 import {
   viewBreaker,
   type Admission,
@@ -67,7 +67,7 @@ export const sayAdmission: Wording<Asked> = (asked, me) => {
 };
 
 /** Only the first refusal after an opening, or after the last trial call has left, is a step. */
-function refusal({ breaker, to, last }: Asked, its: string): Step {
+function refusal({ breaker, to, last }: Asked, its: string): ProtocolStep {
   if (breaker.mode === 'halfOpen')
     return {
       says: `${its} refuses other calls while it waits for the results of its trial.`,
@@ -105,7 +105,7 @@ export const sayResult: Wording<Result> = (result, me, nodes) => {
   return { ...step, says: `${call} ${step.says}` };
 };
 
-function trial({ breaker, before, change, to }: Result, nodes: readonly SeenNode[]): Step {
+function trial({ breaker, before, change, to }: Result, nodes: readonly SeenNode[]): ProtocolStep {
   const { halfOpenRule, openTimeUs } = breaker.settings;
   const view = viewBreaker(breaker);
   const needed = String(before.callsNeeded);
@@ -129,7 +129,7 @@ function trial({ breaker, before, change, to }: Result, nodes: readonly SeenNode
 }
 
 /** A result in a closed breaker. */
-function counting({ breaker, before, change, status }: Result, isFine: boolean): Step {
+function counting({ breaker, before, change, status }: Result, isFine: boolean): ProtocolStep {
   const { settings } = breaker;
   const view = viewBreaker(breaker);
   const isOpen = view.mode === 'open';
