@@ -93,7 +93,7 @@ function section({ kind, summary, labs }: Described): string[] {
 
 const INTRO = [
   '# Kinds and parameters',
-  'Each node of a [scenario](../formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as knobs. An action is given as an input: `5s do <node> <action>`. [Your own systems](../systems.md) says which kinds fit together.',
+  'Each node of a [scenario](../formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as knobs. An action is given as an input: `5s do <node> <action>`. [How parts work together](../parts.md) says which kinds fit together.',
   'These pages are made from the code. After a change to a kind, `npx vitest run src/labs/reference -u` writes them again.',
 ];
 

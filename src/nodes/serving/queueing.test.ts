@@ -1,4 +1,4 @@
-/** Compares the service and the traffic source with queueing theory. GT names the rows of `truths.md`. */
+/** Compares the service and the traffic source with queueing theory. GT names rows of `test-sources.md`. */
 import { describe, expect, it } from 'vitest';
 import { createModel, type ModelLink } from '../../kernel/model';
 import { defaultParams } from '../../kernel/params';
