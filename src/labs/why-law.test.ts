@@ -14,7 +14,9 @@ import { experimentSetup } from '../scenario/experiment';
 import { firstBreak } from '../scenario/first-break';
 import { builtIn } from '../scenario/parts';
 import { loadBeats } from './beats';
+import { labEntries } from './index';
 import { openLab, testedLabs } from './testing/open-lab';
+import { part, runSystem, systemOf } from './testing/own-system';
 
 const ENGINE_WORDS = /\b(timer|hop|invariant|input|undefined|null|NaN|timedOut|serve done)\b|[a-z][A-Z]|->/;
 
@@ -58,6 +60,9 @@ function messagesOf(session: Session, { request, captions }: Replay): { kind: st
 }
 
 const DEEDS = { crashed: 'crash', killed: 'kill', paused: 'pause', split: 'partition', told: 'do' };
+
+/** How many captions each pattern has checked. */
+const matches = new Map<string, number>();
 
 function checkClaims(session: Session, replay: Replay): void {
   const messages = messagesOf(session, replay);
@@ -127,6 +132,7 @@ function checkClaims(session: Session, replay: Replay): void {
     expect(session.playheadUs).toBe(caption.atUs);
     for (const [words, holds] of claims) {
       const found = words.exec(caption.says)?.slice(1);
+      matches.set(words.source, (matches.get(words.source) ?? 0) + Number(found !== undefined));
       if (found) expect(holds(found, caption), caption.says).toBe(true);
     }
   }
@@ -164,3 +170,16 @@ it.each(testedLabs)(
   },
   60_000,
 );
+
+it('Why? tells of a request that still waits', () => {
+  const clients = part('clients', 'traffic-source', { to: 'api', ratePerSec: 5, timeoutMs: 0 });
+  const { session } = runSystem(systemOf(clients, part('api', 'service')), 12, ['6s pause api']);
+  const replay = replayOf(session, { about: null, untilUs: session.playheadUs });
+  if (!replay) throw new Error('There is nothing to replay.');
+  expect(replay.captions.at(-1)?.says).toContain('still has no answer');
+  checkClaims(session, replay);
+});
+
+it.runIf(testedLabs.length === labEntries.length)('each pattern has checked a caption', () => {
+  expect([...matches].filter(([, count]) => count === 0).map(([words]) => words)).toEqual([]);
+});
