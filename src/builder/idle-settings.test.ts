@@ -132,6 +132,8 @@ function busyNodes(scenario: Scenario): ScenarioNode[] {
 
 const sample = fc
   .sample(drawings, { numRuns: 100, seed: 1 })
+  // Chance seldom puts a group behind a cache.
+  .concat(draw('clients cache key-value clients>cache cache>store'))
   .filter((scenario) => warningsOf(kinds, scenario).length === 0)
   .sort((a, b) => a.nodes.length - b.nodes.length);
 

@@ -61,7 +61,6 @@ export function describeIssue(issue: v.BaseIssue<unknown>, subject: string, wher
   if (issue.type === 'strict_object' && issue.expected === 'never')
     return `${where} is not a known field${place}.`;
   if (issue.type === 'strict_object' && issue.received === 'undefined') return `${where} is missing${place}.`;
-  if (issue.type === 'min_length' && issue.input === '') return `${where} ${issue.message}${place}.`;
   const message = issue.message.startsWith('Invalid')
     ? `must be ${issue.expected ?? 'something else'}`
     : issue.message;

@@ -185,6 +185,7 @@ const IDLE: Readonly<Partial<Record<string, readonly (readonly [params: string, 
     ['sheds adaptive', onlyFed],
     ['sheds shedsBlindly', onePriority],
   ],
+  autoscaler: [['retireTimeoutMs', all(whileIs('rule', 'utilisation'), whileIs('balancer', ''))]],
   database: [
     ['answerKb', noBandwidth],
     ['rowTimeMs', askedByKey],

@@ -39,7 +39,7 @@ describe('a scenario from outside', () => {
     [whole({ seed: 0.5 }), 'seed of the scenario must be a whole number; it is 0.5.'],
     [whole({ pace: NaN }), 'pace of the scenario must be a number; it is NaN.'],
     [whole({ pace: Infinity }), 'pace of the scenario must be a finite number; it is Infinity.'],
-    [whole({ nodes: [] }), 'nodes of the scenario must hold at least one node; it is 0.'],
+    [whole({ nodes: [] }), 'nodes of the scenario must hold at least one node.'],
     [whole({ nodes: {} }), 'nodes of the scenario must be a list; it is Object.'],
     [
       whole({ nodes: Array.from({ length: 201 }, () => base.nodes[0]) }),
