@@ -10,7 +10,7 @@ import { setParam } from './edits';
 import { loadsOf } from './load';
 import { setCount } from './members';
 import { PALETTE } from './palette';
-import { draw, made, SHOP } from './testing/draw';
+import { draw, made, SHOP, tuned } from './testing/draw';
 
 const shop = draw(SHOP);
 
@@ -80,6 +80,13 @@ describe('the line', () => {
       expect(check(kinds, made(fix.edit)).about).toBe('ready');
       expect(runSystem(made(fix.edit), 3).count('clients.requests.completed')).toBeGreaterThan(140);
     }
+  });
+
+  it('knows that each write of a key-value store takes three disks for 2 ms', () => {
+    const values = { 'clients.ratePerSec': 1200, 'clients.writeRatio': 1 };
+    expect(check(kinds, tuned(draw('clients key-value*6 clients>store'), values)).says).toBe(
+      '{store} would be overloaded: it gets 1,200 requests a second, and can do about 1,000.',
+    );
   });
 
   it.each([SHOP, `${SHOP} cache api>cache partner api>partner`, `${SHOP} cdn cdn>lb clients>cdn`])(

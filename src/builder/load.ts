@@ -209,6 +209,11 @@ function loadOf(kinds: Kinds, card: DrawnCard, visits: readonly Visit[]): Load {
     busy('timeMs', (hasStandby(card) ? 1 : card.count) * Number(workers)),
     busy('workMs', card.count * Number(cores)),
   ];
+  if (card.part?.id === 'key-value') {
+    // Each copy of a write takes the one disk of its server.
+    const copies = Math.min(card.count, Number(valuesOf(kinds, card.front).replicas));
+    shares.push(busy('workMs', card.count / copies));
+  }
   if (card.members[0].kind === 'replica') {
     // The primary takes all writes.
     const { readsFrom } = valuesOf(kinds, card.front);

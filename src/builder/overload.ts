@@ -106,7 +106,7 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
       }
     );
   const says = `{${name}} would be ${share < 1 ? 'nearly full' : 'overloaded'}: ${numbers}.`;
-  if (!['service', 'shard'].includes(card.members[0].kind))
+  if (!['service', 'shard', 'quorum-node'].includes(card.members[0].kind))
     return { about: 'overload', says, hint: 'A cache spares it reads. Shards share its writes.', fixes: [] };
   const count = Math.ceil((card.count * share) / CALM);
   return {

@@ -89,7 +89,7 @@ export interface Strain {
   refused: number;
   /** The mean time of a request there. */
   stayUs: number;
-  /** The mean share of its workers or cores that were in use; 0 for a kind without them. */
+  /** The mean share of its workers, cores or disks that were in use; 0 for a kind without them. */
   busy: number;
   /** The same for the first seconds. */
   busyAtFirst: number;

@@ -75,6 +75,8 @@ function checkCapacity(scenario: Scenario, report: Report): void {
   const card = resultOf(cardOf(whole, full[0]) ?? 'No full part.');
   const workers = card.count * Number(valuesOf(kinds, card.members[0]).workers);
   if (waitedFor) expect(mean(waitedFor, 'queueLength'), about).toBeGreaterThan(0.1);
+  else if (card.part?.id === 'key-value')
+    expect(mean(card, 'diskQueue') / card.count, about).toBeGreaterThan(1);
   else expect(mean(card, 'busyWorkers') / workers, about).toBeLessThan(0.95);
 }
 

@@ -25,6 +25,7 @@ class NodeGauge {
   queued = 0;
   private workers = 0;
   private cores = 0;
+  private disk = 0;
   private atFirst = 0;
   private readonly sim: Simulation;
   private readonly before: Record<string, number> = {};
@@ -33,7 +34,7 @@ class NodeGauge {
   constructor(sim: Simulation, node: SimNode) {
     this.sim = sim;
     this.node = node;
-    this.gauges = [QUEUE, 'busyWorkers', 'busyCores'].map((name) => `${node.id}.${name}`);
+    this.gauges = [QUEUE, 'busyWorkers', 'busyCores', 'diskQueue'].map((name) => `${node.id}.${name}`);
     for (const name of ['arrived', 'completed', 'failed', 'rejected', 'dropped'])
       this.before[name] = this.count(name);
   }
@@ -46,7 +47,10 @@ class NodeGauge {
   read(reads: number): void {
     const { sim, gauges } = this;
     this.open += this.node.openRequests;
-    if (valueOf(sim, gauges[0]) > 0) this.queued++;
+    // A disk does the first write of its queue, and the others wait.
+    const writes = valueOf(sim, gauges[3]);
+    if (writes > 0) this.disk++;
+    if (valueOf(sim, gauges[0]) > 0 || writes > 1) this.queued++;
     this.workers += valueOf(sim, gauges[1]);
     this.cores += valueOf(sim, gauges[2]);
     if (reads === FIRST_READS) this.atFirst = this.strain(reads).busy;
@@ -62,7 +66,7 @@ class NodeGauge {
       refused: (this.count('rejected') + this.count('dropped')) / arrived,
       // Little's law.
       stayUs: (this.open * STEP_US) / arrived,
-      busy: Math.max(used(this.workers, 'workers'), used(this.cores, 'cores')),
+      busy: Math.max(used(this.workers, 'workers'), used(this.cores, 'cores'), this.disk / reads),
       busyAtFirst: this.atFirst,
     };
   }

@@ -74,6 +74,9 @@ export function capacitiesOf(
       return [card.name, (all * allowed) / (ofOneClient.get(card.name) ?? 0)] as const;
     }
     const { reads = 0, writes = 0 } = held.get(card.name) ?? {};
+    // Each copy of a write takes the one disk of its server.
+    if (card.part?.id === 'key-value')
+      return [card.name, (all * card.count) / (writes * numberOf(card, 'replicas'))] as const;
     const hasReplicas = card.part?.id === 'replica' && card.count > 1;
     const each = hasReplicas ? Math.max(writes, reads / (card.count - 1)) : (reads + writes) / card.count;
     return [card.name, (all * (numberOf(card, 'workers') || Infinity)) / each] as const;
