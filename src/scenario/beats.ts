@@ -1,15 +1,12 @@
 /** The three beats of a lab as data: its own trouble, the cure, and what the cure costs. */
 import type { KnobValues } from './build';
+import type { Measure } from './measure';
 import type { Invitation, Lab } from './types';
 
-/** A number of a run, in a window that counts from the press. */
-export interface Figure {
+/** A measure in a window that counts from the press. `broken` names a promise, and is 1 when it breaks after the press. */
+export interface Figure extends Measure<'count' | 'max' | 'last' | 'mean' | 'p95' | 'broken'> {
   /** What is counted, as it stands behind the number: `requests failed`. */
   says: string;
-  /** A metric, or for `broken` a promise. `c*.reads` and `a.{x,y}` name several, which are added. */
-  metric: string;
-  /** `max` and `last` are of gauges. `broken` is 1 when the promise breaks after the press. */
-  stat: 'count' | 'max' | 'last' | 'mean' | 'p95' | 'broken';
   fromSec?: number;
   /** By default the window ends after eight real seconds at the lab's pace. */
   toSec?: number;
@@ -145,9 +142,6 @@ function pressed({ button, words }: Pressed): Pressed {
   return { button, words };
 }
 
-/** Stats that have a value for each stretch of time. */
-const CHARTED: readonly Figure['stat'][] = ['count', 'max', 'last', 'mean', 'p95'];
-
 /**
  * What the chart counts in a run of a beat. Null for failed requests, where the figure is no harm or has no course.
  * @param figure the figure of that run
@@ -161,7 +155,7 @@ export function countedOf(beats: Beats, id: Beat['id'], figure: Counted): Counte
   const fromSec = says === figure.says ? figure.fromSec : undefined;
   const { metric, stat, opposite } = figure;
   const counted = { says, metric, stat, fromSec, ...(isRival ? opposite && { opposite } : own) };
-  return CHARTED.includes(counted.stat) && (isCure || own?.metric !== undefined) ? counted : null;
+  return counted.stat !== 'broken' && (isCure || own?.metric !== undefined) ? counted : null;
 }
 
 function ofCure({ opening = {}, break: trouble, harm, cure, price }: CureBeats): Beat[] {

@@ -2,19 +2,19 @@
 import type { Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
 import { experimentSetup, type ExperimentSetup } from './experiment';
+import type { Measure } from './measure';
 import type { Experiment, Lab } from './types';
 import { parseInput } from './words';
 
+interface Bounds {
+  atLeast?: number;
+  atMost?: number;
+}
+
 /** A statement about a run at its playhead. */
 export type Fact =
-  /** A figure from `fromSec` on, or from the start of the run. `now` is the present value of a gauge. */
-  | {
-      metric: string;
-      stat: 'count' | 'rate' | 'mean' | 'p50' | 'p99' | 'now';
-      fromSec?: number;
-      atLeast?: number;
-      atMost?: number;
-    }
+  /** A single metric from `fromSec` on, or from the start of the run. `now` is the stat `last`. */
+  | (Measure<'count' | 'rate' | 'mean' | 'p50' | 'p99' | 'now'> & Bounds & { fromSec?: number })
   /** The node runs, and this one of its machines, or else any, is in this mode. */
   | { node: string; machine?: string; mode: string }
   | { node: string; up: boolean }
@@ -22,16 +22,13 @@ export type Fact =
   /** The author's word on an answer that no run can judge. */
   | { isRight: boolean };
 
-/** A number of a run from the start of a goal to its stop, and the bounds within which it must lie. */
-export interface Aim {
+/**
+ * A measure from the start of a goal to its stop. `failed` names a source of requests, or `*` for all, and also counts
+ * what was asked before the stop and gets no good answer. `broken` names a promise, and is 1 when it has ever broken.
+ */
+export interface Aim extends Measure<'failed' | 'count' | 'last' | 'mean' | 'p95' | 'broken'>, Bounds {
   /** What stands behind the number: `jobs lost`. For `broken`, the title of the promise. */
   says: string;
-  /** Metrics as in the figure of a beat. For `failed` a source of requests, or `*` for all. For `broken` a promise. */
-  metric: string;
-  /** `failed` also counts what was asked before the stop and gets no good answer. `broken` is 1 or 0. */
-  stat: 'failed' | 'count' | 'last' | 'mean' | 'p95' | 'broken';
-  atLeast?: number;
-  atMost?: number;
 }
 
 /** The visitor turns knobs. The run is made again with them, with the same inputs, and judged at the stop. */

@@ -1,7 +1,6 @@
 /** The display of a node on the canvas and in the inspector, with readings filled in from the metrics. */
 import { askedBetween } from '../../kernel/asked';
 import type { AnyNodeKind, Face, MachineView, Reading, Shown, Tone } from '../../kernel/contract';
-import { quantile } from '../../kernel/histogram';
 import { findingIn } from '../../kernel/invariant';
 import type { ParamValues } from '../../kernel/params';
 import type { Plain } from '../../kernel/plain';
@@ -11,7 +10,8 @@ import { isKilled } from '../../kernel/kill';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
-import { countOf, histogramOf, meanOf, placeOf, rateOf } from '../metrics/metrics-of';
+import { measure } from '../metrics/measure';
+import { placeOf } from '../metrics/metrics-of';
 
 /** The period over which the readings of a face are computed. It is long enough for steady numbers. */
 const READING_US = 2_500_000;
@@ -108,12 +108,8 @@ function tallyOf(sim: Simulation, node: SimNode, playheadUs: number): ShownFace[
   const { answered, givenUp } = askedBetween(sim.world.metrics, fromUs, playheadUs + 1, node.index);
   const due = askedBetween(sim.world.metrics, 0, Math.max(0, playheadUs - OVERDUE_US), node.index);
   // A patient client gives up a request that it has asked before this stretch.
-  const ended = FAILURES.reduce(
-    (sum, how) =>
-      sum +
-      countOf(sim.model, sim.world.metrics, `${node.id}.requests.${how}`, fromUs, playheadUs, playheadUs),
-    0,
-  );
+  const failures = FAILURES.map((how) => `${node.id}.requests.${how}`);
+  const ended = measure({ model: sim.model, sim, playheadUs }, 'count', failures, fromUs);
   return {
     answered,
     givenUp: Math.max(givenUp, Math.floor(ended)),
@@ -126,27 +122,15 @@ function readMetric(sim: Simulation, id: string, reading: Reading, playheadUs: n
 }
 
 function statOf(sim: Simulation, id: string, reading: Reading, playheadUs: number): number {
-  const { model, world } = sim;
-  const full = (metric: string): string =>
-    model.catalog.places.has(`${id}.${metric}`) ? `${id}.${metric}` : metric;
-  const name = full(reading.metric);
+  const { model } = sim;
+  const { metric, stat, over = '' } = reading;
+  const full = (name: string): string => (model.catalog.places.has(`${id}.${name}`) ? `${id}.${name}` : name);
   const fromUs = Math.max(0, playheadUs - READING_US);
-  const { metrics } = world;
-  switch (reading.stat) {
-    case 'rate':
-      return rateOf(model, metrics, name, fromUs, playheadUs, playheadUs);
-    case 'mean':
-      if (isUnknown(sim, name)) return NaN;
-      return meanOf(model, metrics, name, fromUs, playheadUs, playheadUs);
-    case 'p99':
-      return quantile(histogramOf(model, metrics, name, fromUs, playheadUs), 0.99);
-    case 'ratio': {
-      const base = countOf(model, metrics, full(reading.over ?? ''), fromUs, playheadUs, playheadUs);
-      return base > 0 ? countOf(model, metrics, name, fromUs, playheadUs, playheadUs) / base : NaN;
-    }
-    case 'last':
-      return metrics.gauges[placeOf(model, name).index];
-  }
+  const read = (name: string): number =>
+    measure({ model, sim, playheadUs }, stat === 'ratio' ? 'count' : stat, [full(name)], fromUs);
+  if (stat !== 'ratio') return stat === 'mean' && isUnknown(sim, full(metric)) ? NaN : read(metric);
+  const base = read(over);
+  return base > 0 ? read(metric) / base : NaN;
 }
 
 function isUnknown({ model, world }: Simulation, name: string): boolean {

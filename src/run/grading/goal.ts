@@ -126,11 +126,11 @@ function rounded(figure: number): number {
   return Math.abs(figure) >= 100 ? Math.round(figure) : Number(figure.toPrecision(3));
 }
 
-function beginAim(session: Session, { says, metric, stat }: Aim): () => number {
+function beginAim(session: Session, { metric, stat }: Aim): () => number {
   if (stat === 'broken') return () => Number(!viewOf(session).held(metric));
-  if (stat !== 'failed') return beginFigure(session, { says, metric, stat });
+  if (stat !== 'failed') return beginFigure(session, { metric, stat });
   const failures = metric === '*' ? 'errorsPerSec' : `${metric}.requests.{failed,rejected,timedOut,dropped}`;
-  return beginFigure(session, { says, metric: failures, stat: 'count' });
+  return beginFigure(session, { metric: failures, stat: 'count' });
 }
 
 /** Follows the requests that are under way: how many still are, and how many have no good answer. */

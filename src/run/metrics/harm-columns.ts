@@ -1,17 +1,15 @@
 /** What the story chart counts downwards, in its columns. No harm stands left of the fault that caused it. */
 import { askedBetween } from '../../kernel/asked';
-import { quantile } from '../../kernel/histogram';
 import type { Metrics } from '../../kernel/metrics';
-import { windowsBetween } from '../../kernel/readings';
 import { Simulation } from '../../kernel/simulation';
-import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import { copyWorld } from '../../kernel/world';
 import type { Counted } from '../../scenario/beats';
 import type { AskedColumns } from './asked-columns';
 import { checkpointAtTime } from '../history/checkpoints';
 import type { Branch } from '../history/log';
-import { countOf, histogramOf, meanOf, metricsOf, placeOf } from './metrics-of';
+import { measure } from './measure';
+import { countOf, metricsOf } from './metrics-of';
 import type { Session } from '../session';
 
 export interface HarmAsk {
@@ -95,29 +93,9 @@ function sum(values: readonly number[]): number {
 
 type Reader = (fromUs: number, toUs: number) => number;
 
-function readerOf({ model, sim, playheadUs }: Session, { metric, stat }: Counted): Reader {
-  const { metrics } = sim.world;
-  const names = metricsOf(model, metric);
-  const each =
-    (read: (name: string, fromUs: number, toUs: number) => number, parts = 1): Reader =>
-    (fromUs, toUs) =>
-      sum(names.map((name) => read(name, fromUs, toUs))) / parts;
-  if (stat === 'count') return each((name, from, to) => countOf(model, metrics, name, from, to, playheadUs));
-  if (stat === 'mean')
-    return each((name, from, to) => meanOf(model, metrics, name, from, to, playheadUs), names.length);
-  if (stat === 'p95')
-    return each(
-      (name, from, to) => quantile(histogramOf(model, metrics, name, from, to), 0.95),
-      names.length,
-    );
-  const indices = names.map((name) => placeOf(model, name).index);
-  return (fromUs, toUs) => {
-    const levels = windowsBetween(metrics, fromUs, toUs, playheadUs).map(({ ends }) =>
-      sum(indices.map((index) => valueAt(ends, index))),
-    );
-    if (toUs >= playheadUs) levels.push(sum(indices.map((index) => metrics.gauges[index])));
-    return stat === 'max' ? Math.max(0, ...levels.filter((level) => level > 0)) : (levels.at(-1) ?? NaN);
-  };
+function readerOf(session: Session, { metric, stat }: Counted): Reader {
+  const names = metricsOf(session.model, metric);
+  return (fromUs, toUs) => (stat === 'broken' ? NaN : measure(session, stat, names, fromUs, toUs));
 }
 
 /** Further from a time than this, no count is in the same window as that time. */

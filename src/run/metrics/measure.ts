@@ -1,0 +1,36 @@
+/** Reads a measure from a run. */
+import { addHistogram, createHistogram, quantile } from '../../kernel/histogram';
+import { windowsBetween } from '../../kernel/readings';
+import { valueAt } from '../../kernel/sparse';
+import type { Stat } from '../../scenario/measure';
+import type { Session } from '../session';
+import { countOf, histogramOf, meanOf, placeOf, rateOf } from './metrics-of';
+
+/** One number of some metrics between two times. @throws Error when the run lacks one of them */
+export function measure(
+  { model, sim, playheadUs }: Pick<Session, 'model' | 'sim' | 'playheadUs'>,
+  stat: Stat,
+  names: readonly string[],
+  fromUs = 0,
+  toUs = playheadUs,
+): number {
+  const { metrics } = sim.world;
+  const sum = (of: (name: string) => number): number => names.reduce((all, name) => all + of(name), 0);
+  if (stat === 'count' || stat === 'rate' || stat === 'mean') {
+    const read = { count: countOf, rate: rateOf, mean: meanOf }[stat];
+    const total = sum((name) => read(model, metrics, name, fromUs, toUs, playheadUs));
+    return stat === 'mean' ? total / names.length : total;
+  }
+  if (stat === 'last' || stat === 'max') {
+    const now = sum((name) => metrics.gauges[placeOf(model, name).index]);
+    if (stat === 'last' && toUs >= playheadUs) return now;
+    const levels = windowsBetween(metrics, fromUs, toUs, playheadUs).map(({ ends }) =>
+      sum((name) => valueAt(ends, placeOf(model, name).index)),
+    );
+    if (toUs >= playheadUs) levels.push(now);
+    return stat === 'max' ? Math.max(0, ...levels.filter((level) => level > 0)) : (levels.at(-1) ?? NaN);
+  }
+  const samples = createHistogram();
+  for (const name of names) addHistogram(samples, histogramOf(model, metrics, name, fromUs, toUs));
+  return quantile(samples, { p50: 0.5, p95: 0.95, p99: 0.99 }[stat]);
+}
