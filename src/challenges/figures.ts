@@ -1,14 +1,16 @@
 /** Reads the figure of a target from a finished run. */
-import type { Model, ModelNode } from '../kernel/model';
+import type { ModelNode } from '../kernel/model';
+import { US_PER_S } from '../kernel/time';
 import type { Traced } from '../run/history/past';
+import { measure } from '../run/metrics/measure';
 import { hasMetric } from '../run/metrics/metrics-of';
+import type { Session } from '../run/session';
 import type { RunView } from '../scenario/types';
 import type { Handled } from './handled';
 import { STORES } from './rules';
 import { WARM_UP_SEC, type Target } from './types';
 
-export interface Finished {
-  model: Model;
+export interface Finished extends Pick<Session, 'model' | 'sim' | 'playheadUs'> {
   view: RunView;
   /** To play the run again. */
   traced: () => Traced;
@@ -33,9 +35,8 @@ export const sourcesOf = ({ model }: Finished, at: string | undefined): ModelNod
 
 /** Null where there is nothing to measure. */
 export function valueOf(run: Finished, target: Target, span: Span): number | null {
-  const { view, handled } = run;
   const { of, at, metric = '', over } = target;
-  const followed = handled?.percent(target, span) ?? null;
+  const followed = run.handled?.percent(target, span) ?? null;
   if (followed !== null) return followed;
   const count = (name: string): number => countIn(run, name, span);
   const sources = sourcesOf(run, at);
@@ -44,7 +45,7 @@ export function valueOf(run: Finished, target: Target, span: Span): number | nul
   if (of === 'stale') return percent(count('staleReads'), count('reads'));
   if (of === 'p95') {
     const names = at ? sources.map(({ id }) => `${id}.responseTimeMs`) : ['responseTimeMs'];
-    const ms = Math.max(...names.map((name) => view.quantile(name, 0.95, ...span)));
+    const ms = measure(run, of, names, span[0] * US_PER_S, Math.min(run.playheadUs, span[1] * US_PER_S));
     return Number.isFinite(ms) ? ms : null;
   }
   const ended = ENDS.reduce((all, end) => all + sum(`requests.${end}`), 0);

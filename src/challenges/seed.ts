@@ -75,7 +75,8 @@ function* tryRun(
       marks: [],
       kept: [takeCheckpoint(begin().world)],
     });
-    const done = { model, traced, handled, view: viewOf({ model, sim, playheadUs: untilSec * US_PER_S }) };
+    const ended = { model, sim, playheadUs: untilSec * US_PER_S };
+    const done = { ...ended, traced, handled, view: viewOf(ended) };
     const figures = targets.flatMap((one, target): Figure[] => {
       if ((one.trial ?? run.trial) !== run.trial) return [];
       const span = spanOf(done, one);
