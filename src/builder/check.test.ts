@@ -82,6 +82,23 @@ describe('the line', () => {
     }
   });
 
+  it.each([
+    ['push', 'news>push', '{push} would fall behind: it gets 60 requests a second, and can do about 40.'],
+    [
+      'worker',
+      'news>worker',
+      '{worker} would be overloaded: it gets 60 requests a second, and can do about 40.',
+    ],
+  ])('helps a slow %s to keep up with its topic', (name, link, says) => {
+    const slow = tuned(draw(`clients topic ${name} clients>news ${link}`), {
+      [`${name}.serviceTimeMs`]: 200,
+    });
+    const { scenario, said } = doneForMe(slow);
+    expect(said[0]).toBe(says);
+    expect(runSystem(slow, 10).mean('news.waiting', 8)).toBeGreaterThan(100);
+    expect(runSystem(scenario, 10).mean('news.waiting', 8)).toBeLessThan(20);
+  });
+
   it('knows that each write of a key-value store takes three disks for 2 ms', () => {
     const values = { 'clients.ratePerSec': 1200, 'clients.writeRatio': 1 };
     expect(check(kinds, tuned(draw('clients key-value*6 clients>store'), values)).says).toBe(

@@ -3,6 +3,7 @@ import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, cardsOf, changed } from './cards';
 import { setParam } from './edits';
 import { forMe, type Finding, type Rule } from './finding';
+import { repeatedTopic } from './growth';
 import { valuesOf, withParams, type Kinds } from './kinds';
 import { drawnLinks, reached } from './links';
 import { loadsOf, type Load } from './load';
@@ -52,6 +53,31 @@ const tightLimit: Rule = (kinds, scenario) => {
     hint: `All messages of {${topic.name}} count as one client. A limit of ${limit.toLocaleString('en')} would leave room.`,
     fixes: forMe(edit),
   };
+};
+
+/** A topic keeps only so many workers of a server busy as it has messages in flight. */
+const narrowWindow: Rule = (kinds, scenario) => {
+  for (const load of loadsOf(kinds, scenario)) {
+    const feeds = drawnLinks(kinds, scenario).filter(
+      ({ to, type }) => to === load.name && type !== 'members',
+    );
+    const [card, topic] = [load.name, feeds.length === 1 ? feeds[0].from : ''].map((one) =>
+      cardOf(scenario, one),
+    );
+    if (!card || topic?.front.kind !== 'broker') continue;
+    const [workers, size] = [valuesOf(kinds, card.front).workers, valuesOf(kinds, topic.front).window].map(
+      Number,
+    );
+    const share = (load.share * workers) / size;
+    if (size < workers && share >= BUSY)
+      return {
+        about: 'overload',
+        says: `{${card.name}} ${share < 1 ? 'may' : 'would'} fall behind: ${numbersOf({ ...load, share })}.`,
+        hint: `{${topic.name}} sends a server only ${size} messages at a time. With ${workers}, all its workers get one.`,
+        fixes: forMe(setParam(kinds, scenario, topic.name, 'window', workers)),
+      };
+  }
+  return undefined;
 };
 
 const fullestOf = (kinds: Kinds, scenario: Scenario): Load | undefined =>
@@ -108,6 +134,14 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
   const says = `{${name}} would be ${share < 1 ? 'nearly full' : 'overloaded'}: ${numbers}.`;
   if (!['service', 'shard', 'quorum-node'].includes(card.members[0].kind))
     return { about: 'overload', says, hint: 'A cache spares it reads. Shards share its writes.', fixes: [] };
+  const topic = repeatedTopic(kinds, scenario, card);
+  if (topic !== undefined && card.count > 1)
+    return {
+      about: 'overload',
+      says,
+      hint: `Each of its servers gets every message of {${topic}}. Let them share the topic.`,
+      fixes: forMe(setParam(kinds, scenario, name, 'sharesTopics', true)),
+    };
   const count = Math.ceil((card.count * share) / CALM);
   return {
     about: 'overload',
@@ -118,4 +152,4 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
 }
 
 export const loadFinding = (kinds: Kinds, scenario: Scenario): Finding =>
-  tightLimit(kinds, scenario) ?? fullest(kinds, scenario);
+  tightLimit(kinds, scenario) ?? narrowWindow(kinds, scenario) ?? fullest(kinds, scenario);

@@ -3,6 +3,7 @@ import { add } from './add';
 import { cardOf, cardsOf, type DrawnCard } from './cards';
 import { connect, disconnect } from './connect';
 import { convert, setParam } from './edits';
+import { repeatedTopic } from './growth';
 import { valuesOf, type Kinds } from './kinds';
 import { callFacts, setCall } from './link-settings';
 import { drawnLinks, type DrawnLink } from './links';
@@ -147,10 +148,7 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
     return isLost ? replicas : [...shards, ...replicas];
   }
   // Each subscriber of a topic gets all its messages, so another one only repeats the work.
-  const isSubscriber = links.some(
-    ({ from, reversed }) => reversed && cardOf(scenario, from)?.front.kind === 'broker',
-  );
-  if (isSubscriber && valuesAt(one, name).sharesTopics !== true) {
+  if (repeatedTopic(kinds, scenario, card) !== undefined) {
     const workers = Math.ceil((Number(valuesAt(one, name).workers) * (needs ?? 0)) / CALM);
     const says = `Let ${name} work on ${workers} messages at a time`;
     const group = {
@@ -255,7 +253,15 @@ function routing({ kinds, card: { name, part, count }, p99Ms }: Case): Idea[] {
   const ms = roundMs(p99Ms / 2);
   const says = `Wait ${ms} ms for a copy of ${name}, and then ask another`;
   const why = 'A read gets to a healthy copy while its caller still waits.';
-  return [{ says, why, means: 'a shorter timeout', steps: [set(kinds, name, 'timeoutMs', ms)] }];
+  return [
+    { says, why, means: 'a shorter timeout', steps: [set(kinds, name, 'timeoutMs', ms)] },
+    {
+      says: `Read from the primary of ${name} too`,
+      why: 'Each copy gets a smaller part of the reads.',
+      means: 'reads from all copies',
+      steps: [set(kinds, name, 'readsFrom', 'any')],
+    },
+  ];
 }
 
 /** All services that call the card get the same settings. */
