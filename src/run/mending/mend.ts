@@ -1,6 +1,7 @@
 /** *Mend it for me*: tries edits against the failures of a report, and keeps those that help. It simulates nothing itself. */
 import { cardOf } from '../../builder/cards';
 import { costOf } from '../../builder/cost';
+import { growthWords } from '../../builder/growth';
 import type { Kinds } from '../../builder/kinds';
 import { breachOf, type Limits } from '../../builder/limits';
 import { candidatesFor, type Candidate } from '../../builder/remedies';
@@ -138,7 +139,7 @@ async function mendOne(bench: Bench, target: Target, known: readonly Mend[]): Pr
 
 /** Runs a candidate with all seeds, against the failure and against the calm. Null when it does not hold up. */
 async function proven(
-  { scenario, report, tries }: Bench,
+  { kinds, scenario, report, tries }: Bench,
   { part, title, fault }: Target,
   candidate: Candidate,
   before: Range,
@@ -151,10 +152,13 @@ async function proven(
   if (harmsCalm || after[1] >= before[0] || !helps(mean(before), mean(after))) return null;
   const euros = costOf(changed, scenario.prices) - costOf(scenario, scenario.prices);
   const also = alsoOf(runs[nth]);
+  const worse = await worseRows(tries, report, [scenario, changed], title);
+  const causes = worse.length > 0 ? growthWords(kinds, changed) : [];
   const costs = [
     moneyWords(euros),
     ...calmPrice(calms),
-    ...(await worseRows(tries, report, [scenario, changed], title)),
+    ...worse,
+    ...causes.filter((words) => !report.growth.includes(words)),
     candidate.catch ?? [],
     also === null ? [] : `In the failure, ${also}.`,
   ];
@@ -169,6 +173,7 @@ async function proven(
     after,
     costs: costs.flat().join(' '),
     euros,
+    harmsElsewhere: worse.length > 0,
     run,
     scenario: changed,
   };

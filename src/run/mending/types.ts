@@ -16,6 +16,8 @@ export interface Mend {
   after: Range;
   /** Its whole price, in sentences: money, time, harm without a failure, and the rows that get worse. */
   costs: string;
+  /** Another row gets worse, or the crash of a new part does harm. */
+  harmsElsewhere: boolean;
   /** What it adds to the cost of a month. */
   euros: number;
   /** The changed system with the worst seed of the row. */

@@ -27,6 +27,7 @@ export interface Part {
   unit: string;
   /** Its primary and its other copies do different work, so each is hit. */
   hasPrimary: boolean;
+  hasStandby?: boolean;
   /** The parts that it calls, and those behind them. */
   calls: string[];
   canSlow: boolean;

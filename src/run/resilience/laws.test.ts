@@ -6,7 +6,7 @@ import { usedCards } from '../../builder/check';
 import { costOf } from '../../builder/cost';
 import { valuesOf } from '../../builder/kinds';
 import { setCount } from '../../builder/members';
-import { made } from '../../builder/testing/draw';
+import { draw, made, SHOP } from '../../builder/testing/draw';
 import { drawings, pick, sketch } from '../../builder/testing/random';
 import { askedBetween } from '../../kernel/asked';
 import { runSystem } from '../../labs/testing/own-system';
@@ -44,7 +44,7 @@ function mendsOf(scenario: Scenario, report: Report): Promise<Mending> {
 
 /** Plays the run of a number again, and reads its metrics. */
 function replay(scenario: Scenario, { seed, inputs, fromUs, toUs }: Sample) {
-  const [from, to] = [Math.ceil(fromUs / 1e6), Math.floor(toUs / 1e6)];
+  const [from, to] = [Math.ceil(fromUs / 1e6), Math.ceil(toUs / 1e6)];
   const run = runSystem({ ...scenario, seed }, to, inputs);
   const sum = ({ members }: DrawnCard, read: (id: string) => number): number =>
     members.reduce((all, { id }) => all + (read(id) || 0), 0);
@@ -81,15 +81,17 @@ function checkCapacity(scenario: Scenario, report: Report): void {
 }
 
 /** Ranges of three seeds often part by chance, so a row is worse by what the report itself calls harm. */
-function worseIn(after: Report, before: Report): string[] {
-  const rows = after.failures.flatMap(({ part, fault, sparesLeader, title, harmed }) => {
+function worseIn(after: Report, before: Report): { says: string; inputs: string[] }[] {
+  const rows = after.failures.flatMap(({ part, fault, sparesLeader, title, harmed, run }) => {
     const old = before.failures.find(
       (one) => one.part === part && one.fault === fault && one.sparesLeader === sparesLeader,
     );
-    return old && harmed[0] > old.harmed[1] + TOO_MUCH ? `${title}: ${old.harmed[1]} → ${harmed[0]}` : [];
+    return old && harmed[0] > old.harmed[1] + TOO_MUCH
+      ? { says: `${title}: ${old.harmed[1]} → ${harmed[0]}`, inputs: run.inputs }
+      : [];
   });
   const [was, is] = [before.load?.perSec[0] ?? 0, after.load?.tips ? after.load.perSec[1] : Infinity];
-  return is < was * (1 - STEP) ? [...rows, `tipping load: ${was} → ${is}`] : rows;
+  return is < was * (1 - STEP) ? [...rows, { says: `tipping load: ${was} → ${is}`, inputs: [] }] : rows;
 }
 
 async function checkGrowth(scenario: Scenario, report: Report, nth: number): Promise<void> {
@@ -101,12 +103,16 @@ async function checkGrowth(scenario: Scenario, report: Report, nth: number): Pro
   const worse = worseIn(after, report);
   if (worse.length === 0) return;
   seen.growthExcuses++;
-  const excuse = after.growth.find((words) => words.includes(` of ${name} `));
-  expect(excuse, `One more of ${name}: ${worse.join('; ')}`).toBeDefined();
+  const excuse = after.growth.find((words) => new RegExp(` of ${name}[ ,]`).test(words));
+  expect(excuse, `One more of ${name}: ${worse.map(({ says }) => says).join('; ')}`).toBeDefined();
   // The excuse shows in the metrics: the parts that it names get more requests.
-  const names = excuse?.split('work for ')[1].split(/, | and |\./) ?? [];
+  const names = excuse?.split('work for ')[1].split(/ and |\./) ?? [];
   const [was, is] = [scenario, grown].map((one) => {
-    const run = runSystem(one, 20);
+    const run = runSystem(
+      one,
+      30,
+      worse[0].inputs.filter((input) => cardOf(scenario, input.split(' ')[2])),
+    );
     const members = names.flatMap((other) => cardOf(one, other)?.members ?? []);
     return members.reduce((sum, { id }) => sum + run.count(`${id}.requests.arrived`), 0);
   });
@@ -161,4 +167,11 @@ it('four fifths of the drawings need no excuse, and most get a mend', () => {
   expect(seen.capacityExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.growthExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.mends).toBeGreaterThan(numRuns / 2);
+});
+
+it('says why a second balancer makes the crash of a queue worse', { timeout }, async () => {
+  const shop = draw(`${SHOP} queue worker api>jobs jobs>worker`);
+  const excuses = seen.growthExcuses;
+  await checkGrowth(shop, await reportOf(shop), 0);
+  expect(seen.growthExcuses).toBe(excuses + 1);
 });

@@ -37,7 +37,7 @@ export function amounts(range: Range): string {
 export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?: Range): string {
   const { name, isZone, members, unit, hasPrimary } = part;
   if (isZone) return `zone ${name} goes down`;
-  const leader = hasPrimary ? 'the primary' : 'the leader';
+  const leader = hasPrimary || part.hasStandby ? 'the primary' : 'the leader';
   const member = isLeader ? leader : hasPrimary ? 'a replica' : `1 of ${members} ${unit}`;
   const who = members === 1 ? name : name === unit && !isLeader ? member : `${member} of ${name}`;
   if (fault.action === 'slow') return `${who} is ${factors ? amounts(factors) : fault.factor} times slower`;
@@ -48,6 +48,11 @@ export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?
 export function calmWords({ calm }: Report): string | null {
   if (calm.harmed[1] < TOO_MUCH / 2) return null;
   return `Even without a failure, ${percents(calm.harmed)} of requests are harmed. The numbers include them.`;
+}
+
+export function harmWords({ limitMs, failures: [{ run }] }: Report): string {
+  const sec = Math.round((run.toUs - run.fromUs) / US_PER_S);
+  return `Harmed: failed, or slower than ${limitMs} ms, in the ${sec} s after the failure. After a silent crash, the workers of each caller wait for their timeout.`;
 }
 
 /** What a failure does besides its number; may be empty. */

@@ -1,5 +1,5 @@
 /** One calm run: which parts there are, which requests reach them, and how much work a run is. */
-import { cardOf } from '../../builder/cards';
+import { cardOf, hasStandby } from '../../builder/cards';
 import { growthWords } from '../../builder/growth';
 import { drawnLinks, isCall, reached } from '../../builder/links';
 import { unaffectedBy } from '../../kernel/contract';
@@ -126,6 +126,7 @@ function partsOf(ground: Ground, visits: readonly Visits[], sorts: readonly stri
       members: members.length,
       unit: card?.part ? (card.part.unit?.[1] ?? 'servers') : 'nodes',
       hasPrimary: members.length > 1 && card?.part?.id === 'replica',
+      hasStandby: card && hasStandby(card),
       calls: card ? [...reached(calls, [card.name])].slice(1) : [],
       canSlow: groups.has(name) && !Object.hasOwn(unaffectedBy(kind, params), 'slow'),
       notNeededBy: seen.some((one) => one.sorts.size > 0) ? others : [],

@@ -79,6 +79,7 @@ function lessLoad({ model }: Ground, factor: number): Input[] {
 
 function leads(sim: Simulation, node: SimNode): boolean {
   const kind = sim.kindOf(node);
+  if (node.up && node.leadsSinceUs >= 0) return true;
   if (!node.up || !kind.tells?.leads) return false;
   if (node.mode !== '') return node.mode === kind.tells.leads.mode;
   const { nodes, nowUs } = sim.world;

@@ -82,7 +82,7 @@ function MendRow({ subject, report, mend }: Props & { mend: Mend }) {
           </span>
         </p>
         <p>{why}</p>
-        <small>{costs}</small>
+        <small data-warns={mend.harmsElsewhere}>{costs}</small>
       </div>
       <Button
         size="small"

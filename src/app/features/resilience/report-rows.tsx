@@ -4,6 +4,7 @@ import type { Range, Report, Sample } from '../../../run/resilience/findings';
 import {
   calmWords,
   failureNote,
+  harmWords,
   loadRows,
   percents,
   rateWords,
@@ -39,6 +40,7 @@ export function ReportRows({
         <h3 className={styles.heading}>
           Worst single failures <span>requests harmed</span>
         </h3>
+        <p className={styles.rest}>{harmWords(report)}</p>
         {(isWhole ? failures : worst).map((one) => (
           <Row
             key={one.title}

@@ -76,7 +76,7 @@ export function Summary() {
         ))}
         <p>
           {loads.length > 0
-            ? 'Estimated, with warm caches and no rate limits. A run measures it.'
+            ? 'Estimated, with warm caches. A run measures it.'
             : 'Estimated once requests reach a service or a database.'}
         </p>
       </section>
