@@ -1,6 +1,6 @@
 /** Computes the position of fault bands in a chart, and which of their labels have enough space. */
 import type { Clip } from '../../../protocol/messages';
-import { isMoment } from '../time-axis/range';
+import { isMoment } from '../slider/range';
 import type { Range } from './ranges';
 
 /** A band in pixels of the plot, from its left edge. */

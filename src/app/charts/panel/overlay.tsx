@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { thinMarks } from '../time-axis/range';
+import { thinMarks } from '../slider/range';
 import { layoutBands } from './bands';
 import styles from './charts.module.css';
 import { bandPath } from './path';

@@ -1,6 +1,6 @@
 /** The faults that the chart shows. */
 import type { Clip } from '../../../protocol/messages';
-import { isMoment } from '../time-axis/range';
+import { isMoment } from '../slider/range';
 
 /** The clips that get a band: without those that only ended another one, as its own end shows it. */
 export function bandsFor(clips: readonly Clip[]): readonly Clip[] {

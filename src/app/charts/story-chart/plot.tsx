@@ -4,7 +4,7 @@ import { pixelRatioOf } from '../../../ui/fit-canvas';
 import { formatSince } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { useTimeSlider } from '../time-axis/time-slider';
+import { useTimeSlider } from '../slider/time-slider';
 import { pixelOf } from './axis';
 import { paint, readInk, type Ink } from './paint';
 import type { Picture } from './picture';

@@ -2,8 +2,8 @@ import type { ComponentType, PointerEvent } from 'react';
 import { cssPercent } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { thinMarks } from '../time-axis/range';
-import { timelineRange } from '../time-axis/timeline-range';
+import { thinMarks } from '../slider/range';
+import { timelineRange } from '../slider/timeline-range';
 import type { Axis } from './axis';
 import styles from './story-chart.module.css';
 

@@ -6,7 +6,7 @@ import { cssPercent, formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import styles from './branches.module.css';
-import { LINES_SHOWN } from '../../charts/time-axis/timeline-range';
+import { LINES_SHOWN } from '../../charts/slider/timeline-range';
 
 /**
  * Shows the other branches as thin lines. Each line begins where the branch diverges from the current one, and shows

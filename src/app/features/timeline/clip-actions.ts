@@ -6,7 +6,7 @@ import { controller } from '../../state/run/controller';
 import { changeLog } from '../../state/run/log-changes';
 import { notify, useLab } from '../../state/run/store';
 import { movedSpan, type ClipPart, type Span } from './clip-times';
-import { timelineRange } from '../../charts/time-axis/timeline-range';
+import { timelineRange } from '../../charts/slider/timeline-range';
 
 /** The copied clip. */
 const useClipboard = create<{ id: string | null; words: string }>(() => ({ id: null, words: '' }));

@@ -6,7 +6,7 @@ import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { CLIP_KEYS, onClipKey } from './clip-keys';
 import { openClipMenu } from './clip-menu-store';
 import styles from './clips.module.css';
-import { isMoment } from '../../charts/time-axis/range';
+import { isMoment } from '../../charts/slider/range';
 import { useClipDrag } from './use-clip-drag';
 
 /** The positions of clips in one row. If more than four clips overlap in time, some cover others. */

@@ -4,7 +4,7 @@ import { clipsOf, mutedClipsOf } from '../../../run/history/log';
 import { parseInput } from '../../../scenario/words';
 import type { Clip } from '../../../protocol/messages';
 import { movedSpan, type ClipPart } from './clip-times';
-import { isMoment } from '../../charts/time-axis/range';
+import { isMoment } from '../../charts/slider/range';
 
 const SECOND_US = 1_000_000;
 const RANGE_US = 20 * SECOND_US;

@@ -3,8 +3,8 @@ import type { Mark } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { cssPercent, formatMoment, formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
-import { thinMarks } from '../../charts/time-axis/range';
-import { useTimeSlider } from '../../charts/time-axis/time-slider';
+import { thinMarks } from '../../charts/slider/range';
+import { useTimeSlider } from '../../charts/slider/time-slider';
 import styles from './timeline.module.css';
 
 /** The time axis with marks for important events. A click goes to a time, and dragging moves the playhead. */

@@ -10,10 +10,10 @@ import branches from './branches.module.css';
 import { pasteClip } from './clip-actions';
 import { ClipBar } from './clip-bar';
 import { ClipMenu } from './clip-menu';
-import { rowsOf } from '../../charts/time-axis/range';
+import { rowsOf } from '../../charts/slider/range';
 import { Scrubber } from './scrubber';
 import styles from './timeline.module.css';
-import { linesShown, timelineRange } from '../../charts/time-axis/timeline-range';
+import { linesShown, timelineRange } from '../../charts/slider/timeline-range';
 import { useTimelineClips } from './use-timeline-clips';
 
 /**
