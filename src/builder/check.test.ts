@@ -99,6 +99,11 @@ describe('the line', () => {
     expect(runSystem(scenario, 10).mean('news.waiting', 8)).toBeLessThan(20);
   });
 
+  it('counts the trip behind a router: 4 workers ÷ (30 + 2 + 2 + 30 ms)', () => {
+    const [{ perSec, share }] = loadsOf(kinds, draw('clients service shard clients>api api>db'));
+    expect(perSec / share).toBeCloseTo(62.5);
+  });
+
   it('knows that each write of a key-value store takes three disks for 2 ms', () => {
     const values = { 'clients.ratePerSec': 1200, 'clients.writeRatio': 1 };
     expect(check(kinds, tuned(draw('clients key-value*6 clients>store'), values)).says).toBe(

@@ -138,6 +138,15 @@ function waysOf(walk: Walk, card: DrawnCard, isWrite: boolean, operation: string
   }));
 }
 
+/** There and back. A router, or the server that asks a quorum, makes one more trip inside its card. */
+function tripMs({ kinds, scenario }: Walk, from: DrawnCard, to: DrawnCard): number {
+  const starts = to.nodes.length > to.members.length || to.part?.id === 'key-value' ? [from, to] : [from];
+  return starts.reduce(
+    (ms, { name }) => ms + 2 * (wireOf(kinds, scenario, name, to.name)?.latencyMs ?? 0),
+    0,
+  );
+}
+
 function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string): Visit {
   const isWrite = operation === 'write' || (writes && operation !== 'read');
   const key = `${card.name} ${String(isWrite)} ${operation}`;
@@ -153,8 +162,7 @@ function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string
     if (!to) return 0;
     const next = visitOf(walk, to, isWrite, call.operation ?? operation);
     visit.next.push({ visit: next, share: share * ofWay });
-    const travelMs =
-      meanMs(call.travelMs) + 2 * (wireOf(walk.kinds, walk.scenario, card.name, to.name)?.latencyMs ?? 0);
+    const travelMs = meanMs(call.travelMs) + tripMs(walk, card, to);
     return call.waits === false ? 0 : share * (next.timeMs + travelMs);
   };
   for (const { share, steps } of weighed(waysOf(walk, card, isWrite, operation))) {
