@@ -5,10 +5,10 @@ import { readKnobs } from '../library/knobs';
 import { lacksIn } from '../library/notes';
 import { readSeed, readWorkers } from '../library/options';
 import { knobsOf, nameOf } from '../library/plan';
-import { breakInThreads } from '../library/threads';
+import { inThreads } from '../library/threads';
 import { UsageError } from '../library/usage-error';
 import type { Sample } from '../run/resilience/findings';
-import type { BreakingPlan } from '../run/resilience/jobs';
+import { sharedAmong, type BreakingPlan } from '../run/resilience/jobs';
 import { LIMIT_MS, makeReport } from '../run/resilience/report';
 import { reportText } from '../run/resilience/report-text';
 import { currentBranch } from '../run/history/log';
@@ -42,7 +42,8 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   lacksIn(host.catalogue, found, { knobs, axes: [], inputs: [] }).forEach(host.note);
   await loadParts(MEND_KINDS, []);
   const isJson = options.json === true;
-  await breakInThreads(host, plan, readWorkers(options.workers), async (ask) => {
+  await inThreads(host, 'report', plan, readWorkers(options.workers), async (threads) => {
+    const ask = sharedAmong(threads);
     const report = await makeReport(plan, ask, { limitMs });
     if (typeof report === 'string') {
       process.exitCode = 1;

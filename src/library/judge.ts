@@ -4,7 +4,7 @@ import { SPARED_SEEDS, type Challenge, type ChallengeVerdict } from '../challeng
 import { Jury } from '../challenges/verdict';
 import type { Scenario } from '../scenario/types';
 import type { Host } from './host';
-import { tryInThreads } from './threads';
+import { inThreads } from './threads';
 
 /** The catalogue of the host must have the kinds of the design. */
 export async function judgeDesign(
@@ -20,6 +20,9 @@ export async function judgeDesign(
     [1, SPARED_SEEDS + 1],
     [threads, Infinity],
   ])
-    if (!jury.isOver) await tryInThreads(host, plan, count, (ask) => jury.work(ask, undefined, upTo));
+    if (!jury.isOver)
+      await inThreads(host, 'trySeed', plan, count, (all) =>
+        Promise.all(all.map((thread) => jury.work(thread, undefined, upTo))),
+      );
   return jury.verdict();
 }

@@ -1,6 +1,6 @@
 /** `search`: looks for an outcome in many runs, and reduces the faults of the first run with it. */
 import { Searcher, type Hit, type SearchPlan } from '../run/search/search';
-import { shardOf } from '../run/search/seeds';
+import { SeedBook, shardOf } from '../run/search/seeds';
 import { shrunk } from '../run/search/shrink';
 import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
@@ -12,7 +12,7 @@ import { lacksIn } from './notes';
 import { readCount, readSeeds, readShard, readUntil, readWorkers } from './options';
 import { knobsOf } from './plan';
 import type { Subject } from './subject';
-import { searchInThreads } from './threads';
+import { inThreads } from './threads';
 import type { SearchResult } from './types';
 import { UsageError } from './usage-error';
 
@@ -56,7 +56,10 @@ export async function searchSubject(
   // The constructor reports problems with the plan before any thread is started.
   const searcher = new Searcher(host.catalogue, plan);
   lacksIn(host.catalogue, found, { knobs: plan.knobs, axes: [], inputs: [] }).forEach(host.note);
-  const book = await searchInThreads(host, plan, shardOf(from, to, part, of), workers);
+  const book = new SeedBook<Hit>(shardOf(from, to, part, of));
+  await inThreads(host, 'search', plan, workers, (threads) =>
+    Promise.all(threads.map((thread) => book.workThrough(thread))),
+  );
   const hit = book.hit && shrunk(searcher, book.hit);
   const { seed = null, atUs = null, inputs = [] } = hit ?? {};
   const result = { outcome: outcome.id, seed, atUs, inputs: inputs.map(formatInput), tried: book.tried };

@@ -18,7 +18,7 @@ import { formatInput } from '../scenario/words';
 import type { Host } from './host';
 import { readBase, readCount, readSeeds, readWorkers } from './options';
 import type { Solution } from './solution';
-import { checkInThreads } from './threads';
+import { inThreads } from './threads';
 import type { SimulateResult } from './types';
 import { UsageError } from './usage-error';
 import { guardThisThread } from './watchdog';
@@ -68,7 +68,7 @@ export function checkCode(
         if (error instanceof KeptBusy) onAlarm?.(job.seed);
         throw error;
       });
-  return checkInThreads(host, { ...plan, scenario, invariants: PROMISES }, workers, (threads) =>
+  return inThreads(host, 'check', { ...plan, scenario, invariants: PROMISES }, workers, (threads) =>
     check(plan, threads.map(watched), options),
   );
 }

@@ -2,7 +2,7 @@
 import type { RunSummary } from '../run/metrics/view';
 import { shardOf, type Seeds } from '../run/search/seeds';
 import { markOf, type ShardMark, type Shard } from '../run/sweep/joining';
-import type { Spared } from '../run/sweep/sweep';
+import { InOrder, type Spared, type Swept } from '../run/sweep/sweep';
 import { runCount, type SweepPlan } from '../run/sweep/sweep-plan';
 import { axisOf, parseAxis } from '../scenario/axis';
 import type { Host } from './host';
@@ -10,7 +10,7 @@ import { valueIn } from './knobs';
 import { readSeeds, readShard, readWorkers } from './options';
 import { readPlan, type PlanWords } from './plan';
 import type { Subject } from './subject';
-import { sweepInThreads } from './threads';
+import { inThreads } from './threads';
 import { UsageError } from './usage-error';
 
 export interface SweepWords extends PlanWords {
@@ -60,11 +60,22 @@ export async function makeRuns(
 ): Promise<void> {
   const mark = shard && markOf(plan, shard);
   const told = new Set<string>();
-  await sweepInThreads(host, plan, without, runs, workers, ({ summary, refusals }, run) => {
+  const runAt = (place: number): number => runs.from + place * runs.step;
+  const inOrder = new InOrder<Swept>(({ summary, refusals }, place) => {
+    const run = runAt(place);
     for (const sentence of refusals) {
       if (!told.has(sentence)) host.note(sentence);
       told.add(sentence);
     }
     take(mark ? { ...summary, sweep: mark(run) } : summary, run);
   });
+  let given = 0;
+  const workOff = async (thread: (run: number) => Promise<Swept>): Promise<void> => {
+    while (given < runs.count) {
+      const place = given++;
+      inOrder.note(place, await thread(runAt(place)));
+    }
+  };
+  const count = Math.max(1, Math.min(workers, runs.count));
+  await inThreads(host, 'sweep', { ...plan, without }, count, (threads) => Promise.all(threads.map(workOff)));
 }

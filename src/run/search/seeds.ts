@@ -41,7 +41,7 @@ export class SeedBook<H extends { seed: number }> {
   private readonly blockSize: number;
   private given = 0;
 
-  constructor(seeds: Seeds, blockSize: number) {
+  constructor(seeds: Seeds, blockSize = 64) {
     this.seeds = seeds;
     this.blockSize = blockSize;
   }
