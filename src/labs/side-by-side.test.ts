@@ -12,7 +12,7 @@ import { ZAB_SERVER } from '../nodes/zab/kinds';
 import { Sweeper } from '../run/sweep/sweep';
 import { builtIn } from '../scenario/parts';
 import type { SideBySide, Trial } from '../scenario/types';
-import { Sweeps } from '../worker/sweeps';
+import { Rig } from '../worker/testing/rig';
 import { sideBySide } from './side-by-side';
 
 const { systems, rows, seeds } = sideBySide;
@@ -20,17 +20,19 @@ const [pause, confirmed, open, bWithoutA, messages] = rows;
 const ALL_SEEDS = Array.from({ length: seeds }, (_, place) => place);
 
 /** The row of a trial in the table, as its texts. */
-function cellsOf(trial: Trial, among = systems): string[] {
+async function cellsOf(trial: Trial, among = systems): Promise<string[]> {
   const comparison: SideBySide = { ...sideBySide, systems: among, rows: [trial] };
-  const made = jobsOf(comparison).map((job) => {
-    const sweeps = new Sweeps(() => 0);
-    sweeps.answer({ type: 'openSweep', request: 1, run: 1, ...job });
-    return ALL_SEEDS.map((place) => {
-      const swept = sweeps.answer({ type: 'sweepRun', request: 1, run: 1, place, budgetMs: 1 });
-      expect(swept?.refusals).toEqual([]);
-      return swept ? valueOf(trial, swept) : NaN;
-    });
-  });
+  const rig = new Rig();
+  const made: number[][] = [];
+  for (const { plan, charts, lines } of jobsOf(comparison)) {
+    const values: number[] = [];
+    for (const place of ALL_SEEDS) {
+      const swept = await rig.job('sweep', { ...plan, charts, lines }, place);
+      expect(swept.refusals).toEqual([]);
+      values.push(valueOf(trial, swept));
+    }
+    made.push(values);
+  }
   return pictureOf(comparison, made).rows[0].cells.map((cell) =>
     [cell?.text, cell?.detail ?? []].flat().join(', '),
   );
@@ -65,12 +67,12 @@ describe('Raft, Multi-Paxos and Zab', { timeout: 120_000 }, () => {
     for (const sim of runsOf(trial, 0.99).flat()) expect(nodeIn(sim, trial.leader).mode).toBe('leader');
   });
 
-  it('Zab answers again last, since its new leader first synchronises', () => {
-    expect(cellsOf(pause)).toEqual(['1.4 s, 1.1 to 2.4', '1.4 s, 1.1 to 1.9', '1.7 s, 1.5 to 2.0']);
+  it('Zab answers again last, since its new leader first synchronises', async () => {
+    expect(await cellsOf(pause)).toEqual(['1.4 s, 1.1 to 2.4', '1.4 s, 1.1 to 1.9', '1.7 s, 1.5 to 2.0']);
   });
 
-  it('lose no confirmed write, and the writer goes on after the crashes', () => {
-    expect(cellsOf(confirmed)).toEqual(Array(3).fill('never'));
+  it('lose no confirmed write, and the writer goes on after the crashes', async () => {
+    expect(await cellsOf(confirmed)).toEqual(Array(3).fill('never'));
     for (const sim of runsOf(confirmed).flat()) {
       const history = stateOf(nodeIn(sim, 'c1'), RAFT_CLIENT)?.durable.history.items ?? [];
       expect(history[0].endedUs).toBeLessThan(2 * US_PER_S);
@@ -78,14 +80,14 @@ describe('Raft, Multi-Paxos and Zab', { timeout: 120_000 }, () => {
     }
   });
 
-  it('would show a lost write: Raft servers that restart without their disks', () => {
+  it('would show a lost write: Raft servers that restart without their disks', async () => {
     const inputs = ['s1', 's2', 's3', 's4', 's5'].map((id) => `2s..2.1s crash ${id}`);
     const knobs = { ...confirmed.knobs, 'servers.losesDisk': true };
-    expect(cellsOf({ ...confirmed, knobs, inputs }, systems.slice(0, 1))).toEqual(['always']);
+    expect(await cellsOf({ ...confirmed, knobs, inputs }, systems.slice(0, 1))).toEqual(['always']);
   });
 
-  it('keep an open write when its follower wins (Raft), is in the quorum (Multi-Paxos), or is up (Zab)', () => {
-    expect(cellsOf(open)).toEqual(['2 of 20', '14 of 20', 'always']);
+  it('keep an open write when its follower wins (Raft), is in the quorum (Multi-Paxos), or is up (Zab)', async () => {
+    expect(await cellsOf(open)).toEqual(['2 of 20', '14 of 20', 'always']);
   });
 
   it.each([open, bWithoutA])('answer the swap that looks for the write, in every run: $title', (trial) => {
@@ -96,8 +98,8 @@ describe('Raft, Multi-Paxos and Zab', { timeout: 120_000 }, () => {
     }
   });
 
-  it('only Multi-Paxos applies B without A, and it breaks no promise of its own', () => {
-    expect(cellsOf(bWithoutA)).toEqual(['never', 'always', 'never']);
+  it('only Multi-Paxos applies B without A, and it breaks no promise of its own', async () => {
+    expect(await cellsOf(bWithoutA)).toEqual(['never', 'always', 'never']);
     const promises = [
       ['raft-log-matching'],
       ['paxos-one-value', 'paxos-learnt-is-chosen'],
@@ -131,7 +133,7 @@ describe('Raft, Multi-Paxos and Zab', { timeout: 120_000 }, () => {
     ).toEqual([]);
   });
 
-  it('GT P-3, P-7: a write takes 2(n − 1) messages, and 3(n − 1) in Zab', () => {
-    expect(cellsOf(messages)).toEqual(['8', '8', '12']);
+  it('GT P-3, P-7: a write takes 2(n − 1) messages, and 3(n − 1) in Zab', async () => {
+    expect(await cellsOf(messages)).toEqual(['8', '8', '12']);
   });
 });

@@ -56,10 +56,41 @@ export interface SentFile {
   arrayBuffer: () => Promise<ArrayBuffer>;
 }
 
-interface GuideAsk {
+interface GuidePlan {
   lab: GuideLab;
   guide: Guide;
 }
+
+/** Work in the background, which makes runs of its own. A plan is what many jobs share. */
+export interface Jobs {
+  /** Tries seeds in order, for a short time or up to the first hit. */
+  search: { plan: SearchPlan; job: Seeds; result: Searched<Hit> };
+  shrink: { plan: SearchPlan; job: Hit; result: Hit };
+  /** Makes the run with this index. */
+  sweep: {
+    plan: SweepPlan & { charts: readonly ChartSpec[]; lines: readonly ChartStretch[] };
+    job: number;
+    result: SweptRun;
+  };
+  /** The runs of a report, or of a search for rescues. */
+  report: { plan: BreakingPlan; job: Job; result: JobResult };
+  /** One run of a check of own code. */
+  check: { plan: CheckPlan; job: CheckJob; result: CheckAnswer };
+  /** Checks a design for a challenge, and runs its trials with one seed. */
+  admit: { plan: TrialPlan; job: null; result: Admitted };
+  trySeed: { plan: TrialPlan; job: number; result: Tried[] };
+  /** The right answers to the questions of a guide. */
+  rights: { plan: GuidePlan; job: null; result: Rights };
+  /** Judges the goal of a stop with these knobs. */
+  tryGoal: { plan: GuidePlan & { index: number }; job: RunSpec['knobs']; result: Judged };
+  /** For each stop, the questions that have exactly one right answer at the next one. */
+  questions: { plan: GuidePlan; job: null; result: AskedQuestion[][] };
+}
+
+export type JobKind = keyof Jobs;
+export type JobAsk<K extends JobKind = JobKind> = {
+  [One in K]: { kind: One; plan: Jobs[One]['plan']; job?: Jobs[One]['job'] };
+}[K];
 
 /** A request without further data. */
 type Nothing = { readonly nothing?: undefined };
@@ -151,38 +182,8 @@ export interface Requests extends StoryRequests {
   };
   /** Tells for each list of facts whether all of them hold at the playhead. */
   holds: { ask: { claims: readonly (readonly Fact[])[] }; answer: boolean[] };
-  /** Checks a design for a challenge, and runs its trials with one seed. */
-  admit: { ask: TrialPlan; answer: Admitted };
-  trySeed: { ask: TrialPlan & { seed: number }; answer: Tried[] };
-  /** Prepares a check of own code, and makes one of its runs. */
-  openCheck: { ask: { plan: CheckPlan }; answer: null };
-  checkJob: { ask: { job: CheckJob }; answer: CheckAnswer };
-  /** The right answers to the questions of a guide. Like the next two, it makes runs of its own. */
-  rights: { ask: GuideAsk; answer: Rights };
-  /** Judges the goal of a stop with these knobs. */
-  tryGoal: { ask: GuideAsk & { index: number; knobs: RunSpec['knobs'] }; answer: Judged };
-  /** For each stop, the questions that have exactly one right answer at the next one. */
-  questions: { ask: GuideAsk; answer: AskedQuestion[][] };
-  /** Prepares a search for an outcome. The number of the run identifies the search. */
-  openSearch: { ask: { plan: SearchPlan }; answer: null };
-  /** Tries seeds in order, for about this many milliseconds or up to the first hit. */
-  searchSeeds: { ask: { seeds: Seeds; budgetMs: number }; answer: Searched<Hit> };
-  /** Shrinks a hit for about this many milliseconds. With null it continues with the last one. */
-  shrinkHit: { ask: { hit: Hit | null; budgetMs: number }; answer: { hit: Hit; done: boolean } };
-  /** Prepares the runs of a report, or of a search for rescues. */
-  openBreaking: { ask: { plan: BreakingPlan }; answer: null };
-  /** Works on a job for about this many milliseconds, with null on the last one. Null while it is not done. */
-  breakingJob: { ask: { job: Job | null; budgetMs: number }; answer: JobResult | null };
-  /** Prepares the runs of a sweep. The number of the run identifies the sweep. */
-  openSweep: {
-    ask: { plan: SweepPlan; charts: readonly ChartSpec[]; lines: readonly ChartStretch[] };
-    answer: null;
-  };
-  /**
-   * Continues the run with this index in the sweep for about this many milliseconds; null while the run has not
-   * ended.
-   */
-  sweepRun: { ask: { place: number; budgetMs: number }; answer: SweptRun | null };
+  /** Does a job. Without one it only prepares the plan, and answers null. */
+  job: { ask: JobAsk; answer: Jobs[JobKind]['result'] | null };
   /**
    * Carries out one step of a view's task that does not belong to a run, for about this many milliseconds. The
    * `shown.ts` of a room declares the steps. The number of the run identifies the task.

@@ -78,21 +78,18 @@ describe('a sweep in a worker', () => {
   it('makes each run as a sweep at home does, in slices', async () => {
     const rig = new Rig();
     const lines = [{ fromUs: 0, toUs: 2_000_000, stepUs: 500_000 }];
-    await rig.ask('openSweep', { plan, charts, lines });
     const sweeper = new Sweeper(builtIn, plan);
     for (const place of [0, 3]) {
       const { metrics } = sweeper.run(place).summary;
-      const swept = await rig.ask('sweepRun', { place, budgetMs: Infinity });
-      expect(swept?.figures).toEqual([(metrics.responseTimeMs as { mean: number }).mean]);
-      expect(swept?.lines[0]?.[0]?.lines[0]?.label).toBe('mean');
+      const swept = await rig.job('sweep', { ...plan, charts, lines }, place);
+      expect(swept.figures).toEqual([(metrics.responseTimeMs as { mean: number }).mean]);
+      expect(swept.lines[0]?.[0]?.lines[0]?.label).toBe('mean');
     }
-    rig.lookMs = 10;
-    const asked = { plan: { ...plan, untilUs: 60_000_000 }, charts, lines: [] };
-    await rig.ask('openSweep', asked);
-    expect(await rig.ask('sweepRun', { place: 1, budgetMs: 5 })).toBeNull();
-    let swept = null;
-    while (!swept) swept = await rig.ask('sweepRun', { place: 1, budgetMs: 5 });
-    const { metrics } = new Sweeper(builtIn, asked.plan).run(1).summary;
+    rig.lookMs = 100;
+    const long = { ...plan, untilUs: 60_000_000, charts, lines: [] };
+    const swept = await rig.job('sweep', long, 1);
+    expect(rig.signs).toBeGreaterThan(0);
+    const { metrics } = new Sweeper(builtIn, long).run(1).summary;
     expect(swept.figures).toEqual([(metrics.responseTimeMs as { mean: number }).mean]);
   });
 
@@ -102,7 +99,7 @@ describe('a sweep in a worker', () => {
     expect(() => {
       checkSweep(builtIn, wrong);
     }).toThrow();
-    const reply = await rig.reply({ type: 'openSweep', plan: wrong, charts, lines: [] });
+    const reply = await rig.reply({ type: 'job', kind: 'sweep', plan: { ...wrong, charts, lines: [] } });
     expect(reply).toMatchObject({ ok: false, fatal: false });
   });
 });

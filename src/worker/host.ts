@@ -16,23 +16,19 @@ import { machinesOf } from '../run/cards/faces';
 import { EditProblem } from '../run/history/log';
 import { ScenarioProblem } from '../scenario/build';
 import { formatInput } from '../scenario/words';
-import type { Breaking, BreakingMessage } from './breaking';
-import type { CheckMessage, Checks } from './checks';
 import { buffersOf } from './frame';
 import { glance } from './glances';
 import type { HostOptions } from './host-options';
-import type { JudgingMessage } from './judging';
+import { hostJobs } from './jobs';
 import { loading, NotLoaded } from './loading';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
-import { CHECKS, Line, loadFor, PARTS } from './parts';
+import { Line, loadFor, PARTS } from './parts';
 import { answerAbout } from './questions';
 import { finite, messageOf, Refused } from './refused';
-import type { Searches, SearchMessage } from './searches';
 import { ShownRun } from './shown-run';
 import { SHOWN_EVERY_MS, SLICE_MS } from './slices';
-import type { SweepMessage, Sweeps } from './sweeps';
-import type { TaskMessage, Tasks } from './tasks';
+import type { Tasks } from './tasks';
 
 /** Requests that handle events of the run. When one of them throws, the run is broken. Other requests only read. */
 const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([
@@ -57,13 +53,7 @@ const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
 
 type AboutRun = Exclude<
   RequestMessage,
-  | { type: 'open' | 'close' | 'stop' | 'prepare' | 'readFile' }
-  | SearchMessage
-  | BreakingMessage
-  | CheckMessage
-  | SweepMessage
-  | TaskMessage
-  | JudgingMessage
+  { type: 'open' | 'close' | 'stop' | 'prepare' | 'readFile' | 'job' | 'task' }
 >;
 
 export class Host {
@@ -71,11 +61,8 @@ export class Host {
   private readonly runs = new Map<RunId, ShownRun>();
   private readonly labs = new Map<RunId, string>();
   private readonly line = new Line();
+  private readonly doJob: ReturnType<typeof hostJobs>;
   /** Created with the first of their requests. */
-  private searches: Searches | null = null;
-  private breaking: Breaking | null = null;
-  private checks: Checks | null = null;
-  private sweeps: Sweeps | null = null;
   private tasks: Tasks | null = null;
   private longTasks: LongTasks | null = null;
   private readonly waiting = new Set<RunId>();
@@ -83,6 +70,7 @@ export class Host {
 
   constructor(options: HostOptions) {
     this.options = options;
+    this.doJob = hostJobs(options);
     options.post({ type: 'ready', version: PROTOCOL_VERSION });
   }
 
@@ -168,32 +156,10 @@ export class Host {
       case 'stop':
       case 'prepare':
         return null;
-      case 'openSearch':
-      case 'searchSeeds':
-      case 'shrinkHit':
-        this.searches ??= new PARTS.searches.code.Searches(this.options.clockMs);
-        return this.searches.answer(message);
-      case 'openBreaking':
-      case 'breakingJob':
-        this.breaking ??= new PARTS.breaking.code.Breaking();
-        return this.breaking.answer(message, this.options.clockMs);
-      case 'openCheck':
-      case 'checkJob':
-        this.checks ??= new CHECKS.code.Checks();
-        return this.checks.answer(message, this.sayLoading);
-      case 'openSweep':
-      case 'sweepRun':
-        this.sweeps ??= new PARTS.sweeps.code.Sweeps(this.options.clockMs);
-        return this.sweeps.answer(message);
-      case 'rights':
-      case 'tryGoal':
-      case 'questions':
-        return PARTS.judging.code.answer(message, this.options);
+      case 'job':
+        return this.doJob(message);
       case 'readFile':
         return PARTS.readFile.code.read(message);
-      case 'admit':
-      case 'trySeed':
-        return PARTS.verdicts.code.answer(message, this.options);
       case 'task':
         this.tasks ??= new PARTS.tasks.code.Tasks(this.options);
         return this.tasks.answer(message);

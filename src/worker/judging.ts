@@ -1,27 +1,18 @@
 /** Judges guides in runs of their own. They are made in slices, and other requests are answered in between. */
-import type { Answer, RequestMessage } from '../protocol/messages';
 import { GoalJudge } from '../run/grading/goal';
 import { questionsOf } from '../run/grading/questions';
-import { rightsOf, type Steps } from '../run/grading/walk';
+import { rightsOf } from '../run/grading/walk';
 import { builtIn } from '../scenario/parts';
-import type { HostOptions } from './host-options';
 import { inSlices } from './in-slices';
+import type { Opener } from './jobs';
 
-type JudgingType = 'rights' | 'tryGoal' | 'questions';
-export type JudgingMessage = Extract<RequestMessage, { type: JudgingType }>;
+export const rights: Opener<'rights'> = (plan, options) => () =>
+  inSlices(rightsOf(builtIn, plan.lab, plan.guide), options);
 
-/** The judge of the latest goal. It has made the guide's own run, with which each try is compared. */
-let latest: { key: string; judge: GoalJudge } | null = null;
+export const questions: Opener<'questions'> = (plan, options) => () =>
+  inSlices(questionsOf(builtIn, plan.lab, plan.guide), options);
 
-function stepsOf(message: JudgingMessage): Steps<Answer<JudgingType>> {
-  const { lab, guide } = message;
-  if (message.type === 'rights') return rightsOf(builtIn, lab, guide);
-  if (message.type === 'questions') return questionsOf(builtIn, lab, guide);
-  const key = JSON.stringify([lab, guide, message.index]);
-  if (latest?.key !== key) latest = { key, judge: new GoalJudge(builtIn, lab, guide, message.index) };
-  return latest.judge.judge(message.knobs);
-}
-
-export async function answer(message: JudgingMessage, options: HostOptions): Promise<Answer<JudgingType>> {
-  return inSlices(stepsOf(message), message.run, options);
-}
+export const tryGoal: Opener<'tryGoal'> = ({ lab, guide, index }, options) => {
+  const judge = new GoalJudge(builtIn, lab, guide, index);
+  return (knobs) => inSlices(judge.judge(knobs), options);
+};

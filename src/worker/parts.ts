@@ -2,9 +2,10 @@
  * Code that only some runs need: reading the past, searches, long tasks and summaries, and the kinds and promises of
  * a scenario. It is loaded when a request first needs it, so that the page starts faster.
  */
-import type { RequestMessage } from '../protocol/messages';
+import type { JobAsk, JobKind, RequestMessage } from '../protocol/messages';
 import { promisesOf } from '../scenario/outcome';
 import { loadParts, together } from '../scenario/parts';
+import type { Opener } from './jobs';
 import { loading } from './loading';
 
 /** A module that is loaded when it is first needed. */
@@ -56,8 +57,20 @@ export const PARTS = {
   telling: new Part(() => import('./teller')),
 };
 
-/** Not among the parts that a talk loads in advance: no lab needs it. */
-export const CHECKS = new Part(() => import('./checks'));
+/** Each of these modules exports a function with the name of the job. */
+export const JOB_PARTS: { [K in JobKind]: Part<Record<K, Opener<K>>> } = {
+  search: PARTS.searches,
+  shrink: PARTS.searches,
+  sweep: PARTS.sweeps,
+  report: PARTS.breaking,
+  // Not among the parts that a talk loads in advance: no lab needs it.
+  check: new Part(() => import('./checks')),
+  admit: PARTS.verdicts,
+  trySeed: PARTS.verdicts,
+  rights: PARTS.judging,
+  tryGoal: PARTS.judging,
+  questions: PARTS.judging,
+};
 
 /** Loads all code that a request needs, at the same time. Returns null when it is already loaded. */
 export function loadFor(message: RequestMessage, say: (loading: boolean) => void): Promise<unknown> | null {
@@ -69,42 +82,29 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
   switch (message.type) {
     case 'open':
       return loadParts(message.spec.scenario, message.spec.invariants);
-    case 'openSearch': {
-      const { scenario, outcome } = message.plan;
-      return together(PARTS.searches.load(), loadParts(scenario, promisesOf(outcome)));
-    }
-    case 'openBreaking':
-      return together(PARTS.breaking.load(), loadParts(message.plan.scenario, message.plan.invariants));
-    case 'breakingJob':
-      // A changed system can have kinds that the first one lacks.
-      return message.job?.does === 'trial' && message.job.changed ? loadParts(message.job.changed, []) : null;
-    case 'openSweep':
-      return together(PARTS.sweeps.load(), loadParts(message.plan.scenario, message.plan.invariants));
-    case 'rights':
-    case 'tryGoal':
-    case 'questions':
-      return together(PARTS.judging.load(), loadParts(message.lab.scenario, message.lab.invariants));
+    case 'job':
+      return together(JOB_PARTS[message.kind].load(), loadScenario(message));
     case 'ghost':
       return together(loadCode(message), 'spec' in message ? loadParts(message.spec.scenario, []) : null);
-    case 'admit':
-    case 'trySeed':
-      return together(PARTS.verdicts.load(), loadParts(message.scenario, []));
     default:
       return loadCode(message);
   }
 }
 
+function loadScenario({ kind, plan, job }: JobAsk): Promise<unknown> | null {
+  // Only the code of a check knows its scenario.
+  if (kind === 'check') return null;
+  if (kind === 'search' || kind === 'shrink') return loadParts(plan.scenario, promisesOf(plan.outcome));
+  if (kind === 'admit' || kind === 'trySeed') return loadParts(plan.scenario, []);
+  const { scenario, invariants } = 'guide' in plan ? plan.lab : plan;
+  // A changed system can have kinds that the first one lacks.
+  const changed = kind === 'report' && job?.does === 'trial' && job.changed;
+  return together(loadParts(scenario, invariants), changed ? loadParts(changed, []) : null);
+}
+
 /** For a request that brings no scenario. */
 function loadCode(message: RequestMessage): Promise<unknown> | null {
   switch (message.type) {
-    case 'sweepRun':
-      return PARTS.sweeps.load();
-    case 'searchSeeds':
-    case 'shrinkHit':
-      return PARTS.searches.load();
-    case 'openCheck':
-    case 'checkJob':
-      return CHECKS.load();
     case 'task':
       return PARTS.tasks.load();
     case 'step':

@@ -28,28 +28,22 @@ const seeds = shardOf(25, 400, 1, 1);
 describe('a search in a worker', () => {
   it('finds and shrinks what a search at home does', async () => {
     const rig = new Rig();
-    await rig.ask('openSearch', { plan });
-    const searched = await rig.ask('searchSeeds', { seeds, budgetMs: Infinity });
+    const searched = await rig.job('search', plan, seeds);
     const searcher = new Searcher(builtIn, plan);
     expect(searched).toEqual(searcher.search(seeds));
     const hit = searched.hit as Hit;
-    const small = await rig.ask('shrinkHit', { hit, budgetMs: Infinity });
-    expect(small).toEqual({ hit: shrunk(searcher, hit), done: true });
+    expect(await rig.job('shrink', plan, hit)).toEqual(shrunk(searcher, hit));
   });
 
-  it('goes on in slices, each asked for anew', async () => {
+  it('goes on in slices, and follows a change of the plan', async () => {
     const rig = new Rig();
-    // Every read of the clock takes 10 ms, so a slice of 15 ms has time for two runs.
-    rig.lookMs = 10;
-    await rig.ask('openSearch', { plan: { ...plan, maxFaults: 0 } });
-    expect(await rig.ask('searchSeeds', { seeds, budgetMs: 15 })).toEqual({ tried: 2, hit: null });
-    await rig.ask('openSearch', { plan });
-    const { hit } = await rig.ask('searchSeeds', { seeds, budgetMs: Infinity });
-    let slices = 1;
-    let answer = await rig.ask('shrinkHit', { hit, budgetMs: 15 });
-    for (; !answer.done; slices++) answer = await rig.ask('shrinkHit', { hit: null, budgetMs: 15 });
-    expect(slices).toBeGreaterThan(3);
-    expect(answer.hit).toEqual(shrunk(new Searcher(builtIn, plan), hit as Hit));
+    const hit = (await rig.job('search', plan, seeds)).hit as Hit;
+    // Every read of the clock takes 60 ms, so a slice has time for two runs.
+    rig.lookMs = 60;
+    const fromHit = { ...seeds, from: hit.seed };
+    expect(await rig.job('search', { ...plan, maxFaults: 0 }, fromHit)).toEqual({ tried: 2, hit: null });
+    expect(await rig.job('shrink', plan, hit)).toEqual(shrunk(new Searcher(builtIn, plan), hit));
+    expect(rig.signs).toBeGreaterThan(2);
   });
 
   it('that makes no sense is refused in a sentence, and breaks nothing', async () => {
@@ -57,13 +51,11 @@ describe('a search in a worker', () => {
     const wrong = { ...plan, outcome: { ...lost, when: { metric: 'nothing', above: 0 } } };
     const sentence = 'The outcome lost names a metric that does not exist: nothing.';
     const refused = { ok: false, fatal: false };
-    expect(await rig.reply({ type: 'openSearch', plan: wrong })).toMatchObject({
+    expect(await rig.reply({ type: 'job', kind: 'search', plan: wrong })).toMatchObject({
       ...refused,
       problem: sentence,
     });
-    const notOpen = await rig.reply({ type: 'searchSeeds', seeds, budgetMs: 1 });
-    expect(notOpen).toMatchObject({ ...refused, problem: 'That search is not open any more.' });
-    await rig.ask('openSearch', { plan });
-    expect(await rig.reply({ type: 'shrinkHit', hit: null, budgetMs: 1 })).toMatchObject(refused);
+    await expect(rig.job('search', wrong, seeds)).rejects.toThrow(sentence);
+    expect((await rig.job('search', plan, seeds)).hit).not.toBeNull();
   });
 });

@@ -5,7 +5,7 @@ import type { StepMeans } from '../kernel/tasks';
 import { TASKS } from '../nodes/tasks';
 import type { HostOptions } from './host-options';
 
-export type TaskMessage = RequestMessage & { type: 'task' };
+type TaskMessage = RequestMessage & { type: 'task' };
 type Step = (ask: Plain, means: StepMeans) => Plain;
 
 /** While the browser reads a file, the worker sends a sign of life at this interval. */

@@ -1,7 +1,16 @@
 /**
  * A host for tests. Its clock advances by a fixed time at every read, and it reads messages when the test says so.
  */
-import type { Answer, Frame, FromWorker, RequestType, Requests } from '../../protocol/messages';
+import type {
+  Answer,
+  Frame,
+  FromWorker,
+  JobAsk,
+  JobKind,
+  Jobs,
+  RequestType,
+  Requests,
+} from '../../protocol/messages';
 import { createLog } from '../../run/history/log';
 import type { RunSpec } from '../../run/session';
 import { chain } from '../../run/testing/sessions';
@@ -86,6 +95,15 @@ export class Rig {
     const answer = await this.reply({ type, ...ask }, run);
     if (!answer.ok) throw new Error(answer.problem);
     return answer.value as Answer<T>;
+  }
+
+  job<K extends JobKind>(kind: K, plan: Jobs[K]['plan'], job: Jobs[K]['job']): Promise<Jobs[K]['result']> {
+    return this.ask('job', { kind, plan, job } as JobAsk) as Promise<Jobs[K]['result']>;
+  }
+
+  /** How often the host has said that it is still at work. */
+  get signs(): number {
+    return this.posted.filter(({ type }) => type === 'busy').length;
   }
 
   /** The answer to a request, without calling the host again. Resolved promises are awaited. */

@@ -6,8 +6,8 @@ import type { Goal } from '../../../scenario/guide';
 import { allowedWords, judgedWords, verdictWords, type Judged } from '../../../scenario/guide-goal';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
-import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
+import { doJob } from './do-job';
 import { GoalKnobs } from './goal-knobs';
 import styles from './guide-card.module.css';
 import { guideLab } from './player';
@@ -22,7 +22,7 @@ export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }
   const [untouched, setUntouched] = useState<{ goal: Goal; judged: Judged | null } | null>(null);
   useEffect(() => {
     if (lab)
-      void controller.ask('tryGoal', { lab: guideLab(lab), guide, index, knobs: {} }).then((judged) => {
+      void doJob('tryGoal', { lab: guideLab(lab), guide, index }, {}).then((judged) => {
         setUntouched({ goal, judged });
       });
   }, [lab, guide, index, goal]);

@@ -15,8 +15,8 @@ import { Button } from '../../../ui/button';
 import { beatsFor } from '../../state/beats/store';
 import { formatSince } from '../../../ui/format';
 import { knobRelevant } from '../../state/run/knob-spec';
-import { controller } from '../../state/run/controller';
 import { knobValue, useLab } from '../../state/run/store';
+import { doJob } from './do-job';
 import styles from './dialogs.module.css';
 import { specsOf, startedWith, troubleOf, type SpecKnob } from './fair-knobs';
 import { aimsOf, goalWords, offersOf, solve, type Solution } from './goals';
@@ -37,7 +37,7 @@ function judge({ lab, bare, index, fromUs }: Place, chosen: Chosen, knobs: Knobs
     ...bare,
     stops: bare.stops.map((stop, i) => (i === index ? { ...stop, goal } : stop)),
   };
-  return controller.ask('tryGoal', { lab: guideLab(lab), guide, index, knobs });
+  return doJob('tryGoal', { lab: guideLab(lab), guide, index }, knobs);
 }
 
 const isSame = (a: Aim | undefined, b: Aim | undefined): boolean =>

@@ -14,6 +14,7 @@ import { useLab } from '../../state/run/store';
 import { openMoment } from '../share/open';
 import { momentAt } from '../share/take';
 import { addBookmark } from '../timeline/bookmark-actions';
+import { doJob } from './do-job';
 import styles from './dialogs.module.css';
 import { belongsTo, followDrafts, keepDraft, keptDraft, otherDrafts, swapDraft, type Draft } from './draft';
 import { chosenPlaces, goalStartUs, placesOf, stopProblem, stopsOf, withTask, type Choice } from './make';
@@ -186,7 +187,7 @@ function useQuestions(lab: Lab, guide: Guide): AskedQuestion[][] | undefined {
   const [known, setKnown] = useState<{ guide: Guide; questions: AskedQuestion[][] } | null>(null);
   useEffect(() => {
     let isNewest = true;
-    void controller.ask('questions', { lab: guideLab(lab), guide }).then((questions) => {
+    void doJob('questions', { lab: guideLab(lab), guide }, null).then((questions) => {
       if (isNewest && questions) setKnown({ guide, questions });
     });
     return () => {

@@ -11,10 +11,10 @@ import { markOf, readResult, readWork, type Result, type Work } from '../../../s
 import { ENGINE_REVISION } from '../../../scenario/revision';
 import { OWN_LAB, type Scenario, type Lab } from '../../../scenario/types';
 import { loadOrSay } from '../../state/loading/on-demand';
-import { controller } from '../../state/run/controller';
 import { notify, useLab } from '../../state/run/store';
 import { goToLab } from '../share/go-to-lab';
 import { useShare } from '../../state/share';
+import { doJob } from './do-job';
 import { ownPath, readGuideLink } from './link';
 import { goToStop, guideLab, restartGuide, startGuide } from './player';
 import { useGuide } from '../../state/guide';
@@ -145,10 +145,10 @@ async function takeWork(guide: Guide, work: Work): Promise<boolean> {
   if (!lab || useGuide.getState().guide !== guide) return false;
   useGuide.setState({ ...work, turned: work.tries });
   const ask = { lab: guideLab(lab), guide };
-  const right = await controller.ask('rights', ask);
+  const right = await doJob('rights', ask, null);
   const judged: Record<number, Judged> = {};
   for (const [stop, knobs] of Object.entries(work.tries)) {
-    const verdict = await controller.ask('tryGoal', { ...ask, index: Number(stop), knobs });
+    const verdict = await doJob('tryGoal', { ...ask, index: Number(stop) }, knobs);
     if (verdict) judged[Number(stop)] = verdict;
   }
   if (useGuide.getState().guide !== guide) return false;

@@ -11,6 +11,7 @@ import { showStep } from '../../state/run/steps';
 import { notify, sameKnob, select, useLab, type LabState } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
+import { doJob } from './do-job';
 import { deedIn } from './deeds';
 import { mayStepOn } from './steps';
 import { NO_GUIDE, NO_WORK, useGuide, type Knobs } from '../../state/guide';
@@ -119,7 +120,7 @@ export function tryGoal(knobs: Knobs): Promise<void> {
   return inGuide(async (guide, index) => {
     const [lab, stop, asked] = [labOf(guide), guide.stops[index], visit];
     if (!lab || !stop?.goal) return;
-    const judged = await controller.ask('tryGoal', { lab: guideLab(lab), guide, index, knobs });
+    const judged = await doJob('tryGoal', { lab: guideLab(lab), guide, index }, knobs);
     if (!judged || asked !== visit) return;
     const hasRun = judged.figures.length > 0;
     if (hasRun) {

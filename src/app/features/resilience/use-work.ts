@@ -1,19 +1,10 @@
 /** Runs a report, or a search for rescues, in workers of its own while its dialog is open. */
 import { useEffect, useState } from 'react';
-import {
-  sharedAmong,
-  type Ask,
-  type BreakingPlan,
-  type Job,
-  type JobResult,
-} from '../../../run/resilience/jobs';
-import type { WorkerClient } from '../../state/run/client';
-import { mostWorkers, poolSize, SLICE_MS, WorkerPool } from '../../state/run/worker-pool';
+import { sharedAmong, type Ask, type BreakingPlan } from '../../../run/resilience/jobs';
+import { mostWorkers, poolSize, WorkerPool } from '../../state/run/worker-pool';
 
 /** More workers take longer to start than they save. */
 const MOST_WORKERS = 8;
-/** A worker has one plan open at a time. */
-const PLAN = 1;
 
 export interface Work<T> {
   plan: BreakingPlan;
@@ -27,13 +18,6 @@ export type Standing<T> =
   | { is: 'done'; result: T };
 
 const BEGUN = { is: 'working', done: 0, doing: 'Running the system as it is' } as const;
-
-async function doJob(client: WorkerClient, job: Job): Promise<JobResult> {
-  let result = await client.request('breakingJob', PLAN, { job, budgetMs: SLICE_MS });
-  while (result === null)
-    result = await client.request('breakingJob', PLAN, { job: null, budgetMs: SLICE_MS });
-  return result;
-}
 
 /** @returns a function that ends the work */
 function begin<T>({ plan, lead }: Work<T>, tell: (standing: Standing<T>) => void): () => void {
@@ -50,8 +34,7 @@ function begin<T>({ plan, lead }: Work<T>, tell: (standing: Standing<T>) => void
   // The run on screen is paused, so its core is free too.
   const pool = new WorkerPool(Math.min(MOST_WORKERS, mostWorkers(plan.scenario), poolSize() + 1), fail);
   const work = async (): Promise<void> => {
-    await Promise.all(pool.clients.map((client) => client.request('openBreaking', PLAN, { plan })));
-    const ask = sharedAmong(pool.clients.map((client) => (job) => doJob(client, job)));
+    const ask = sharedAmong(await pool.open('report', plan));
     const result = await lead(ask, (done, doing) => {
       say({ is: 'working', done, doing });
     });

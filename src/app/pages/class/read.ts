@@ -11,7 +11,7 @@ import {
 } from '../../../run/grading/class-results';
 import { tableOf, type ClassTable } from '../../../scenario/class-table';
 import { judgeIn, poolOfTwo } from '../../state/run/judge-challenge';
-import type { WorkerPool } from '../../state/run/worker-pool';
+import { threadOf, type WorkerPool } from '../../state/run/worker-pool';
 
 export interface Reading {
   tables: ClassTable[];
@@ -52,8 +52,8 @@ async function read(
       const results = await judgePile(
         pile,
         {
-          rights: () => client.request('rights', 0, { lab, guide }),
-          tryGoal: (index, knobs) => client.request('tryGoal', 0, { lab, guide, index, knobs }),
+          rights: () => threadOf(client, 'rights', { lab, guide })(null),
+          tryGoal: (index, knobs) => threadOf(client, 'tryGoal', { lab, guide, index })(knobs),
         },
         (share) => {
           onWay((i + share) / piles.length);

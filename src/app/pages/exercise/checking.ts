@@ -29,14 +29,15 @@ export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Pr
     pool.end();
   };
   signal?.addEventListener('abort', end);
-  const threads = pool.clients.map((client): CheckThread => async (job) => {
-    const answer = await client.request('checkJob', 0, { job });
-    if (answer.failure && !job.inputs && !job.moves) onFailure?.(answer.failure);
-    return answer;
-  });
+  const watched =
+    (thread: CheckThread): CheckThread =>
+    async (job) => {
+      const answer = await thread(job);
+      if (answer.failure && !job.inputs && !job.moves) onFailure?.(answer.failure);
+      return answer;
+    };
   try {
-    await Promise.all(pool.clients.map((client) => client.request('openCheck', 0, { plan })));
-    return await check(plan, threads, options);
+    return await check(plan, (await pool.open('check', plan)).map(watched), options);
   } catch (cause) {
     throw problems.length > 0 ? new Error(problems[0], { cause }) : cause;
   } finally {

@@ -1,11 +1,10 @@
 /** *Find a failure*: workers in the background search for an outcome, and the page goes to its time. */
 import { create } from 'zustand';
-import type { Hit, RunId, SearchPlan } from '../../../protocol/messages';
+import type { Hit, SearchPlan } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import { SeedBook, shardOf } from '../../../run/search/seeds';
 import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../../scenario/outcome';
-import { RequestProblem, type WorkerClient } from './client';
-import { mostWorkers, WorkerPool, poolSize, SLICE_MS } from './worker-pool';
+import { mostWorkers, WorkerPool, poolSize, threadOf } from './worker-pool';
 import { controller } from './controller';
 import { knobsNow, notify, useLab, type RunPlace } from './store';
 
@@ -41,36 +40,21 @@ export interface Finding {
 
 export const useTrouble = create<TroubleState>(() => ({ stage: 'idle', runs: 0, most: 0, says: null }));
 
-/** The number of seeds that a worker gets at once. */
-const BLOCK = 64;
-/** The id of the search: a worker has one search open at a time. */
-const SEARCH: RunId = 1;
 /** The page goes to this time before the outcome, and the run is simulated up to this time after it. */
 const BEFORE_US = 1_000_000;
 const AFTER_US = 500_000;
 
-async function search({ clients }: WorkerPool, plan: SearchPlan, book: SeedBook<Hit>): Promise<void> {
-  const workOff = async (client: WorkerClient): Promise<void> => {
-    await client.request('openSearch', SEARCH, { plan });
-    await book.workThrough(async (seeds) => {
-      const searched = await client.request('searchSeeds', SEARCH, { seeds, budgetMs: SLICE_MS });
-      useTrouble.setState({ runs: book.runs + searched.tried });
-      return searched;
-    });
-  };
-  await Promise.all(clients.map(workOff));
-}
-
-/** Removes the faults that the outcome does not need. One worker does this. */
-async function shrink(own: WorkerPool, found: Hit): Promise<Hit> {
-  const client = own.keepOne();
-  if (!client) return found;
-  let asked: Hit | null = found;
-  for (;;) {
-    const { hit, done } = await client.request('shrinkHit', SEARCH, { hit: asked, budgetMs: SLICE_MS });
-    if (done) return hit;
-    asked = null;
-  }
+async function search(own: WorkerPool, plan: SearchPlan, book: SeedBook<Hit>): Promise<void> {
+  const threads = await own.open('search', plan);
+  await Promise.all(
+    threads.map((thread) =>
+      book.workThrough(async (seeds) => {
+        const searched = await thread(seeds);
+        useTrouble.setState({ runs: book.runs + searched.tried });
+        return searched;
+      }),
+    ),
+  );
 }
 
 let pool: WorkerPool | null = null;
@@ -94,13 +78,13 @@ export async function findTrouble({ outcome, from, runs, maxFaults, healed }: Wi
   const { scenario } = spec;
   const untilUs = untilUsOf(outcome);
   const plan: SearchPlan = { scenario, knobs: knobsNow(state), outcome, untilUs, maxFaults, healed };
-  const book = new SeedBook<Hit>(shardOf(from, from + runs - 1, 1, 1), BLOCK);
+  const book = new SeedBook<Hit>(shardOf(from, from + runs - 1, 1, 1));
   const own = new WorkerPool(Math.min(poolSize(), mostWorkers(scenario)), (problem) => {
     notify(`The search stopped: ${problem}`, 'bad', undefined, 'search');
   });
   pool = own;
   useTrouble.setState({ stage: 'searching', runs: 0, most: runs, says: null });
-  try {
+  const find = async (): Promise<boolean> => {
     await search(own, plan, book);
     const finding = { labId, outcome: outcome.id, next: from + book.tried, before: null };
     if (!book.hit) {
@@ -108,17 +92,18 @@ export async function findTrouble({ outcome, from, runs, maxFaults, healed }: Wi
       return false;
     }
     useTrouble.setState({ stage: 'shrinking' });
-    const hit = await shrink(own, book.hit);
+    const client = own.keepOne();
+    const hit = client ? await threadOf(client, 'shrink', plan)(book.hit) : book.hit;
     const found = { ...finding, text: foundSentence(outcome, hit, book.tried) };
     say(found);
     return useLab.getState().labId === labId && (await goTo(plan, hit, found));
-  } catch (error) {
-    // Requests of a cancelled search fail, and this error is expected.
-    if (!(error instanceof RequestProblem)) throw error;
-    if (!own.ended) notify(error.message, 'bad');
-    return false;
+  };
+  try {
+    const isShown = await own.run(find, (problem) => {
+      notify(problem, 'bad');
+    });
+    return isShown ?? false;
   } finally {
-    own.end();
     if (pool === own) stopSearch();
   }
 }

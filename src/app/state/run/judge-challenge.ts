@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
 import { Jury } from '../../../challenges/verdict';
 import type { Scenario } from '../../../scenario/types';
-import { WorkerPool } from './worker-pool';
+import { threadOf, WorkerPool } from './worker-pool';
 
 /** A worker that breaks fails its requests, and they name the reason. */
 export const poolOfTwo = (): WorkerPool => new WorkerPool(2, () => undefined);
@@ -17,7 +17,7 @@ export async function judgeIn(
   onSeed: (verdict: ChallengeVerdict) => boolean = () => true,
 ): Promise<ChallengeVerdict> {
   const admitted = await Promise.any(
-    clients.map((client) => client.request('admit', 0, { challenge, scenario: design })),
+    clients.map((client) => threadOf(client, 'admit', { challenge, scenario: design })(null)),
   ).catch((error: unknown) => {
     throw error instanceof AggregateError ? error.errors[0] : error;
   });
@@ -25,14 +25,8 @@ export async function judgeIn(
   const tell = (): void => {
     if (!onSeed(jury.verdict())) jury.stop();
   };
-  await Promise.all(
-    clients.map((client) =>
-      jury.work(
-        (seed) => client.request('trySeed', 0, { challenge, scenario: admitted.scenario, seed }),
-        tell,
-      ),
-    ),
-  );
+  const plan = { challenge, scenario: admitted.scenario };
+  await Promise.all(clients.map((client) => jury.work(threadOf(client, 'trySeed', plan), tell)));
   return jury.verdict();
 }
 

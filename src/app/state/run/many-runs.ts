@@ -1,9 +1,8 @@
 /** Makes all runs of a sweep with workers in the background. Only one such job runs at a time. */
-import type { ChartStretch, RunId, SweepPlan, SweptRun } from '../../../protocol/messages';
+import type { ChartStretch, SweepPlan, SweptRun } from '../../../protocol/messages';
 import { runCount } from '../../../run/sweep/sweep-plan';
 import type { ChartSpec } from '../../../scenario/types';
-import { RequestProblem, type WorkerClient } from './client';
-import { mostWorkers, WorkerPool, poolSize, SLICE_MS } from './worker-pool';
+import { mostWorkers, WorkerPool, poolSize } from './worker-pool';
 import { notify } from './store';
 
 /** The runs to make, and the receivers of their results. */
@@ -15,9 +14,6 @@ export interface Job {
   /** Receives the result of each run, in any order. */
   take: (swept: SweptRun, place: number) => void;
 }
-
-/** The id of the sweep: a worker has one sweep open at a time. */
-const SWEEP: RunId = 1;
 
 let pool: WorkerPool | null = null;
 
@@ -43,37 +39,28 @@ export async function makeManyRuns(jobs: readonly Job[]): Promise<boolean> {
     for (const sentence of refusals) if (!told.has(sentence)) notify(sentence, 'warn');
     for (const sentence of refusals) told.add(sentence);
   };
-  try {
+  const makeAll = async (): Promise<boolean> => {
     for (const job of jobs) await work(own, job, tell);
     return true;
-  } catch (error) {
-    // Requests of a cancelled job fail, and this error is expected.
-    if (!(error instanceof RequestProblem)) throw error;
-    if (!own.ended) notify(error.message, 'bad');
-    return false;
-  } finally {
-    own.end();
-    if (pool === own) pool = null;
-  }
+  };
+  const isDone = await own.run(makeAll, (problem) => {
+    notify(problem, 'bad');
+  });
+  return isDone ?? false;
 }
 
 /** Makes the runs of one job with these workers. */
-export async function work(
-  { clients }: WorkerPool,
-  job: Job,
-  tell: (swept: SweptRun) => void,
-): Promise<void> {
+export async function work(own: WorkerPool, job: Job, tell?: (swept: SweptRun) => void): Promise<void> {
+  const threads = await own.open('sweep', { ...job.plan, charts: job.charts, lines: job.lines });
   const runs = runCount(job.plan);
   let given = 0;
-  const workOff = async (client: WorkerClient): Promise<void> => {
-    await client.request('openSweep', SWEEP, { plan: job.plan, charts: job.charts, lines: job.lines });
+  const workOff = async (thread: (place: number) => Promise<SweptRun>): Promise<void> => {
     while (given < runs) {
       const place = given++;
-      let swept: SweptRun | null = null;
-      while (!swept) swept = await client.request('sweepRun', SWEEP, { place, budgetMs: SLICE_MS });
-      tell(swept);
+      const swept = await thread(place);
+      tell?.(swept);
       job.take(swept, place);
     }
   };
-  await Promise.all(clients.map(workOff));
+  await Promise.all(threads.map(workOff));
 }

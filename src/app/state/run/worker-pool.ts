@@ -1,10 +1,15 @@
 /** Additional workers for work that takes many runs. The run on screen keeps its own worker. */
+import type { JobAsk, JobKind, Jobs } from '../../../protocol/messages';
 import type { Scenario } from '../../../scenario/types';
 import { forPrograms } from '../programs/load';
-import { WorkerClient } from './client';
+import { RequestProblem, WorkerClient } from './client';
 
-/** A worker reads its messages after this time of work, in milliseconds. */
-export const SLICE_MS = 100;
+type Thread<K extends JobKind> = (job: Jobs[K]['job']) => Promise<Jobs[K]['result']>;
+
+/** Has this worker do the jobs of a plan. */
+export function threadOf<K extends JobKind>(client: WorkerClient, kind: K, plan: Jobs[K]['plan']): Thread<K> {
+  return (job) => client.request('job', 0, { kind, plan, job } as JobAsk) as Promise<Jobs[K]['result']>;
+}
 
 export class WorkerPool {
   readonly clients: WorkerClient[];
@@ -18,6 +23,26 @@ export class WorkerPool {
     };
     const make = (): WorkerClient => new WorkerClient({ onFrame: () => undefined, onBroken: broken });
     this.clients = Array.from({ length: size }, make);
+  }
+
+  /** Prepares all workers for the jobs of a plan. */
+  async open<K extends JobKind>(kind: K, plan: Jobs[K]['plan']): Promise<Thread<K>[]> {
+    await Promise.all(this.clients.map((client) => client.request('job', 0, { kind, plan } as JobAsk)));
+    return this.clients.map((client) => threadOf(client, kind, plan));
+  }
+
+  /** Does the work, and ends the workers. @returns null when it was cancelled or refused, or a worker has failed */
+  async run<T>(work: () => Promise<T>, onRefused: (problem: string) => void): Promise<T | null> {
+    try {
+      return await work();
+    } catch (error) {
+      // Requests of cancelled work fail, and this error is expected.
+      if (!(error instanceof RequestProblem)) throw error;
+      if (!this.ended) onRefused(error.message);
+      return null;
+    } finally {
+      this.end();
+    }
   }
 
   /** Closes all workers but the first. */

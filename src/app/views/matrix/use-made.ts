@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { RequestProblem } from '../../state/run/client';
 import { NONE } from '../../state/run/store';
 import { WorkerPool } from '../../state/run/worker-pool';
 
@@ -36,7 +35,12 @@ export function useMade<Subject>(subject: Subject, settings: string, make: Maker
     if (kept.subject === subject && kept.settings === settings && !kept.isBusy && !kept.problem) return;
     useKept.setState({ ...BEGUN, subject, settings });
     const pool = new WorkerPool(1, stopped);
-    void fill(pool, (add) => make(pool, subject, settings, add));
+    void pool.run(async () => {
+      await make(pool, subject, settings, (numbers) => {
+        if (!pool.ended) useKept.setState(({ made }) => ({ made: [...made, numbers] }));
+      });
+      if (!pool.ended) useKept.setState({ isBusy: false });
+    }, stopped);
     return () => {
       pool.end();
     };
@@ -47,18 +51,4 @@ export function useMade<Subject>(subject: Subject, settings: string, make: Maker
 
 function stopped(reason: string): void {
   useKept.setState({ isBusy: false, problem: `The runs for this table stopped: ${reason}` });
-}
-
-async function fill(pool: WorkerPool, make: (add: (numbers: readonly number[]) => void) => Promise<void>) {
-  try {
-    await make((numbers) => {
-      if (!pool.ended) useKept.setState(({ made }) => ({ made: [...made, numbers] }));
-    });
-    if (!pool.ended) useKept.setState({ isBusy: false });
-  } catch (error) {
-    if (!(error instanceof RequestProblem)) throw error;
-    if (!pool.ended) stopped(error.message);
-  } finally {
-    pool.end();
-  }
 }

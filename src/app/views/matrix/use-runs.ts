@@ -20,5 +20,5 @@ const makeColumns: Maker<Lab> = async (pool, lab, settings, add) => {
     add(figures);
   };
   for (const plan of plansOf(lab, matrix, ...(JSON.parse(settings) as [RunSpec['knobs'], number])))
-    await work(pool, { plan, charts: chartsOf(matrix), lines: [], take }, () => undefined);
+    await work(pool, { plan, charts: chartsOf(matrix), lines: [], take });
 };

@@ -14,7 +14,7 @@ import type {
 } from '../../../nodes/caching/shown';
 import type { SentFile } from '../../../protocol/messages';
 import { RequestProblem, type WorkerClient } from '../../state/run/client';
-import { SLICE_MS, WorkerPool } from '../../state/run/worker-pool';
+import { WorkerPool } from '../../state/run/worker-pool';
 
 /** The possible sources of a race: a text, a file, or a generated stream. */
 export type KeySource = string | SentFile | DrawnStream;
@@ -84,6 +84,8 @@ async function ask<S extends keyof KeyRace>(
 }
 
 const NO_KEY = 'The text has no keys: give one key on each line.';
+/** The worker reads its messages after this time of work, in milliseconds. */
+const SLICE_MS = 100;
 
 /** The worker of the visible race, which can return any moment of it, and the worker of the race in progress. */
 let shown: WorkerPool | null = null;

@@ -20,7 +20,7 @@ const makeCells: Maker<SideBySide> = async (pool, comparison, _settings, add) =>
   for (const trial of comparison.rows)
     for (const job of jobs.splice(0, comparison.systems.length)) {
       const values: number[] = [];
-      await work(pool, { ...job, take: (swept) => values.push(valueOf(trial, swept)) }, () => undefined);
+      await work(pool, { ...job, take: (swept) => values.push(valueOf(trial, swept)) });
       add(values);
     }
 };
