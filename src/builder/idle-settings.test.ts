@@ -285,3 +285,9 @@ it('warns of a drain that no balancer hears', () => {
   ]);
   expect(said(SHOP)).toEqual([]);
 });
+
+it('a worker fails at a poisoned message until its queue gives it up', () => {
+  const run = runSystem(draw('job queue worker job>jobs jobs>worker'), 60, ['1s do jobs poison']);
+  expect(run.count('jobs.deaths')).toBe(1);
+  expect(run.count('jobs.done')).toBeGreaterThan(55);
+});

@@ -89,11 +89,6 @@ const oneServer: Why = ({ node, wires }) => {
   );
 };
 
-const onlyFed: Why = ({ node, wires }) =>
-  node.params.takesFrom !== '' &&
-  !wires.some((wire) => wire.to.includes(node) && (isCall(wire) || !wire.need)) &&
-  `: {me} only takes the messages of ${String(node.params.takesFrom)}, and refuses none`;
-
 const nothingShared: Why = ({ node, model, wires }) => {
   const feeds = wires.filter(({ from, param }) => from === node && param === 'takesFrom');
   if (feeds.length === 0) return false;
@@ -182,7 +177,6 @@ const IDLE: Readonly<Partial<Record<string, readonly (readonly [params: string, 
     ['deadlineAfterMs', singleAttempts],
     ['sharesTopics', nothingShared],
     ['optional', all(whileIs('fallback', false), whileIs('feature', true), whileIs('breaker', false))],
-    ['sheds adaptive', onlyFed],
     ['sheds shedsBlindly', onePriority],
   ],
   autoscaler: [['retireTimeoutMs', all(whileIs('rule', 'utilisation'), whileIs('balancer', ''))]],

@@ -61,6 +61,13 @@ export function ordealsOf(scenario: Scenario, name: string): Ordeal[] {
     [25, ...on(sources, '0s..6s spike # 4'), ...on(sources, '6s spike # 0.2'), ...on(behind, '0s slow # 5')],
     ...actions.map((action): Ordeal => [8, ...writes, ...on(sources, '0s spike # 2'), action]),
     ...actions.map((action): Ordeal => [12, ...writes, ...lossy, action]),
+    // Work of many steps, such as a move of keys, gets to its last one only when few messages are lost.
+    ...actions.map((action): Ordeal => [
+      60,
+      ...writes,
+      ...lossy.map((one) => one.replace('..9s', '').replace('0.3', '0.15')),
+      ...[1, 15, 30, 45].map((sec) => action.replace('1s', `${sec}s`)),
+    ]),
   ];
 }
 

@@ -60,6 +60,13 @@ export function isWrite({ type }: Message): boolean {
   return type === 'write' || type === 'delivery' || type === 'news';
 }
 
+/** No worker can handle a message that was poisoned in its queue. */
+export function isPoison({ type, body }: Message): boolean {
+  return (
+    type === 'delivery' && (body as Partial<FeedMessages['delivery']['question']> | null)?.poison === true
+  );
+}
+
 /** The request in a message. That of a queue or a topic is the write that it brings. */
 export function requestIn(message: Message): Pick<Message, 'type' | 'body'> {
   if (message.type === 'delivery') {

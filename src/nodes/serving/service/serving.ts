@@ -17,7 +17,7 @@ import {
 import { serviceUs } from '../traits/worker-pool';
 import { busyUsOf, compute } from './cores';
 import { drawUs, drawWay } from './drawing';
-import { beginErrand } from './errand';
+import { beginErrand, isPoison } from './errand';
 import { demand } from './feed';
 import { ranksOf } from './priority';
 import { freeMemory, insideCount, limitSettings, type ServiceState } from './state';
@@ -43,7 +43,8 @@ export function serve(ctx: ServiceContext, state: ServiceState, job: Job, worker
   const way = drawWay(ctx, state.plans, job.message);
   state.errands[worker] = way && beginErrand(way);
   const hangs = hangRatio > 0 && ctx.uniform('hangs') < hangRatio;
-  const fails = hangs || (failureRatio > 0 && ctx.uniform('failures') < failureRatio);
+  const fails =
+    hangs || isPoison(job.message) || (failureRatio > 0 && ctx.uniform('failures') < failureRatio);
   if (fails) job.status = 'failed';
   // A request that hangs holds no core.
   if (hangs) state.works[worker] = ctx.work('serve', hangMs * US_PER_MS, worker);
