@@ -88,7 +88,7 @@ test('keys add, link, copy, paste and delete; traps and limits are told at once'
   await expect(card(page, 'db')).toContainText('3 copies<b>{ours}</b>');
 
   // What is typed counts, also when a drag follows without Enter.
-  await page.getByRole('textbox', { name: 'Servers', exact: true }).fill('4');
+  await page.getByRole('textbox', { name: 'Copies', exact: true }).fill('4');
   await button(page, 'Draw a link from clients').dragTo(card(page, 'api'));
   await expect(button(page, 'Link from clients to api')).toBeVisible();
   await expect(card(page, 'db')).toContainText('4 copies');
