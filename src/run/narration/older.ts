@@ -15,6 +15,8 @@ import type { ToldPart } from './told';
 const MORE = 0.1;
 /** What piles up differs more: it must be so many times larger. */
 const MUCH_MORE = 1.25;
+/** An outage has begun before a deed when no answer came for so long. */
+const SILENT_US = 500_000;
 
 /** The harm that goes on, with its real cause; null when there is none, or the newest deed has a part in it. */
 export function olderHarm(facts: Facts): Said | null {
@@ -45,7 +47,9 @@ export function olderHarm(facts: Facts): Said | null {
 function olderOutage(older: Facts, { look, fate }: Facts): Said | null {
   const down = older.look.atUs < look.atUs && !fate.wasCalm ? outage(older) : null;
   const hit = older.fate.from.length > 0 ? older.fate.from : sourcesOf(look);
-  const isUnbroken = hit.every(({ id }) => look.count(`${id}.requests.completed`, look.atUs) === 0);
+  const isUnbroken = hit.every(
+    ({ id }) => look.count(`${id}.requests.completed`, look.atUs - SILENT_US) === 0,
+  );
   return down && isUnbroken ? { ...down, addition: alsoWords(look.deed.alsoOpen) } : null;
 }
 
