@@ -1,3 +1,4 @@
+/** Source of KAV-8: computed. */
 import { describe, expect, it } from 'vitest';
 import {
   DISTRIBUTIONS,

@@ -1,3 +1,10 @@
+/**
+ * Sources:
+ * - KAV-1: published and computed again; widely used vector for the generator of Steele, Lea and Flood, *Fast
+ *   Splittable Pseudorandom Number Generators*, OOPSLA 2014.
+ * - sfc32: published and computed again; tests of the repository maloquacious/prng; generator by Chris Doty-Humphrey,
+ *   PractRand.
+ */
 import { describe, expect, it } from 'vitest';
 import { copyPlain } from './plain';
 import {

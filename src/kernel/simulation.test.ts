@@ -1,3 +1,9 @@
+/**
+ * Sources:
+ * - INV-4: the design of the event loop.
+ * - INV-5: the design of the event queue.
+ * - INV-7: the design of the random streams.
+ */
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import type { Context } from './contract';

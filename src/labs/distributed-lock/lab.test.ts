@@ -1,4 +1,7 @@
-/** Results that this lab must show, with exact numbers. The tests of every lab come first. */
+/**
+ * Results that this lab must show, with exact numbers. The tests of every lab come first.
+ * Source of P-12: scenario published in M. Kleppmann, *How to do distributed locking*, 2016.
+ */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';

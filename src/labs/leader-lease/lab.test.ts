@@ -1,4 +1,7 @@
-/** Results that this lab must show, with exact numbers. The tests of every lab come first. */
+/**
+ * Results that this lab must show, with exact numbers. The tests of every lab come first.
+ * Source of P-13: computed.
+ */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';

@@ -1,4 +1,7 @@
-/** Results that this lab must show, with exact numbers. The tests of every lab come first. */
+/**
+ * Results that this lab must show, with exact numbers. The tests of every lab come first.
+ * Source of KF-8: computed.
+ */
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { readable, talliesOf, votesPicture } from '../../nodes/voting/observing';

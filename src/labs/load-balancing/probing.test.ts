@@ -1,4 +1,9 @@
-/** Tests when a silent server is taken out, if the probe interval begins at the end of the previous probe. */
+/**
+ * Tests when a silent server is taken out, if the probe interval begins at the end of the previous probe.
+ * Source of HP-1: measured on HAProxy 2.6.12 before 60 servers that answer checks after 260 ms and fall silent at
+ * random moments. With `inter 500`, `timeout check 400` and `fall 3` it took 2.7 s (median, from 2.2 to 3.1 s). Each
+ * timeout came up to 100 ms late.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';

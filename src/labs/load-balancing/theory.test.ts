@@ -2,6 +2,7 @@
  * The lab's preset *theory* against GT LB-1: mean time in system on ten equal servers with one worker each, Poisson
  * arrivals and exponential service of mean 1 s. Tolerance as in GT 0.2: 3 % or four standard errors, from 20 batches
  * after a tenth of warm-up.
+ * Source of LB-1: computed.
  */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';

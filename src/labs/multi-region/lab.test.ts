@@ -1,4 +1,7 @@
-/** Results that this lab must show in addition to its experiments. */
+/**
+ * Results that this lab must show in addition to its experiments.
+ * Source of MR-1, MR-2: computed.
+ */
 import { describe, expect, it } from 'vitest';
 import { diskOf } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';

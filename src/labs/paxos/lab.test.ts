@@ -1,4 +1,9 @@
-/** Results that this lab must show, with exact numbers. The tests of every lab come first. */
+/**
+ * Results that this lab must show, with exact numbers. The tests of every lab come first.
+ * Sources:
+ * - P-3, P-15: computed from the protocol of L. Lamport, *Paxos Made Simple*, 2001.
+ * - P-4: computed.
+ */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';

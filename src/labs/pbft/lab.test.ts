@@ -1,4 +1,10 @@
-/** Results that this lab must show, with exact numbers. The tests of every lab come first. */
+/**
+ * Results that this lab must show, with exact numbers. The tests of every lab come first.
+ * Sources:
+ * - P-1: computed from the protocol of M. Castro and B. Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999.
+ * - P-16: computed from the protocol.
+ * - P-2, P-18: follows from the sizes of the quorums.
+ */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';

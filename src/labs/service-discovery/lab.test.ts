@@ -1,4 +1,9 @@
-/** Results that this lab must show, with exact numbers. The tests of every lab come first. */
+/**
+ * Results that this lab must show, with exact numbers. The tests of every lab come first.
+ * Sources:
+ * - SD-1: computed.
+ * - SD-2: published in repository Netflix/eureka, `Lease.java`, `AbstractInstanceRegistry.java`.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';

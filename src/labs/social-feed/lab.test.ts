@@ -1,4 +1,11 @@
-/** Results that this lab must show. The tests of every lab come first. */
+/**
+ * Results that this lab must show. The tests of every lab come first.
+ * Sources:
+ * - FF-1: 4,600 posts to 75 followers published in M. Kleppmann, *Designing Data-Intensive Applications*, 2017, chapter
+ *   1; the rest computed.
+ * - FF-2: computed; the rule is from A. Silberstein et al., *Feeding Frenzy*, SIGMOD 2010.
+ * - FF-3: computed.
+ */
 import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../kernel/world';
 import { followPlane } from '../../nodes/social/post-store/pictures';

@@ -1,5 +1,7 @@
 /**
  * Known facts about two-phase commit, with exact numbers: one transaction, constant delays, and disks without delay.
+ * Source of P-8, P-9: computed from the protocol of J. Gray, *Notes on Data Base Operating Systems*, 1978; the form in
+ * which a participant begins is by J. Gray and L. Lamport, *Consensus on Transaction Commit*, 2006.
  */
 import { describe, expect, it } from 'vitest';
 import { US_PER_MS } from '../../kernel/time';

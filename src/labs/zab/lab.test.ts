@@ -1,4 +1,7 @@
-/** Results that this lab must show, with exact numbers. The tests of every lab come first. */
+/**
+ * Results that this lab must show, with exact numbers. The tests of every lab come first.
+ * Source of P-7, P-17: computed from the protocol of F. Junqueira, B. Reed and M. Serafini, *Zab*, DSN 2011.
+ */
 import { describe, expect, it } from 'vitest';
 import type { ModeChange } from '../../kernel/contract';
 import { standings } from '../../kernel/invariant';

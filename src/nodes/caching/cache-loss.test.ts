@@ -1,6 +1,7 @@
 /**
  * GT M-2: a cache that answers nine reads in ten loses all it has. After Bronson et al., *Metastable Failures in
  * Distributed Systems*: the database does 300 reads a second, and whoever waits for it gives up after a second.
+ * Source of M-2: scenario published in Bronson et al., HotOS 2021; outcomes computed.
  */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../kernel/params';

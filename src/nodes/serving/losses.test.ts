@@ -1,4 +1,11 @@
-/** Tests systems that lose requests, closed systems, and identities that hold in every run. */
+/**
+ * Tests systems that lose requests, closed systems, and identities that hold in every run.
+ * Sources:
+ * - INV-1: J. D. C. Little, *A Proof for the Queuing Formula L = λW*, Operations Research 9, 1961.
+ * - INV-2, INV-3: follows from the definition.
+ * - Q-4: computed.
+ * - Q-5: computed; mean value analysis.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../../kernel/input';

@@ -1,4 +1,11 @@
-/** Compares the service and the traffic source with queueing theory. GT names rows of `test-sources.md`. */
+/**
+ * Compares the service and the traffic source with queueing theory.
+ * Sources:
+ * - INV-6: follows from the definition.
+ * - KAV-9: computed; D. V. Lindley's recursion.
+ * - KAV-10, Q-1, Q-2: computed.
+ * - Q-3: computed; formula of Pollaczek and Khinchine.
+ */
 import { describe, expect, it } from 'vitest';
 import { createModel, type ModelLink } from '../../kernel/model';
 import { defaultParams } from '../../kernel/params';

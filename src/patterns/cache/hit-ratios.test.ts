@@ -1,4 +1,12 @@
-/** Hit counts and hit ratios of GT section 5: exact on generated traces, within a tolerance for random reads. */
+/**
+ * Hit counts and hit ratios of GT section 5: exact on generated traces, within a tolerance for random reads.
+ * Sources:
+ * - C-1, C-2: computed; approximation of Che, Tung and Wang, *Hierarchical Web Caching Systems*, IEEE JSAC 2002; CLOCK,
+ *   SIEVE and one row by simulation.
+ * - C-3: computed.
+ * - C-4h: follows from the definition.
+ * - C-5: computed; the rows of SYN by two independent programs; the traces are generated in the test.
+ */
 import { describe, expect, it } from 'vitest';
 import { sampleZipf, zipfTable } from '../../kernel/distributions';
 import { createStreams, nextExponential, nextUniform, streamOffset } from '../../kernel/random';

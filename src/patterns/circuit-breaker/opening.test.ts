@@ -1,4 +1,8 @@
-/** The call at which a breaker opens: the table of GT CB-1 (11.3), with one call at a time within one window. */
+/**
+ * The call at which a breaker opens: the table of GT CB-1 (11.3), with one call at a time within one window.
+ * Source of CB-1: defaults published in documentation and source of resilience4j, Polly v8 and opossum; the rest
+ * computed.
+ */
 import { describe, expect, it } from 'vitest';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random';
 import { admitCall, BREAKER_PRESETS, countResult, createBreaker } from './index';

@@ -1,4 +1,9 @@
-/** Histories from textbooks and papers, with the guarantees that they are known to break. */
+/**
+ * Histories from textbooks and papers, with the guarantees that they are known to break.
+ * Source of the histories: scenarios published in Terry et al., *Session Guarantees for Weakly Consistent Replicated
+ * Data*, PDIS 1994; Lamport, *How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs*,
+ * 1979.
+ */
 import { describe, expect, it } from 'vitest';
 import { judge, PROMISES, tell, type Entry, type Guarantee, type Model } from '.';
 import { entriesOf, inTurn, operationOf, type Step } from './testing/histories';

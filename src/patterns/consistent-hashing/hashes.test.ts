@@ -1,3 +1,9 @@
+/**
+ * Sources:
+ * - KAV-5: published and computed again; test vectors of Fowler, Noll and Vo.
+ * - KAV-7: computed; five of them a widely used test set for Lamping and Veach's hash.
+ * - MD5: published in R. Rivest, RFC 1321.
+ */
 import fc from 'fast-check';
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';

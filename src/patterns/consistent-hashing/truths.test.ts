@@ -1,4 +1,13 @@
-/** Published and computed values: GT H-1, H-3, H-4 and H-5. */
+/**
+ * Published and computed values: GT H-1, H-3, H-4 and H-5.
+ * Sources:
+ * - H-1: computed; shares are Beta(v, (n − 1)·v); the thousand buckets published in Lamping and Veach, *A Fast, Minimal
+ *   Memory, Consistent Hash Algorithm*, 2014.
+ * - H-2: follows from the definitions.
+ * - H-3, H-4: computed.
+ * - H-5: computed; two of the eleven figures lie below what must overflow by the law of the arcs, which is tested in
+ *   their place.
+ */
 import { describe, expect, it } from 'vitest';
 import { isLong, samples } from '../../kernel/testing/effort';
 import { arcShares, capacityOf, countsOf, expectedCv, placeBounded, spreadOf } from './index';

@@ -1,4 +1,12 @@
-/** The protocol against numbers that were computed apart from it. */
+/**
+ * The protocol against numbers that were computed apart from it.
+ * Sources:
+ * - GO-1, GO-3: computed.
+ * - GO-2, GO-2b: computed; the limit e/(e − 1) by A. Das, I. Gupta and A. Motivala, *SWIM*, DSN 2002.
+ * - GO-4: computed; the model is from A. Demers et al., *Epidemic Algorithms for Replicated Database Maintenance*, PODC
+ *   1987.
+ * - GO-5: published in repository hashicorp/memberlist, `suspicion.go` and `util.go`.
+ */
 import { describe, expect, it } from 'vitest';
 import { beginProbe, endProbe, nextTarget } from './probing';
 import { answerContact, hearRumour, knowsRumour, loseInterest, openContact } from './rumour';

@@ -1,3 +1,9 @@
+/**
+ * Sources:
+ * - KF-1: follows from the definition.
+ * - KF-2, KF-4: computed.
+ * - KF-3: follows from the definitions.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {

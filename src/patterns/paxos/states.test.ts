@@ -1,4 +1,7 @@
-/** Every reachable state of the smallest setting: three servers, one slot, and two rivals. */
+/**
+ * Every reachable state of the smallest setting: three servers, one slot, and two rivals.
+ * Source of P-6: follows from the protocol.
+ */
 import { describe, expect, it } from 'vitest';
 import { explore, type Bounds } from './testing/explore';
 

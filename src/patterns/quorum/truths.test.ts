@@ -1,4 +1,10 @@
-/** GT K-1 and K-2: the probability of stale reads without repairs, when one client writes at a time. */
+/**
+ * GT K-1 and K-2: the probability of stale reads without repairs, when one client writes at a time.
+ * Sources:
+ * - K-1: published and computed again; Bailis et al., *Probabilistically Bounded Staleness for Practical Partial
+ *   Quorums*, VLDB 2012.
+ * - K-2: published and computed again; the same paper; an independent simulation.
+ */
 import { describe, expect, it } from 'vitest';
 import {
   createIssuer,

@@ -1,4 +1,7 @@
-/** Checks every state that all machines and their disks can have together. */
+/**
+ * Checks every state that all machines and their disks can have together.
+ * Source of P-10: scenario from D. Skeen, *Nonblocking Commit Protocols*, SIGMOD 1981, which rules out a cut network.
+ */
 import { describe, expect, it } from 'vitest';
 import { twoPhase } from './talk';
 import { explore, wander } from './testing/explore';

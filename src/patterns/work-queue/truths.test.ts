@@ -1,6 +1,7 @@
 /**
  * GT MQ-1: the number of attempts, and the share of dead messages, when every delivery fails with the same
  * probability.
+ * Source of MQ-1: computed.
  */
 import { describe, expect, it } from 'vitest';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random';

@@ -1,4 +1,7 @@
-/** The loading of keys, on real nodes. Rules: `patterns/cache-refresh/SPEC.md`. */
+/**
+ * The loading of keys, on real nodes. Rules: `patterns/cache-refresh/SPEC.md`.
+ * Source of C-4b: computed.
+ */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../../kernel/params';
 import { findImpurities } from '../../../kernel/plain';

@@ -1,4 +1,7 @@
-/** GT C-4c to C-4f on real nodes. */
+/**
+ * GT C-4c to C-4f on real nodes.
+ * Source of C-4d: scenario; leases after Nishtala et al., *Scaling Memcache at Facebook*, NSDI 2013.
+ */
 import { describe, expect, it } from 'vitest';
 import { totalsOf } from '../../../kernel/readings';
 import type { ParamValue } from '../../../kernel/params';

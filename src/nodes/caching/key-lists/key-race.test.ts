@@ -1,3 +1,7 @@
+/**
+ * Source of Belady’s anomaly: published in Belady, Nelson and Shedler, *An anomaly in space-time characteristics of
+ * certain programs running in a paging machine*, CACM 1969.
+ */
 import { describe, expect, it } from 'vitest';
 import { drawKeyList, readKeyList } from './key-list';
 import { KeyRace, STEPS_MOST } from './key-race';

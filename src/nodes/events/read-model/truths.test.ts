@@ -1,4 +1,8 @@
-/** Compares the delay of a read model with queueing theory: GT ES-2. */
+/**
+ * Compares the delay of a read model with queueing theory: GT ES-2.
+ * Source of ES-2: computed. With long intervals between polls, events also queue for one another, which is tested
+ * too.
+ */
 import { describe, expect, it } from 'vitest';
 import { follow } from '../testing/following';
 import { expectTruth } from '../../testing/truth';

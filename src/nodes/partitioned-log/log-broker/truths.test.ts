@@ -1,4 +1,10 @@
-/** GT KF-1, KF-3 and KF-5 to KF-7: partitioned logs without delays, with the defaults of their nodes. */
+/**
+ * GT KF-1, KF-3 and KF-5 to KF-7: partitioned logs without delays, with the defaults of their nodes.
+ * Sources:
+ * - KF-5: published in documentation of Apache Kafka, consumer configuration.
+ * - KF-6: computed.
+ * - KF-7: follows from the definitions.
+ */
 import { describe, expect, it } from 'vitest';
 import { at, during } from '../../../kernel/testing/tiny';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';

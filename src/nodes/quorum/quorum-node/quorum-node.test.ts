@@ -1,3 +1,8 @@
+/**
+ * Sources:
+ * - K-3a: published in DeCandia et al., *Dynamo*, SOSP 2007, figure 3.
+ * - K-3b to K-3f, K-3h: follow from the definitions; availability computed.
+ */
 import { describe, expect, it } from 'vitest';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';

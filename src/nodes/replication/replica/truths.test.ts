@@ -1,4 +1,10 @@
-/** GT K-3g, GT 14.3 and the order statistics of GT section 4 on real nodes. */
+/**
+ * GT K-3g, GT 14.3 and the order statistics of GT section 4 on real nodes.
+ * Sources:
+ * - K-3g: computed; sojourn time in the queue M/M/1.
+ * - The k-th of n: computed; the mean is the sum of 1/i for i from n − k + 1 to n.
+ * - 14.3: follows from the definitions.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../kernel/contract';
 import { quantile } from '../../../kernel/histogram';

@@ -1,4 +1,8 @@
-/** GT B-1: the contest of 100 clients for one row, 50 times with each backoff. */
+/**
+ * GT B-1: the contest of 100 clients for one row, 50 times with each backoff.
+ * Source of B-1: published and computed again; simulator of the repository aws-samples/aws-arch-backoff-simulator, run
+ * again.
+ */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';

@@ -1,4 +1,7 @@
-/** The batch job on real servers behind a real balancer, against the law of its speed-up. */
+/**
+ * The batch job on real servers behind a real balancer, against the law of its speed-up.
+ * Source of 2.7: computed; formula published in N. Gunther, *Guerrilla Capacity Planning*, 2007.
+ */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';

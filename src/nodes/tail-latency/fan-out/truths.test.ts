@@ -1,6 +1,11 @@
 /**
  * GT T-1 to T-7, fork-join (2.6) and the point at which hedging tips over. Times are in units of the mean service
  * time. Each number must be met within its tolerance, or four standard errors where so many samples do not tell more.
+ * Sources:
+ * - T-1, T-2: computed; two published in Dean and Barroso, *The Tail at Scale*, Communications of the ACM 56, 2013.
+ * - T-3, T-4 to T-7: computed.
+ * - 2.6: two queues published in Flatto and Hahn, *Two Parallel Queues Created by Arrivals with Two Demands I*, SIAM J.
+ *   Appl. Math. 44, 1984; the rest by an independent simulation.
  */
 import { describe, expect, it } from 'vitest';
 import { fanOut, type Fanned, type Tree } from '../testing/fanning-out';

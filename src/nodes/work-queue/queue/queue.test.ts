@@ -1,4 +1,7 @@
-/** A queue with its consumers and their ledger. */
+/**
+ * A queue with its consumers and their ledger.
+ * Source of MQ-2, MQ-3: follow from the definitions.
+ */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../../kernel/params';
 import { findImpurities } from '../../../kernel/plain';
