@@ -84,7 +84,12 @@ export function transmit(
     bytes,
     sizes: role === 'request' ? from.calls[callSlot].asked.sizes : undefined,
   };
+  if (role === 'request' || (role === 'note' && isNews(sim, from, message))) link.carried++;
   dispatch(sim, link, message, 0);
+}
+
+function isNews(sim: Simulation, from: SimNode, note: Message): boolean {
+  return sim.model.nodes[from.index].kind.noteMeaning?.(note) === 'news';
 }
 
 /** Puts a message on its link. It takes `extraUs` longer than the link makes it take. */

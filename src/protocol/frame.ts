@@ -49,7 +49,7 @@ export interface Frame {
   messages: Float64Array;
   /**
    * For each link: messages in flight, all sent messages, all lost messages, whether it is cut, the added delay (µs),
-   * and the ratios of lost, duplicated and reordered messages.
+   * the ratios of lost, duplicated and reordered messages, and all requests and news among the sent messages.
    */
   links: Float64Array;
   /**
@@ -80,7 +80,7 @@ export interface Frame {
 }
 
 /** Number of values per link in `Frame.links`. */
-export const LINK_FRAME_STRIDE = 8;
+export const LINK_FRAME_STRIDE = 9;
 
 /** Number of values per dial in `Frame.dials`. */
 export const DIAL_STRIDE = 3;

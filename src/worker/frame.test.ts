@@ -215,7 +215,7 @@ describe('links', () => {
   it('tell of the faults on them: cut, slowed and lossy, the scenario’s own loss included', () => {
     const session = openSession(chain);
     const faultsOf = (link: number) => {
-      const [cut, delayUs, ...ratios] = rowsOf(packLinks(session.sim), LINK_FRAME_STRIDE)[link].slice(3);
+      const [cut, delayUs, ...ratios] = rowsOf(packLinks(session.sim), LINK_FRAME_STRIDE)[link].slice(3, 8);
       return [cut, delayUs, ...ratios.map((ratio) => Number(ratio.toFixed(12)))];
     };
     session.advance(SECOND_US);

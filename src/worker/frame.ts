@@ -123,6 +123,7 @@ export function packLinks(sim: Simulation): Float64Array {
     const base = i * LINK_FRAME_STRIDE;
     packed[base + 1] = link.sent;
     packed[base + 2] = link.dropped;
+    packed[base + 8] = link.carried;
     for (const rule of link.rules) {
       if (rule.kind === 'cut') packed[base + 3] = 1;
       else if (rule.kind === 'latency') packed[base + 4] += rule.value;

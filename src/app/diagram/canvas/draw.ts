@@ -6,13 +6,13 @@ import { curvePoint, headingOnTrack, placeOnTrack, type Curve, type Point } from
 import { flightKey, type Lit } from '../../state/why/lit';
 import type { Palette } from '../../../ui/colours';
 import { drawLabels, type Label } from './link-labels';
-import { labelOf, sufferingOf, type Suffering } from './link-state';
+import { isControlOnly, labelOf, sufferingOf, type Suffering } from './link-state';
 import { middleOf, type Cable, type Scene } from './scene';
 
 /** The data that is drawn in addition to the frame. */
 export interface View {
   palette: Palette;
-  /** Smoothed number of requests per second on each link. */
+  /** Smoothed messages per second, in the order of `sentOn`. */
   rates: Float64Array;
   paused: boolean;
   /** The selected message, or null. */
@@ -66,7 +66,8 @@ export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View
     const text = labelOf(state, flowing);
     if (text === '') continue;
     const isFault = labelOf(state, false) !== '';
-    labels.push({ text, at: curvePoint(middleOf(cable), 0.5), isFault, alpha: context.globalAlpha });
+    const at = curvePoint(middleOf(cable), 0.5);
+    labels.push({ text, at, isFault, isControl: isControlOnly(state), alpha: context.globalAlpha });
   }
   drawLabels(context, labels, scene.covered ?? [], view.palette);
   context.globalAlpha = 1;

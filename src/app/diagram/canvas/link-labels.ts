@@ -9,6 +9,8 @@ export interface Label {
   at: Point;
   /** A fault is always told. A rate is left out where it has no room. */
   isFault: boolean;
+  /** A rate of control messages gives way to other rates. */
+  isControl: boolean;
   alpha: number;
 }
 
@@ -31,7 +33,7 @@ export function drawLabels(
   pen.textBaseline = 'middle';
   const least = pen.measureText(USUAL_RATE).width;
   for (const { text, at, isFault, alpha } of labels.toSorted(
-    (a, b) => Number(b.isFault) - Number(a.isFault),
+    (a, b) => Number(b.isFault) - Number(a.isFault) || Number(a.isControl) - Number(b.isControl),
   )) {
     const width = pen.measureText(text).width;
     const asked = Math.max(width, least);

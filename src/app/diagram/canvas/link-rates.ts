@@ -33,9 +33,7 @@ export function measureLinks(known: LinkRates | null, us: number, sent: Float64A
   return { us, sent, rates };
 }
 
-/** The total number of messages of each link. */
+/** Two totals for each link: all its messages, and the requests and news among them. */
 export function sentOn(links: Traffic['links']): Float64Array {
-  const sent = new Float64Array(links.length / LINK_FRAME_STRIDE);
-  for (let i = 0; i < sent.length; i++) sent[i] = links[i * LINK_FRAME_STRIDE + 1] ?? 0;
-  return sent;
+  return links.filter((_, i) => i % LINK_FRAME_STRIDE === 1 || i % LINK_FRAME_STRIDE === 8);
 }

@@ -12,7 +12,7 @@ const links = members.flatMap((id) => [
 ]);
 const ways = links.map(() => [linkCurve(box(0), box(300))]);
 const { bundles } = makeScene(links, ways, new Map(members.map((id) => [id, 'workers'])));
-const rates = Float64Array.of(10, 9, 20, 20, 0, 5);
+const rates = Float64Array.of(10, 10, 13, 0, 20, 20, 23, 0, 0, 0, 5, 5);
 
 function stateWith(cut: readonly number[]) {
   const frame = { links: new Float64Array(links.length * LINK_FRAME_STRIDE) };
@@ -25,6 +25,11 @@ describe('the line to a group', () => {
     expect(bundles).toHaveLength(1);
     expect(labelOf(stateWith([]), true)).toBe('35 msg/s');
     expect(labelOf(stateWith([]), false)).toBe('');
+  });
+
+  it('tells its control messages only while it has no others', () => {
+    expect(labelOf({ ...stateWith([]), rate: 7, carried: 0 }, true)).toBe('7 control msg/s');
+    expect(labelOf({ ...stateWith([]), rate: 7, carried: 0.3 }, true)).toBe('');
   });
 
   it('counts its cut links, and is cut itself only when all are', () => {

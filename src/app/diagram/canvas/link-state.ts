@@ -14,16 +14,23 @@ export interface Suffering {
   overtaken: number;
   /** Messages per second, in the direction that has more. */
   rate: number;
+  /** The same for requests and news, without replies, acknowledgements, polls and probes. */
+  carried: number;
 }
 
 const FIELD = { cut: 3, delayUs: 4, loss: 5, twice: 6, overtaken: 7 };
 
-/** The rate is the sum of all links of the line, and a fault is that of the worst. */
+/** Rates are sums over all links of the line, and a fault is that of the worst. @param rates in the order of `sentOn` */
 export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates: Float64Array): Suffering {
   const read = (link: number, field: number): number =>
     link < 0 ? 0 : (frame.links[link * LINK_FRAME_STRIDE + field] ?? 0);
   const worst = (field: number): number =>
     bundle.reduce((most, { there, back }) => Math.max(most, read(there, field), read(back, field)), 0);
+  const total = (nth: number): number =>
+    bundle.reduce(
+      (sum, { there, back }) => sum + Math.max(rates[2 * there + nth] ?? 0, rates[2 * back + nth] ?? 0),
+      0,
+    );
   const isCut = (link: number): boolean => read(link, FIELD.cut) > 0;
   const cutThere = bundle.every(({ there }) => isCut(there));
   const cutBack = bundle.every(({ back }) => isCut(back));
@@ -37,8 +44,19 @@ export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
     loss: worst(FIELD.loss),
     twice: worst(FIELD.twice),
     overtaken: worst(FIELD.overtaken),
-    rate: bundle.reduce((sum, { there, back }) => sum + Math.max(rates[there] ?? 0, rates[back] ?? 0), 0),
+    rate: total(0),
+    carried: total(1),
   };
+}
+
+/** A line below this rate of requests and news has had none for some seconds. */
+const NONE_CARRIED = 0.02;
+
+export const isControlOnly = ({ carried }: Suffering): boolean => carried < NONE_CARRIED;
+
+function rateWords(state: Suffering): string | false {
+  const [rate, unit] = isControlOnly(state) ? [state.rate, 'control msg/s'] : [state.carried, 'msg/s'];
+  return Math.round(rate) >= 1 && `${formatGlance(Math.round(rate))} ${unit}`;
 }
 
 /** @param flowing single messages are not drawn, so the label tells their rate */
@@ -46,7 +64,7 @@ export function labelOf(state: Suffering, flowing: boolean): string {
   const share = (value: number, word: string): string | false =>
     value > 0 && `${formatNumber(value * 100)} % ${word}`;
   return [
-    flowing && state.rate >= 1 && `${formatGlance(Math.round(state.rate))} msg/s`,
+    flowing && rateWords(state),
     state.partlyCut,
     state.delayUs > 0 && `+${formatSpan(state.delayUs)}`,
     share(state.loss, 'lost'),
