@@ -1,6 +1,8 @@
 import { Popover } from 'radix-ui';
 import type { ReactNode } from 'react';
+import { standsFor } from '../../../builder/stands-for';
 import { MessageMark, type MarkName } from '../../../ui/message-mark';
+import { useLab } from '../../state/run/store';
 import styles from './legend.module.css';
 
 const MESSAGES: readonly (readonly [MarkName, string])[] = [
@@ -15,6 +17,7 @@ const MESSAGES: readonly (readonly [MarkName, string])[] = [
 
 /** Explains the marks of the canvas. It is always available. */
 export function Legend() {
+  const hasHelpers = useLab(({ spec }) => spec?.scenario.nodes.some((node) => node.part && standsFor(node)));
   return (
     <Popover.Root>
       <Popover.Trigger className={styles.trigger}>Legend</Popover.Trigger>
@@ -65,8 +68,27 @@ export function Legend() {
             a bundle of 50 messages in flight
           </Row>
           <Row mark={<path d="M1 8h14" stroke="var(--acc)" strokeWidth="4" />}>
-            flow: too many messages to draw; the number is their rate
+            flow: too many messages to draw. The number is their rate, without replies and control messages
+            such as polls
           </Row>
+          {hasHelpers && (
+            <Row
+              mark={
+                <rect
+                  x="1"
+                  y="3"
+                  width="14"
+                  height="10"
+                  rx="3"
+                  fill="none"
+                  stroke="var(--ink2)"
+                  strokeDasharray="1 2"
+                />
+              }
+            >
+              the driver or the managed service of a database: no server of yours
+            </Row>
+          )}
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>

@@ -1,6 +1,7 @@
 import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@xyflow/react';
 import { Maximize2, Minimize2 } from 'lucide-react';
 import { memo, use } from 'react';
+import { standsFor } from '../../../builder/stands-for';
 import type { Glyph, ShownFace } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
@@ -54,6 +55,17 @@ const LOW = 80;
 /** A card of clients of this size has room for a third number. */
 const ROOMY = { width: 250, height: 90 };
 
+const ROLES = {
+  driver: {
+    tag: 'driver, not a server',
+    tip: 'No server of yours: it stands for the database driver inside each caller.',
+  },
+  'managed service': {
+    tag: 'managed service',
+    tip: 'No server of yours: it stands for the provider that looks after the database.',
+  },
+};
+
 /** The card of a node, the same component for all kinds: its readings, and the effect of faults on it. */
 export const NodeCard = memo(function NodeCard({
   id,
@@ -69,10 +81,19 @@ export const NodeCard = memo(function NodeCard({
   const marks = useMarks(id, data.members, own);
   const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
   const trouble = useBeatTrouble(own ? [id, ...data.members] : NONE);
+  // In a lab, a router or witness is a machine. Only those from the palette stand for something else.
+  const role = useLab(({ spec }) => {
+    const node = spec?.scenario.nodes.find((one) => one.id === id);
+    return node?.part ? standsFor(node) : undefined;
+  });
   // A card tells a fault itself while it lasts.
-  const tag = trouble !== '' && face?.life === 'up' && stateOf(face, fault)[1] !== 'chosen' && (
-    <span className={styles.trouble}>{trouble}</span>
-  );
+  const tag =
+    trouble !== '' && face?.life === 'up' && stateOf(face, fault)[1] !== 'chosen' ? (
+      <span className={styles.trouble}>{trouble}</span>
+    ) : (
+      role && <span className={styles.role}>{ROLES[role].tag}</span>
+    );
+  const tip = face && data.level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title;
   const isNear = useStore((store) => store.transform[2] > NEAR);
   const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
   const room = { id, level, width };
@@ -82,6 +103,7 @@ export const NodeCard = memo(function NodeCard({
   );
   const looks = classes(
     styles.card,
+    role && styles.standIn,
     face && looksOf(face),
     selected && styles.selected,
     isBlamed && styles.blamed,
@@ -108,10 +130,7 @@ export const NodeCard = memo(function NodeCard({
   return (
     <>
       {isGroup && <span className={styles.behind} />}
-      <Tip
-        text={face && level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title}
-        isPassive
-      >
+      <Tip text={role ? `${ROLES[role].tip} ${tip}` : tip} isPassive>
         <div className={looks}>
           <Handles />
           <div className={styles.words} data-level={level}>
@@ -207,10 +226,6 @@ interface PartProps {
 }
 
 function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
-  // A router has the name of its database, and must not be taken for it.
-  const isRouter = useLab(({ spec }) =>
-    spec?.scenario.nodes.some(({ id, part }) => id === room.id && part?.endsWith('-router')),
-  );
   const overdue = isRoomy ? 0 : manyOverdue(face);
   const [text, tone] = overdue > 0 ? [`${formatNumber(overdue)} overdue`, 'warn'] : stateOf(face, fault);
   // The smallest cards tell only roles and what is unusual.
@@ -218,8 +233,6 @@ function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
   const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
   // Of `primary · term 2` the first part is better than nothing.
   const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, face, words));
-  if (isRouter && isUsual && fitsState(room, face, 'router'))
-    return <span className={classes(styles.state, styles.muted)}>router</span>;
   if (isSmall && isUsual) return null;
   if (!shown) return face.life === 'down' && <span className="visually-hidden">{text}</span>;
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
