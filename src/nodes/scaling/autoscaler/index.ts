@@ -195,8 +195,9 @@ function waitsToRemove({ params }: ScalerContext, { waits, retiring }: ScalerSta
 }
 
 /** The measured values, for the log. */
-function reasonOf({ params }: ScalerContext, { backlog, utilisation }: ScalerState): string {
+function reasonOf({ params, nowUs }: ScalerContext, { backlog, utilisation, looks }: ScalerState): string {
   if (params.rule === 'backlog') return `backlog ${backlog}`;
+  if (looks.at(-1)?.atUs !== nowUs) return 'no server reports its load';
   return `servers ${Math.round(utilisation * 100)} % busy`;
 }
 

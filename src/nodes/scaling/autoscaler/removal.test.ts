@@ -1,5 +1,6 @@
 /** Whom an autoscaler removes, when, and what that costs. */
 import { describe, expect, it } from 'vitest';
+import { createRecorder, ENTRY } from '../../../kernel/trace';
 import { part, runSystem, systemOf, team } from '../../../labs/testing/own-system';
 import type { KnobValues } from '../../../scenario/build';
 
@@ -18,6 +19,19 @@ function scaled(balancer: KnobValues | null) {
 function presentIn({ session }: ReturnType<typeof runSystem>, group: string): string[] {
   return session.sim.world.nodes.flatMap(({ id, present }) => (present && id.startsWith(group) ? id : []));
 }
+
+it('logs a load only when a server has reported one', () => {
+  const reasons = (inputs: string[]): string[] => {
+    const { sim } = runSystem(scaled(null), 0, inputs).session;
+    const recorder = (sim.recorder = createRecorder(100_000));
+    sim.advance(10_000_000);
+    return recorder.subjects
+      .flatMap((note, i) => (recorder.kinds[i] === ENTRY.log ? (note as { text: string }).text : []))
+      .flatMap((text) => / is requested: (.*)/.exec(text)?.[1] ?? []);
+  };
+  expect(new Set(reasons(['0s isolate scaler']))).toEqual(new Set(['no server reports its load']));
+  expect(reasons(['0s set clients.ratePerSec 200']).at(-1)).toMatch(/^servers [1-9]\d+ % busy$/);
+});
 
 describe('[AS8] dead servers', () => {
   const crashes = [1, 2, 3, 4].map((i) => `5s crash api${i}`);
