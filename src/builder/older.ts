@@ -26,7 +26,8 @@ const HARMS: Readonly<Record<Newer, Harm>> = {
     return group && `When a server of {${group}} dies, {${name}} would go on asking it.`;
   },
   outlivesWitness: (kinds, _scenario, { name, members: [first] }) =>
-    valuesOf(kinds, first).witness !== '' && `Without its witness, {${name}} would take no writes.`,
+    valuesOf(kinds, first).witness !== '' &&
+    `While its managed service is down, {${name}} would take no writes.`,
   spread: (kinds, scenario, { name, front }) => {
     const group = front.part === 'cdn' && groupBehind(kinds, scenario, name);
     return group && `{${name}} would send everything to one server of {${group}}.`;

@@ -26,7 +26,7 @@ export function answerAbout(
     case 'typedAct':
       return PARTS.typedAct.code.typedAct(session, message.text);
     case 'lacks':
-      return PARTS.lacks.code.lacksOf(session.model, session.branch.inputs);
+      return PARTS.lacks.code.warningsOf(session.spec.scenario, session.model, session.branch.inputs);
     case 'failing':
       return PARTS.failing.code.whyFailing(session, session.playheadUs);
     case 'holds':
