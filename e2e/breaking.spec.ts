@@ -68,12 +68,24 @@ test('a mend is watched, applied and undone', async ({ page }) => {
   await expect(page.getByText(/are harmed in this run, and \d+ % without the mend/)).toBeVisible();
   await expect(node(page, 'jobs')).toBeVisible();
   await button('Back to the report').click();
+  const limitMs = await page.getByRole('dialog').getByRole('spinbutton').inputValue();
   await mend.getByRole('button', { name: 'Apply' }).click();
   await expect(button('One more of worker')).toBeVisible();
-  await button('Break it again').click();
-  await expect(page.getByRole('dialog', { name: 'Break it for me' })).toBeVisible();
+  const line = page.getByRole('region', { name: 'What the drawing needs' });
+  await expect(line).toContainText(/Applied: Put a queue .*→.* harmed/);
+  await line.getByRole('button', { name: 'Break it again' }).click();
+  await expect(page.getByRole('dialog')).toContainText(`The limit stays at ${limitMs} ms`, {
+    timeout: 60_000,
+  });
+  await expect(page.getByRole('dialog')).toContainText(`slower than ${limitMs} ms`);
+  await page.getByRole('button', { name: /^Use \d+ ms/ }).click();
+  await expect(page.getByRole('dialog').getByRole('spinbutton')).not.toHaveValue(limitMs, {
+    timeout: 60_000,
+  });
   await page.keyboard.press('Escape');
   await button('Undo').click();
+  await expect(line).not.toContainText('Applied');
+  await expect(button('Break it again')).toBeVisible();
   await expect(button('One more of worker')).toBeHidden();
   await expect(button('One more of api')).toBeVisible();
 });

@@ -16,6 +16,10 @@ export const NO_REPORT = {
     'This system has too much traffic for so many runs, so lower its rates and its workers by the same factor.',
 };
 
+/** Twice the calm p99, in two digits. */
+export const defaultLimitMs = (p99Ms: number): number =>
+  Math.max(LEAST_DEFAULT_MS, Number((2 * p99Ms).toPrecision(2)));
+
 function span(range: Range, show: (value: number) => string): string {
   return [...new Set(range.map(show))].join('–');
 }

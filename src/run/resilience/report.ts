@@ -1,11 +1,11 @@
 /** *Break it for me*: decides which runs to make. It simulates nothing itself. */
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
-import { compare, LEAST_DEFAULT_MS, rangeOf, shareOf, type Run } from './comparing';
+import { compare, rangeOf, shareOf, type Run } from './comparing';
 import { breakParts, faultsOf } from './failures';
 import type { Report } from './findings';
 import type { Ask, BreakingPlan, Effort, Survey, Trial } from './jobs';
-import { NO_REPORT, sparedWords } from './report-words';
+import { defaultLimitMs, NO_REPORT, sparedWords } from './report-words';
 import { BUDGET_EVENTS, FAULT_SEC, laterUs, sizeOf, WARM_SEC, type Size } from './sizing';
 import { perSecOf, raiseLoad } from './tipping';
 import { verdictOf } from './verdict';
@@ -36,8 +36,7 @@ export async function makeReport(
   if (survey.asked === 0) return survey.hasClients ? NO_REPORT.noRequests : NO_REPORT.noClients;
   if (survey.parts.length === 0) return NO_REPORT.noParts;
   if (survey.p99Us === null) return survey.isWhole ? NO_REPORT.noAnswers : NO_REPORT.tooHeavy;
-  const limitMs =
-    options.limitMs ?? Math.max(LEAST_DEFAULT_MS, Number(((2 * survey.p99Us) / US_PER_MS).toPrecision(2)));
+  const limitMs = options.limitMs ?? defaultLimitMs(survey.p99Us / US_PER_MS);
   const limitUs = limitMs * US_PER_MS;
   const size = sizeOf(survey, warmSec, limitUs, options.budgetEvents ?? BUDGET_EVENTS);
   if (size.parts.length === 0) return NO_REPORT.tooHeavy;

@@ -101,6 +101,7 @@ const OTHERS: readonly [name: RegExp, why: string][] = [
   [/^faultline\.prefs$/, 'Theme and open tools belong to a screen, and are no work.'],
   [/^react-resizable-panels:/, 'Sizes of panels belong to a screen.'],
   [/^faultline\.builder\.steps$/, 'The steps of undo lead to a drawing, which is saved itself.'],
+  [/^faultline\.report\.limits$/, 'The next report chooses a limit, and names it.'],
   [/^faultline\.hung\./, 'The watchdog stops such code again.'],
 ];
 

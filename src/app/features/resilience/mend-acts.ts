@@ -4,38 +4,42 @@ import type { Report } from '../../../run/resilience/findings';
 import { percents } from '../../../run/resilience/report-words';
 import { createLog } from '../../../run/history/log';
 import type { Mend } from '../../../run/mending/types';
+import { gainWords } from '../../../run/mending/words';
 import { noteStep } from '../../state/undo';
-import { openBreaking, useDialogs } from '../../state/dialogs';
+import { useDialogs } from '../../state/dialogs';
 import { afterRun } from '../../state/run/after-run';
 import { changeScenario, openSystem, runSystem, useOwn } from '../../state/own-system';
 import { notify } from '../../state/run/store';
+import { useApplied } from '../../state/resilience/applied';
 import { sayOfRun } from '../../state/resilience/on-screen';
+import { keepLimit, keptLimit } from './kept-limit';
 import { inputsOf, startOf } from './subject';
 import type { Subject } from '../../state/resilience/opened';
 
 /** Shows the changed drawing in the builder, where it is a step that can be undone. A lab gives a copy. */
-export function applyMend(
-  { visit: { back, challenge }, lab, plan }: Subject,
-  { says, scenario }: Mend,
-): void {
+export function applyMend({ id, visit: { back, challenge }, lab, plan }: Subject, mend: Mend): void {
+  const { says, cures, scenario } = mend;
   useDialogs.setState({ open: null, resume: false });
   if (back && challenge) {
     challenge.take(scenario);
     navigate(back.path);
-  } else {
-    if (lab) openSystem({ ...plan.scenario, copyOf: lab.id }, { isEditing: true });
-    const { system, isEditing } = useOwn.getState();
-    const changed = { ...system.scenario, nodes: scenario.nodes, links: scenario.links };
-    noteStep(system.id, system.scenario, changed);
-    changeScenario(changed);
-    // The run on screen is of another system now, so it cannot go on.
-    if (!isEditing) useOwn.setState({ isEditing: true, left: null });
+    afterRun(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', undefined, 'mend'));
+    return;
   }
-  const run = (): void => {
-    openBreaking('report');
-  };
-  const again = challenge ? undefined : { title: 'Break it again', run };
-  afterRun(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', again, 'mend'));
+  if (lab) openSystem({ ...plan.scenario, copyOf: lab.id }, { isEditing: true });
+  const { system, isEditing } = useOwn.getState();
+  const changed = { ...system.scenario, nodes: scenario.nodes, links: scenario.links };
+  noteStep(system.id, system.scenario, changed);
+  changeScenario(changed);
+  // The run on screen is of another system now, so it cannot go on.
+  if (!isEditing) useOwn.setState({ isEditing: true, left: null });
+  const mended = useOwn.getState().system;
+  keepLimit(mended.id, keptLimit(id));
+  useApplied.setState({
+    id: mended.id,
+    nodes: mended.scenario.nodes,
+    says: `Applied: ${says}. When ${cures}: ${gainWords(mend).replaceAll(' ', '\u00a0')} harmed.`,
+  });
 }
 
 /** Plays the changed system in the worst run of the row, with the first system as a ghost. */

@@ -19,7 +19,7 @@ interface Props {
   report: Report;
 }
 
-/** *Mend it for me*: the edits that helped, below the findings. */
+/** *Mend it for me*: the edits that helped, below the failures. */
 export function MendRows(props: Props) {
   const isEarly = props.subject.visit.challenge?.isHinted === false;
   return (

@@ -2,13 +2,14 @@ import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
 import type { Report, Sample } from '../../../run/resilience/findings';
 import { LIMIT_MS, makeReport } from '../../../run/resilience/report';
-import { methodWords, sampleWords } from '../../../run/resilience/report-words';
+import { defaultLimitMs, methodWords, sampleWords } from '../../../run/resilience/report-words';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { notify } from '../../state/run/store';
 import styles from './breaking.module.css';
 import { CopyReport } from './copy-report';
+import { keepLimit, keptLimit } from './kept-limit';
 import { MendRows } from './mend-rows';
 import { ReportRows } from './report-rows';
 import { openSample, subjectNow } from './subject';
@@ -42,19 +43,24 @@ interface Props {
   onLimit: (ms: number) => void;
 }
 
-function Reporting({ subject, limitMs, onLimit }: Props) {
-  const { plan } = subject;
+function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
+  const { id, plan } = subject;
+  const [limitMs] = useState(() => chosenMs ?? keptLimit(id));
   const text = useMemo(() => JSON.stringify(plan), [plan]);
   const work = useMemo(
     (): Work<Report> => ({ plan, lead: (ask, onProgress) => makeReport(plan, ask, { limitMs, onProgress }) }),
     [plan, limitMs],
   );
-  const known = useLast((last) => (last.plan === text && limitMs === undefined ? last.report : undefined));
+  const known = useLast((last) =>
+    last.plan === text && last.report?.limitMs === limitMs ? last.report : undefined,
+  );
   const { standing, toggle } = useWork(work, known);
   const report = standing.is === 'done' ? standing.result : null;
   useEffect(() => {
-    if (report) useLast.setState({ plan: text, report });
-  }, [text, report]);
+    if (!report) return;
+    useLast.setState({ plan: text, report });
+    keepLimit(id, report.limitMs);
+  }, [id, text, report]);
   const open = (title: string, run: Sample): void => {
     useDialogs.setState({ open: null, resume: false });
     if (report) void openSample(subject, run, `${title}: ${sampleWords(run, report.limitMs)}`);
@@ -70,8 +76,13 @@ function Reporting({ subject, limitMs, onLimit }: Props) {
       {report && (
         <>
           {report.adds.length > 0 && <p className={styles.adds}>{report.adds.join(' ')}</p>}
-          <ReportRows report={report} onOpen={open} />
-          <MendRows subject={subject} report={report} />
+          <ReportRows
+            report={report}
+            onOpen={open}
+            limitNote={chosenMs === undefined && <KeptLimit report={report} onLimit={onLimit} />}
+          >
+            <MendRows subject={subject} report={report} />
+          </ReportRows>
           <div className={styles.method}>
             <Limit ms={report.limitMs} onLimit={onLimit} />
             <p>{methodWords(report)}</p>
@@ -80,6 +91,27 @@ function Reporting({ subject, limitMs, onLimit }: Props) {
         </>
       )}
     </div>
+  );
+}
+
+/** Says why the limit is not the default of the system as it is now. */
+function KeptLimit({ report: { limitMs, calm }, onLimit }: { report: Report; onLimit: Props['onLimit'] }) {
+  const ms = defaultLimitMs(calm.p99Ms);
+  if (ms === limitMs) return null;
+  return (
+    <p className={styles.kept}>
+      The limit stays at {limitMs}&nbsp;ms, as in the last report, so you can compare the shares.
+      <Button
+        look="ghost"
+        size="small"
+        className={styles.more}
+        onClick={() => {
+          onLimit(ms);
+        }}
+      >
+        Use {ms} ms, the default for this design
+      </Button>
+    </p>
   );
 }
 

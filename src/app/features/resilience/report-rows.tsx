@@ -1,5 +1,5 @@
 import { Play } from 'lucide-react';
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Range, Report, Sample } from '../../../run/resilience/findings';
 import {
   calmWords,
@@ -21,9 +21,15 @@ const WORST = 6;
 export function ReportRows({
   report,
   onOpen,
+  limitNote,
+  children,
 }: {
   report: Report;
   onOpen: (title: string, run: Sample) => void;
+  /** Below the sentence that says what harm is. */
+  limitNote: ReactNode;
+  /** Below the failures: their mends. */
+  children: ReactNode;
 }) {
   const [isWhole, setWhole] = useState(false);
   const { failures, slowness, load, growth } = report;
@@ -41,6 +47,7 @@ export function ReportRows({
           Worst single failures <span>requests harmed</span>
         </h3>
         <p className={styles.rest}>{harmWords(report)}</p>
+        {limitNote}
         {(isWhole ? failures : worst).map((one) => (
           <Row
             key={one.title}
@@ -65,6 +72,7 @@ export function ReportRows({
           </Button>
         )}
       </section>
+      {children}
       {slowness.length > 0 && (
         <section>
           <h3 className={styles.heading}>{SLOWNESS_HEADING}</h3>

@@ -45,7 +45,7 @@ export async function subjectNow(): Promise<Subject> {
   const knobs = Object.fromEntries(settings.filter(([target]) => names.includes(partsOf(target)[0])));
   const plan = { scenario, invariants, knobs, seed: scenario.seed, inputs: [] };
   const lab = isOwn ? null : { id: state.labId, path: location.hash.slice(1) };
-  return { plan, isDrawing: !spec, visit, lab };
+  return { id: (lab ?? visit.back)?.path ?? system.id, plan, isDrawing: !spec, visit, lab };
 }
 
 export function inputsOf({ inputs }: Sample) {

@@ -43,6 +43,7 @@ export function Fixes({ finding }: { finding: Finding }) {
 
 /** What runs have shown of the drawing. The line says it in place of its estimate. */
 export interface Outcome {
+  /** Empty when there is only a button. */
   says: string;
   hint: string;
   /** It also goes before what the drawing lacks. */
@@ -61,7 +62,8 @@ export function Line({ outcome }: { outcome: Outcome | undefined }) {
     cardsOf(scenario)
       .map((card) => joinWords(scenario, linking, card))
       .find(Boolean);
-  const shown = outcome?.isFirst || ['overload', 'ready'].includes(finding.about) ? outcome : undefined;
+  const shown =
+    outcome?.says && (outcome.isFirst || ['overload', 'ready'].includes(finding.about)) && outcome;
   const [says, hint] = shown
     ? [shown.says, shown.hint]
     : [<Words text={finding.says} />, <Words text={finding.hint} />];

@@ -1,6 +1,9 @@
+import { Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button } from '../../../ui/button';
 import { ReportButton } from '../../features/resilience/report-button';
+import { openBreaking } from '../../state/dialogs';
+import { useApplied } from '../../state/resilience/applied';
 import { Builder } from '../builder/builder';
 import { goingOn } from './going-on';
 import { ShareButton } from './share-button';
@@ -31,6 +34,22 @@ export function Editor() {
       )}
     </>
   );
+  const applied = useApplied();
+  // The button stays through later edits. The words hold only for the drawing that the mend gave.
+  const outcome = {
+    says: (applied.nodes === scenario.nodes && applied.says) || '',
+    hint: 'Break it again to get the next mend.',
+    button: (
+      <Button
+        look="primary"
+        onClick={() => {
+          openBreaking('report');
+        }}
+      >
+        <Zap size={16} aria-hidden="true" /> Break it again
+      </Button>
+    ),
+  };
   return (
     <Builder
       id={id}
@@ -48,6 +67,7 @@ export function Editor() {
       }
       empty={<Starts />}
       banner={banner}
+      outcome={applied.id === id && scenario.nodes.length > 0 ? outcome : undefined}
     />
   );
 }

@@ -6,6 +6,8 @@ import type { RunFrom } from '../own-system';
 
 /** The system that a report is about. */
 export interface Subject {
+  /** It stays while the system is edited: the id of an own system, or the path of a lab or challenge. */
+  id: string;
   plan: BreakingPlan;
   /** It is the drawing of an own system, and not the scenario of the run on screen. */
   isDrawing: boolean;

@@ -1,0 +1,22 @@
+/** The time limit of a system's reports. It stays while the system is mended, so that the shares can be compared. */
+import { LIMIT_MS } from '../../../run/resilience/report';
+import { fieldsOf, formText, keepText, recall, type Form } from '../../state/storage/storage';
+
+const NAME = 'faultline.report.limits';
+const FORM: Form = { subject: 'limits', version: 1, migrations: {} };
+const MOST_SYSTEMS = 20;
+
+function keptLimits(): { id?: unknown; ms?: unknown }[] {
+  const { limits } = recall(NAME, FORM);
+  return Array.isArray(limits) ? limits.map(fieldsOf) : [];
+}
+
+export function keptLimit(id: string): number | undefined {
+  const ms = keptLimits().find((one) => one.id === id)?.ms;
+  return typeof ms === 'number' && ms >= LIMIT_MS.least && ms <= LIMIT_MS.most ? ms : undefined;
+}
+
+export function keepLimit(id: string, ms: number | undefined): void {
+  const limits = [{ id, ms }, ...keptLimits().filter((one) => one.id !== id)].slice(0, MOST_SYSTEMS);
+  keepText(NAME, formText({ limits }, FORM));
+}
