@@ -41,11 +41,20 @@ export type Sketch = Readonly<Record<string, Piece>>;
 
 export interface Target {
   says: string;
+  /**
+   * `answered` counts no fallbacks, and `any-answer` does. `stale` is the share of old reads, and `twice` the share of
+   * requests that were done again. These are in %, and `p95` is in ms.
+   */
   of: keyof typeof UNITS;
-  /** Given clients; all clients when left out. */
+  /** Given clients; all clients when left out. It is not for `stale` and `count`. */
   at?: string;
-  /** For `count` and `twice`: a counter, and another one of which it is a percentage. */
+  /**
+   * For `count` and `twice`: a counter. A part's `requests.completed` or `writes`, over the clients'
+   * `requests.completed` or `writesAcknowledged`, is followed request by request. With `atLeast` each request counts
+   * once, so the share is at most 100 %.
+   */
   metric?: string;
+  /** Another counter, of which `metric` is a percentage. */
   over?: string;
   /** Work counts only when it is done before its client has the answer. */
   beforeAnswer?: boolean;
@@ -62,17 +71,22 @@ export interface Challenge {
   /** The situation, and what to do about it. */
   brief: string;
   task?: string;
+  /** Parts by name. They count towards the budget. `free` lists what may change: `retry*` is all that begins so. */
   given: Readonly<Record<string, Piece & { free?: readonly string[] }>>;
+  /** The parts that may be added. */
   offers: readonly string[];
   rules: readonly Rule[];
   zones?: readonly string[];
-  /** With `jitterMs`, each seed delays all inputs of the trial by another time, up to this one. */
+  /** With `jitterMs`, each seed delays all inputs by another time, up to this one, to be out of step with probes. */
   trials: readonly { title: string; inputs: readonly string[]; jitterMs?: number }[];
   targets: readonly Target[];
   budget: number;
+  /** The length of each trial. */
   untilSec: number;
   hints: readonly string[];
+  /** A solution, with parts as in `given`. For a given part it has only what changes. */
   reference?: Sketch;
+  /** The words after a pass. */
   lesson?: string;
   /** What an interviewer would ask next. */
   next?: string;

@@ -1,10 +1,11 @@
-/** The reference of kinds in `docs/` says what the code says. */
+/** The reference in `docs/` says what the code says. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 import { labEntries, loadLab } from './index';
 import { referencePages, type Described } from './testing/reference';
+import { tablePages } from './testing/reference-tables';
 
 const FOLDER = join(import.meta.dirname, '../../docs/reference');
 const sources = import.meta.glob<string>('../nodes/*/*/index.ts', {
@@ -23,17 +24,21 @@ function summaryOf(source: string): string {
     .replace(/\s+/g, ' ');
 }
 
-it('has a page for each system, with all its kinds and parameters', { timeout: 120_000 }, async () => {
-  await loadKinds(kindNames);
-  const labs = await Promise.all(labEntries.map(async ({ id }) => ({ id, lab: await loadLab(id) })));
-  const all = Object.entries(sources).flatMap(([path, source]): Described[] => {
-    const [room, name] = path.split('/').slice(2);
-    const kind = nodeKinds.get(name);
-    const users = labs.filter(({ lab }) => lab?.scenario.nodes.some((node) => node.kind === name));
-    return kind ? [{ kind, room, summary: summaryOf(source), labs: users.map(({ id }) => id) }] : [];
-  });
-  expect(all.map(({ kind }) => kind.kind).sort()).toEqual([...kindNames].sort());
-  const pages = referencePages(all);
-  for (const [name, text] of pages) await expect(text).toMatchFileSnapshot(join(FOLDER, name));
-  expect(readdirSync(FOLDER).filter((name) => !pages.has(name))).toEqual([]);
-});
+it(
+  'has a page for each system, with all its kinds and parameters, and the tables',
+  { timeout: 120_000 },
+  async () => {
+    await loadKinds(kindNames);
+    const labs = await Promise.all(labEntries.map(async ({ id }) => ({ id, lab: await loadLab(id) })));
+    const all = Object.entries(sources).flatMap(([path, source]): Described[] => {
+      const [room, name] = path.split('/').slice(2);
+      const kind = nodeKinds.get(name);
+      const users = labs.filter(({ lab }) => lab?.scenario.nodes.some((node) => node.kind === name));
+      return kind ? [{ kind, room, summary: summaryOf(source), labs: users.map(({ id }) => id) }] : [];
+    });
+    expect(all.map(({ kind }) => kind.kind).sort()).toEqual([...kindNames].sort());
+    const pages = referencePages(all, tablePages());
+    for (const [name, text] of pages) await expect(text).toMatchFileSnapshot(join(FOLDER, name));
+    expect(readdirSync(FOLDER).filter((name) => !pages.has(name))).toEqual([]);
+  },
+);

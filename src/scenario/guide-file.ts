@@ -133,7 +133,7 @@ const stop = v.strictObject({
   notes: v.optional(textOf(GUIDE_LIMITS.notes)),
 });
 
-const written = v.strictObject({
+export const guideForm = v.strictObject({
   faultline: v.literal('guide'),
   version: v.literal(GUIDE_VERSION),
   lab: idText,
@@ -166,7 +166,7 @@ export function checkGuide(content: unknown, whereabouts = NOWHERE): Checked<Own
     return { ok: false, problem: 'The guide must be an object.' };
   const current = migrate(content, (content as { version?: unknown }).version, GUIDE_VERSION, {}, 'guide');
   if (!current.ok) return { ok: false, problem: withPlace(current.problem, whereabouts(['version'])) };
-  const result = v.safeParse(written, current.value, { abortEarly: true });
+  const result = v.safeParse(guideForm, current.value, { abortEarly: true });
   if (!result.success) return { ok: false, problem: describeIssue(result.issues[0], 'guide', whereabouts) };
   const { lab, engine, revision, title, stops, scenario } = result.output;
   for (const [index, one] of stops.entries()) {

@@ -69,8 +69,9 @@ export interface Moment {
   scenario: Scenario | null;
   /** The code that runs in an exercise. The scenario follows from it. */
   program?: Program;
-  /** Revisions of the engine and the lab with which the moment was made. */
+  /** The revision of the engine. */
   engine: number;
+  /** The revision of the lab with which the moment was made. */
   revision: string;
   /** Knobs that were changed before the start. */
   knobs: Readonly<Record<string, ParamValue>>;
@@ -80,8 +81,9 @@ export interface Moment {
     current: string;
     bookmarks?: readonly MomentBookmark[];
   };
-  /** The position of the playhead on the current branch: simulated time, and number of handled events. */
+  /** The simulated time of the playhead on the current branch. */
   us: number;
+  /** The number of events that were handled up to the playhead. */
   events: number;
   selection: MomentSelection | null;
   /** Open views; empty for the views that the lab opens itself. */
@@ -94,7 +96,7 @@ export interface Moment {
   beat?: number;
   /** The time at which the button of that beat was pressed. Its first input may come later, or never. */
   pressUs?: number;
-  /** The stretch of time that the chart shows, and the width of its columns. */
+  /** The stretch of time that the chart shows, and the width of its columns. A narrow page chooses its own. */
   chart?: { fromUs: number; toUs: number; columnUs: number };
   /** The request that *Why?* replays. */
   why?: number;
@@ -167,8 +169,9 @@ const selection = v.variant(
 const EXERCISE = /^code\/[\w-]{1,40}$/;
 
 /** The form of a moment in files. All inputs are in one list, and branches refer to them by index. */
-const written = v.strictObject({
+export const momentForm = v.strictObject({
   version: v.literal(MOMENT_VERSION),
+  /** The id of a lab, `build` for an own system, or `code/` and the id of an exercise. */
   lab: v.lazy((id) => (typeof id === 'string' && EXERCISE.test(id) ? v.string() : idText)),
   scenario: v.optional(v.unknown()),
   program: v.optional(programForm),
@@ -181,6 +184,7 @@ const written = v.strictObject({
     listOf(branch, MOMENT_LIMITS.branches, 'branches'),
     v.minLength(1, 'must hold at least one branch'),
   ),
+  /** The branch on screen. */
   current: idText,
   bookmarks: listOf(bookmark, MOMENT_LIMITS.bookmarks, 'bookmarks'),
   us: time,
@@ -200,7 +204,7 @@ const written = v.strictObject({
 });
 
 /** The type of a moment in files. */
-export type WrittenMoment = v.InferOutput<typeof written>;
+export type WrittenMoment = v.InferOutput<typeof momentForm>;
 
 /** Steps from older versions to this one. There is no older version yet. */
 const MIGRATIONS: Migrations = {};
@@ -297,7 +301,7 @@ export function checkMoment(
     return { ok: false, problem: 'The moment must be an object.' };
   const current = migrate(content, (content as { version?: unknown }).version, latest, migrations, 'moment');
   if (!current.ok) return { ok: false, problem: withPlace(current.problem, whereabouts(['version'])) };
-  const result = v.safeParse(written, current.value, { abortEarly: true });
+  const result = v.safeParse(momentForm, current.value, { abortEarly: true });
   if (!result.success) return { ok: false, problem: describeIssue(result.issues[0], 'moment', whereabouts) };
   const { inputs } = result.output;
   const problems = inputs.map((one, index) => {

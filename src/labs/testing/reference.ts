@@ -12,11 +12,18 @@ export interface Described {
   labs: readonly string[];
 }
 
-const code = (text: string | number | boolean): string => `\`${text}\``;
+/** A page that is not about the kinds of one room. */
+export interface Page {
+  name: string;
+  title: string;
+  blocks: readonly string[];
+}
+
+export const code = (text: string | number | boolean): string => `\`${text}\``;
 /** Text in a cell of a table. */
 const cell = (text: string): string => text.replaceAll('|', '\\|').replaceAll('<', '&lt;');
 
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
+export function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
   if (rows.length === 0) return [];
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return [
@@ -92,13 +99,14 @@ function section({ kind, summary, labs }: Described): string[] {
 }
 
 const INTRO = [
-  '# Kinds and parameters',
+  '## Kinds and parameters',
   'Each node of a [scenario](../formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as knobs. An action is given as an input: `5s do <node> <action>`. [How parts work together](../parts.md) says which kinds fit together.',
-  'These pages are made from the code. After a change to a kind, `npx vitest run src/labs/reference -u` writes them again.',
 ];
 
+const MADE = 'This page is made from the code.';
+
 /** The text of each page, by the name of its file. */
-export function referencePages(all: readonly Described[]): Map<string, string> {
+export function referencePages(all: readonly Described[], others: readonly Page[]): Map<string, string> {
   const rooms = [...new Set(all.map(({ room }) => room))];
   const index = table(
     ['Kind', 'Title', 'System'],
@@ -108,10 +116,16 @@ export function referencePages(all: readonly Described[]): Map<string, string> {
     `${room}.md`,
     [
       `# Kinds: ${room}`,
-      'This page is made from the code. [All kinds](README.md).',
+      `${MADE} [All kinds](README.md).`,
       ...all.filter((one) => one.room === room).flatMap(section),
     ],
   ]);
-  pages.push(['README.md', [...INTRO, ...index]]);
+  for (const { name, title, blocks } of others) pages.push([name, [`# ${title}`, MADE, ...blocks]]);
+  const contents = [
+    '# Reference',
+    'These pages are made from the code. `npx vitest run src/labs/reference -u` writes them again.',
+    others.map(({ name, title }) => `- [${title}](${name})`).join('\n'),
+  ];
+  pages.push(['README.md', [...contents, ...INTRO, ...index]]);
   return new Map(pages.map(([name, blocks]) => [name, `${blocks.join('\n\n')}\n`]));
 }

@@ -17,12 +17,14 @@ export type CallSettings = {
   readonly connections?: number;
 };
 
-/** `sideBySide`: all calls with this setting begin together, where the first of them would begin. */
-export type LinkSettings = CallSettings & { readonly sideBySide?: boolean };
+export type LinkSettings = CallSettings & {
+  /** All calls with this setting begin together, where the first of them would begin. */
+  readonly sideBySide?: boolean;
+};
 
 export type OperationCall = CallSettings & {
   readonly to: string;
-  /** The operation that it asks for. Without it, the request is passed on. */
+  /** What it asks for. Stores, queues and topics know `read` and `write`. Without it, the request is passed on. */
   readonly operation?: string;
   /** A time before the call, beside the delay of its link. It needs no core. */
   readonly travelMs?: Time;
@@ -30,16 +32,21 @@ export type OperationCall = CallSettings & {
   readonly waits?: boolean;
 };
 
-/** Own work, and then calls side by side: all, or `atOnce` at a time. */
+/** Own work, and then calls. */
 export type OperationStep = {
+  /** A mean, which varies as `serviceShape` says, or a table: `[0.9, 10]` means that 90 % take at most 10 ms. */
   readonly workMs?: Time;
+  /** They run side by side, after the work. */
   readonly calls?: readonly OperationCall[];
+  /** So many calls at a time; by default all. */
   readonly atOnce?: number;
 };
 
-/** One way through an operation. Its `share` is a weight among the other ways, 1 when it is left out. */
+/** One way through an operation. */
 export type Way = {
+  /** Its weight among the ways, 1 when it is left out. */
   readonly share?: number;
+  /** The request fails after its last step. */
   readonly fails?: boolean;
   readonly steps: readonly OperationStep[];
 };

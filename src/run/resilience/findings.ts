@@ -86,7 +86,7 @@ export interface Report {
   failures: Failure[];
   /** The most sensitive part first. */
   slowness: Slowness[];
-  /** For a sudden step. */
+  /** For a sudden step; null when the load was not raised. */
   load: Load | null;
   /** For a rise so slow that the autoscalers start all their servers in time; null without an autoscaler. */
   slowRise: Load | null;

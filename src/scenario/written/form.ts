@@ -6,13 +6,16 @@ import { LIMITS, linkForm, nodeForm, scenarioForm } from '../schema';
 export const writtenNode = v.strictObject({
   ...nodeForm.entries,
   at: v.optional(nodeForm.entries.at),
+  /** So many equal nodes: `api` gives `api1`, and `s3` gives `s3-1`. Their group is the id, unless `group` is set. */
   count: v.optional(wholeBetween(1, LIMITS.nodes)),
+  /** The members of a `count` go to these zones in turn. */
   zones: v.optional(v.pipe(v.array(idText, 'must be a list of names'), v.minLength(1, 'must name a zone'))),
 });
 
 export const writtenScenario = v.strictObject({
   $schema: v.optional(v.unknown()),
   ...v.partial(scenarioForm).entries,
+  /** Links without a latency get 20 ms from clients and 1 ms inside. By default true only without `links`. */
   defaultDelays: v.optional(v.boolean('must be true or false')),
   nodes: v.pipe(
     v.array(writtenNode, 'must be a list'),

@@ -1,0 +1,90 @@
+/** The pages of `docs/reference/` that are not about kinds, made from schemas, types and lists. */
+import { PALETTE } from '../../builder/palette';
+import { challengeForm } from '../../challenges/schema';
+import { exercises, type Exercise } from '../../exercises/list';
+import { FAULT_SETS } from '../../nodes/own-code/rules';
+import { guideForm } from '../../scenario/guide-file';
+import { momentForm } from '../../scenario/moment';
+import { writtenScenario } from '../../scenario/written/form';
+import { code, table, type Page } from './reference';
+import { fieldTable, typeListing } from './reference-fields';
+
+const fields = (): string[] => [
+  '## Scenario',
+  ...fieldTable(
+    writtenScenario,
+    ['Scenario', 'writtenScenario'],
+    ['scenario/types', 'scenario/written/form', 'nodes/serving/operations'],
+  ),
+  '## Recording',
+  ...fieldTable(momentForm, ['momentForm', 'Moment'], ['scenario/moment']),
+  '## Guide',
+  ...fieldTable(guideForm, ['Guide'], ['scenario/guide', 'scenario/measure']),
+  '## Challenge',
+  ...fieldTable(challengeForm, ['Challenge', 'challengeForm'], ['challenges/types', 'challenges/schema']),
+];
+
+const results = (): string[] => [
+  '## Options of the library',
+  typeListing('library/types', ['RunOptions', 'SweepOptions', 'SearchOptions', 'SimulateOptions']),
+  '## run, sweep and search',
+  typeListing('library/types', ['RunResult', 'SweepRun', 'SearchResult']),
+  '## test',
+  typeListing('library/types', ['SimulateResult']),
+  '## report',
+  typeListing('run/resilience/findings', ['Report']),
+  typeListing('run/mending/types', ['Mending']),
+  '## judge',
+  typeListing('challenges/types', ['ChallengeVerdict']),
+];
+
+const palette = (): string[] =>
+  table(
+    ['Part', 'Id', 'Kind', '€ a month', 'Does', 'Starts with', 'Free in a challenge'],
+    PALETTE.map(({ title, id, kind, price, help, params, free }) => [
+      title,
+      code(id),
+      code(kind),
+      String(price),
+      help,
+      Object.entries(params)
+        .map(([name, value]) => code(`${name}: ${String(value)}`))
+        .join(', '),
+      free.map(code).join(', '),
+    ]),
+  );
+
+function limitsOf({ limits: { messages, answered, median, longest } }: Exercise): string {
+  const words = [
+    messages !== undefined && `${messages} messages for one operation`,
+    answered !== undefined && `${answered} % answered`,
+    median !== undefined && `seen by all in ${median} s at the median`,
+    longest !== undefined && `seen by all in ${longest} s at most`,
+  ];
+  return words.filter(Boolean).join('; ');
+}
+
+const course = (): string[] => [
+  ...table(
+    ['#', 'Id', 'Workload', 'Nodes', 'Delay', 'Faults', 'Seeds', 'Limits without faults', 'Starts from'],
+    exercises.map((one) => [
+      String(one.number),
+      code(one.id),
+      code(one.workload),
+      `${one.nodes}${one.hasStore ? ' and `lin-kv`' : ''}`,
+      `${one.latencyMs} ms`,
+      `${FAULT_SETS[one.faults].title}${one.hasStorms ? '; storms' : ''}`,
+      String(one.seeds),
+      limitsOf(one),
+      one.startsFrom ? code(one.startsFrom) : '',
+    ]),
+  ),
+  ...exercises.flatMap(({ number, title, task }) => [`## ${number}. ${title}`, task]),
+];
+
+export const tablePages = (): Page[] => [
+  { name: 'fields.md', title: 'Fields of files', blocks: fields() },
+  { name: 'results.md', title: 'Options and results', blocks: results() },
+  { name: 'palette.md', title: 'Parts of the builder', blocks: palette() },
+  { name: 'course.md', title: 'The ten exercises', blocks: course() },
+];
