@@ -1,4 +1,4 @@
-/** The search finds subtle bugs of Raft. `npm run test:long` prints the table of docs/exercises.md. */
+/** The search finds subtle bugs of Raft. `npm run test:long` prints a row for each. */
 import { expect, it } from 'vitest';
 import { checked, firstFailure } from './testing/checks';
 import { PLANTED, raftWith, type PlantedBug } from './testing/planted';

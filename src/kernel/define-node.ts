@@ -30,7 +30,7 @@ type AnyBehaviour = Behaviour<Context, unknown>;
 
 /**
  * Declares a node kind. The compiler checks the types of parameters, state and messages here; the result no longer
- * carries them.
+ * carries them. It finds the messages in the type of a handler; when only a trait has one, give the type arguments.
  * @throws Error when two traits take the same timer, work, message or call
  */
 export function defineNode<const P extends ParamSpecs, S, M extends Messages = Messages>(

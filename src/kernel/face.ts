@@ -17,7 +17,9 @@ export interface Reading {
 
 /** The display of a node on the canvas. One generic component draws every face. */
 export interface Face {
+  /** The `unit` has room for about 12 letters. */
   headline: { value: number | string | Reading; unit: string; help: string };
+  /** About 18 letters. Where it does not fit, the card shows its part before ` · `, or leaves it to the tip. */
   chip?: { text: string; tone: Tone };
   /** For nodes that compete for a role: whether this one leads or has the lock. Its card stands out. */
   leads?: boolean;

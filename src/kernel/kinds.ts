@@ -16,7 +16,10 @@ export type SeenNode = Readonly<Omit<SimNode, 'state'>>;
 /** The world as promises see it. */
 export type SeenWorld = Readonly<Omit<World, 'nodes'>> & { readonly nodes: readonly SeenNode[] };
 
-/** Names a kind, with the type of its state: `export const QUEUE = kindName<QueueState>('queue')`. */
+/**
+ * Names a kind, with the type of its state: `export const QUEUE = kindName<QueueState>('queue')`. A room with several
+ * kinds keeps the names in `kinds.ts`, so that a promise loads no kind.
+ */
 export function kindName<S>(name: string): KindName<S> {
   return name;
 }

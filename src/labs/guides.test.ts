@@ -1,4 +1,11 @@
-/** Checks every guide against its runs: what it claims, asks and points at, and how long it takes. */
+/**
+ * Checks every guide against its runs:
+ * - Every stop has facts in `shows`, and they hold. A guide has a task, and a question with exactly one right answer.
+ * - A caption has at most two sentences and 85 characters. Each of its numbers is a setting, a bound of a fact, or the
+ *   middle between its bounds. Numbers in `text` and `notes` are not checked.
+ * - The way to the next stop takes 3 to 10 real seconds.
+ * - A tour has five to seven stops, and takes one to two minutes. A talk has notes, and takes 4 to 11 minutes.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Scoreboard } from '../nodes/quorum/shown';
 import { holds } from '../run/grading/facts';

@@ -25,12 +25,14 @@ export interface Trouble {
 
 /**
  * The lab's own words for a beat. In sentences `{api}` is a node, and `{#total request|requests}` a number of the run
- * with its words. `{#total.before}` is that of the other run at the same moment.
+ * with its words. `{#total.before}` is that of the other run at the same moment; it comes first, and names its setting.
+ * `{#figure}` is the figure of the claim, and other names are those of `figures`. A role such as `{$leader}` must stand
+ * in the beat's inputs. A line has two sentences and at most 130 letters.
  */
 export interface BeatWords {
   /** The trouble as it stands on its band in the chart: `api stalls`. */
   trouble?: string;
-  /** The line while the beat plays. It states no outcome. */
+  /** The line while the beat plays. It states no outcome, and is true at every moment. */
   during?: string;
   /** The line once the run has borne out the claim. */
   outcome?: string;

@@ -367,7 +367,10 @@ export interface Lab {
   hasProtocol?: true;
   /** Systems of the same shape that stand side by side, in place of lanes. */
   stacks?: readonly Stack[];
-  /** Groups that are one card with a sum, until the user opens one or selects a member. */
+  /**
+   * Groups that are one card with a sum, until the user opens one or selects a member. Of percentages it shows the
+   * mean, and of times the longest.
+   */
   folded?: readonly string[];
   parts?: readonly LabPart[];
   matrix?: LabMatrix;

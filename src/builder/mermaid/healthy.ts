@@ -15,7 +15,7 @@ const RATES = [60, 40, 30, 20, 15, 10, 5, 3, 2, 1, 0.5, 0.2, 0.1];
 const LIVELY = 10;
 const MOST_SERVERS = 4;
 const TIMEOUTS = ['timeoutMs', 'downstreamTimeoutMs', 'visibilityTimeoutMs'];
-/** So many workers more has a service for each call that it can do without. */
+/** So many workers more has a service for each call that it can do without, so that a dead part cannot hold all. */
 const WAITING = 16;
 /** So many a second pass a rate limiter behind a queue or a topic. */
 const MESSAGES = 500;

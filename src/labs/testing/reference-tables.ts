@@ -26,7 +26,13 @@ const fields = (): string[] => [
 
 const results = (): string[] => [
   '## Options of the library',
-  typeListing('library/types', ['RunOptions', 'SweepOptions', 'SearchOptions', 'SimulateOptions']),
+  typeListing('library/types', [
+    'RunOptions',
+    'SweepOptions',
+    'SearchOptions',
+    'SimulateOptions',
+    'LinkOptions',
+  ]),
   '## run, sweep and search',
   typeListing('library/types', ['RunResult', 'SweepRun', 'SearchResult']),
   '## test',

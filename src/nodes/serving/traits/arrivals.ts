@@ -27,7 +27,7 @@ function poissonGapUs(ctx: Source, rate: number): number {
 /**
  * The node is a source whose requests come at a rate, whether earlier ones are answered or not. Spikes change the rate.
  * Poisson arrivals have no memory, so a new rate draws the next gap anew.
- * @param ask sends one request
+ * @param ask sends one request, between `ctx.beginRequest` and `ctx.endRequest`
  */
 export function arrivals<C extends Source, S extends Arrivals>(
   ask: (ctx: C, state: S) => void,

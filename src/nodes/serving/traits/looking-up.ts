@@ -84,7 +84,10 @@ const TIMEOUT = within(2000);
 /** A node without a list can do nothing, so it asks again after this time. */
 const WITHOUT_LIST_MS = 1000;
 
-/** The node keeps a copy of the list of the group that a parameter names. */
+/**
+ * The node keeps a copy of the list of the group that a parameter names. Its kind needs `lookupParams`,
+ * `RegistryMessages`, and `expects: { answers: { lookup: 'instances' } }`.
+ */
 export function lookingUp<K extends string>(
   group: K,
 ): Trait<LookupContext & { params: Record<K, string> }, Looking> {
