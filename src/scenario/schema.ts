@@ -30,12 +30,16 @@ const ratio = between(0, 1);
 const place = between(-100_000, 100_000);
 
 export const nodeForm = v.strictObject({
+  /** Letters, digits, `-` and `_`, with a letter first. */
   id: idText,
   kind: idText,
   group: v.optional(idText),
   present: v.optional(v.boolean('must be true or false')),
+  /** The place of its card. Only the order counts. In a file, a node without it stands right of its callers. */
   at: v.strictTuple([place, place], 'must be two numbers'),
+  /** The parameters of its kind. */
   params: v.optional(v.record(idText, paramValue)),
+  /** The node dies when it needs more. */
   memoryLimitBytes: v.optional(between(1, 1e15)),
   zone: v.optional(idText),
   program: v.optional(idText),
@@ -45,11 +49,14 @@ export const nodeForm = v.strictObject({
 });
 
 export const linkForm = v.strictObject({
+  /** Two nodes; in a file also groups. */
   between: v.strictTuple([idText, idText], 'must name two nodes'),
   oneWay: v.optional(v.boolean('must be true or false')),
   latencyMs: v.optional(between(0, 600_000)),
   latencyShape: v.optional(v.picklist(DISTRIBUTIONS, `must be one of ${DISTRIBUTIONS.join(', ')}`)),
+  /** The coefficient of variation of the delay. */
   latencyCv: v.optional(between(0, 10)),
+  /** The knob `links.lossRatio` sets it for every link that has one. */
   lossRatio: v.optional(ratio),
   duplicateRatio: v.optional(ratio),
   reorderRatio: v.optional(ratio),
@@ -65,7 +72,9 @@ export const programForm = v.strictObject({
 
 export const scenarioForm = v.strictObject({
   version: v.literal(SCENARIO_VERSION, `must be ${SCENARIO_VERSION}, the only version there is`),
+  /** In a file, by default its name. */
   title: v.pipe(v.string('must be a text'), v.maxLength(LIMITS.titleLength, 'is too long')),
+  /** The same seed gives the same run. In a file, by default 1. */
   seed: v.pipe(between(0, 4294967295), v.integer('must be a whole number')),
   pace: between(0.001, 1000),
   warmUpSec: v.optional(between(0, 3600)),

@@ -10,20 +10,16 @@ import type { Outcome } from './outcome';
 
 export type { Program };
 
-/** A node of a scenario. */
+/** A node of a scenario. `at` is the top left corner of its card, in units of the canvas. */
 export interface ScenarioNode extends ServiceTables {
-  /** Letters, digits, `-` and `_`, with a letter first. */
   id: string;
   kind: string;
   /** The node's group; without it the node stands alone. */
   group?: string;
   /** False for a member of a group that joins later. */
   present?: boolean;
-  /** The top left corner of its card. Only the order counts. By default a node stands right of its callers. */
   at: readonly [x: number, y: number];
-  /** The parameters of its kind. */
   params?: Readonly<Record<string, ParamValue>>;
-  /** The node dies when it needs more. */
   memoryLimitBytes?: number;
   /** Its place, such as a data centre. Inputs can name a zone in place of its nodes. */
   zone?: string;
@@ -36,15 +32,12 @@ export interface ScenarioNode extends ServiceTables {
 
 /** A link between two nodes: one path in each direction, with equal properties, unless it is one-way. */
 export interface ScenarioLink {
-  /** Two nodes; in a file also groups. */
   between: readonly [from: string, to: string];
   oneWay?: boolean;
   /** Mean one-way delay. */
   latencyMs?: number;
   latencyShape?: DistributionName;
-  /** The coefficient of variation of the delay. */
   latencyCv?: number;
-  /** The knob `links.lossRatio` sets it for every link that has one. */
   lossRatio?: number;
   duplicateRatio?: number;
   reorderRatio?: number;
@@ -59,11 +52,9 @@ export const MOST_LINKS = 2_000;
 
 export interface Scenario {
   version: typeof SCENARIO_VERSION;
-  /** By default the name of the file. */
   title: string;
-  /** The same seed gives the same run. By default 1. */
   seed: number;
-  /** Initial speed, in simulated seconds per real second. By default 1. */
+  /** Initial speed, in simulated seconds per real second. */
   pace: number;
   /** The time at the beginning that is not part of the totals. */
   warmUpSec?: number;
@@ -367,10 +358,7 @@ export interface Lab {
   hasProtocol?: true;
   /** Systems of the same shape that stand side by side, in place of lanes. */
   stacks?: readonly Stack[];
-  /**
-   * Groups that are one card with a sum, until the user opens one or selects a member. Of percentages it shows the
-   * mean, and of times the longest.
-   */
+  /** Groups that are one card with a sum, until the user opens one or selects a member. */
   folded?: readonly string[];
   parts?: readonly LabPart[];
   matrix?: LabMatrix;

@@ -13,8 +13,8 @@ const fields = (): string[] => [
   '## Scenario',
   ...fieldTable(
     writtenScenario,
-    ['Scenario', 'writtenScenario'],
-    ['scenario/types', 'scenario/written/form', 'nodes/serving/operations'],
+    ['Scenario', 'scenarioForm', 'writtenScenario'],
+    ['scenario/types', 'scenario/schema', 'scenario/written/form', 'nodes/serving/operations'],
   ),
   '## Recording',
   ...fieldTable(momentForm, ['momentForm', 'Moment'], ['scenario/moment']),
