@@ -3,7 +3,7 @@
 /** A text is read as on the command line: `50%`, `2s`, `on`. */
 export type KnobValue = number | string | boolean;
 
-/** A system of your own: the content of a scenario file. `docs/formats.md` has the range of each field. */
+/** A system of your own: the content of a scenario file. `docs/reference/fields.md` has the range of each field. */
 export interface Scenario {
   $schema?: string;
   /** 1 */

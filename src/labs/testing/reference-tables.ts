@@ -26,13 +26,7 @@ const fields = (): string[] => [
 
 const results = (): string[] => [
   '## Options of the library',
-  typeListing('library/types', [
-    'RunOptions',
-    'SweepOptions',
-    'SearchOptions',
-    'SimulateOptions',
-    'LinkOptions',
-  ]),
+  typeListing('library/types', ['RunOptions', 'SweepOptions', 'SearchOptions', 'SimulateOptions']),
   '## run, sweep and search',
   typeListing('library/types', ['RunResult', 'SweepRun', 'SearchResult']),
   '## test',
