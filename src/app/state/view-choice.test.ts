@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firstViews, otherViews, toggled } from './view-choice';
+import { firstViews, knownViews, otherViews, toggled } from './view-choice';
 
 const ALONE = { view: { id: 'ring', share: 1 } };
 const BESIDE = { view: { id: 'ring', share: 0.3 } };
@@ -14,6 +14,13 @@ describe('the first picture', () => {
     expect(otherViews(ALL, BESIDE)).toEqual(['log']);
     expect(otherViews(ALL, ALONE)).toEqual(['topology', 'log']);
     expect(otherViews(ALL, { ...BESIDE, cards: ['a'] })).toEqual(['topology', 'log']);
+  });
+
+  it('takes the place of a view that is gone, unless another view was chosen too', () => {
+    expect(knownViews(['gone'], ALL)).toEqual([]);
+    expect(knownViews(['topology', 'gone'], ALL)).toEqual([]);
+    expect(knownViews(['gone', 'log'], ALL)).toEqual(['log']);
+    expect(knownViews(['topology'], ALL)).toEqual(['topology']);
   });
 
   it('keeps its larger part beside another view', () => {

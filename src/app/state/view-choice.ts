@@ -20,6 +20,15 @@ export function otherViews(all: readonly string[], opening: Opening): string[] {
 }
 
 /**
+ * The chosen views that a lab has. Links, guides and preferences can name a view that an instrument has replaced.
+ * Alone or beside the topology, it leads to the first picture, which has that instrument.
+ */
+export function knownViews(chosen: readonly string[], all: readonly string[]): string[] {
+  const known = chosen.filter((id) => all.includes(id));
+  return known.length < chosen.length && known.every((id) => id === TOPOLOGY) ? [] : known;
+}
+
+/**
  * The chosen views after a click on the name of one. An empty list is the first picture.
  * @param isRoomy two views fit side by side
  */

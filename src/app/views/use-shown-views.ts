@@ -7,7 +7,7 @@ import { CardInside, Wires } from '../diagram/inside/parts';
 import { usePrefs } from '../state/storage/prefs';
 import { NONE, useLab } from '../state/run/store';
 import { useMedia } from '../../ui/use-media';
-import { COMPARING, firstViews, otherViews, toggled, TOPOLOGY } from '../state/view-choice';
+import { COMPARING, firstViews, knownViews, otherViews, toggled, TOPOLOGY } from '../state/view-choice';
 import { chooseViews, ROOMY, useOpenViews } from '../state/open-views';
 import { VIEWS } from './views';
 
@@ -36,7 +36,7 @@ export function useShownViews(): ShownViews {
     ...(lab?.views ?? []).filter((id) => VIEWS[id]),
     ...COMPARING.filter((id) => wanted.includes(id) || (pinned && id !== 'sweep')),
   ];
-  const mine = wanted.filter((id) => all.includes(id)).slice(0, roomy ? 2 : 1);
+  const mine = knownViews(wanted, all).slice(0, roomy ? 2 : 1);
   const hasStep = useLab((state) => state.step !== null);
   const isStepping = useGuide(isStepped) || hasStep;
   const [ofBeats, isGuided] = [useBeatOpening(), useGuide(({ guide }) => guide !== null)];
