@@ -111,7 +111,7 @@ export const lab: Lab = {
       'Who pays?',
     ],
   },
-  views: ['board', 'arrivals', 'capacity', 'space-time'],
+  views: ['board', 'capacity', 'space-time'],
   folded: ['crowds'],
   parts: [
     { of: 'servers', lab: 'consistent-hashing', knobs: { 'router.virtualNodes': 'gateways.virtualNodes' } },

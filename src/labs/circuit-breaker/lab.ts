@@ -224,7 +224,7 @@ export const lab: Lab = {
   ],
   figure: { chart: 'calls', series: 'sent', title: 'Calls to dependency' },
   hasProtocol: true,
-  views: ['breaker', 'statechart', 'space-time'],
+  views: ['statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],
   outcomes: [
     {

@@ -54,7 +54,6 @@ export const guide: Guide = {
     {
       atSec: 37,
       caption: 'Nobody counts part p1 of the log. Its votes wait there.',
-      look: { views: ['tally'] },
       text: 'Only tally1 has the snapshot of these counts, so no other tally takes over.',
       task: { says: 'Close the poll.', does: 'do intake close' },
       shows: [
@@ -65,7 +64,6 @@ export const guide: Guide = {
     {
       atSec: 41,
       caption: 'The poll is closed, but the result is not final. The display waits for p1.',
-      look: { views: ['tally'] },
       text: 'Every part ends with a close mark. Its tally must count up to there.',
       task: { says: 'Restart tally1.', does: 'restart tally1' },
       shows: [
@@ -76,7 +74,6 @@ export const guide: Guide = {
     {
       atSec: 45,
       caption: 'Now the result is final. Each voter counts once, in spite of the crash.',
-      look: { views: ['tally'] },
       text: 'tally1 went on from its snapshot, which holds its counts together with its position in the log.',
       shows: [
         { metric: 'display.final', stat: 'now', atLeast: 1 },

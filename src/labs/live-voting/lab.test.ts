@@ -4,11 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
-import { readable, talliesOf, votesPicture } from '../../nodes/voting/observing';
-import { VOTE_INTAKE } from '../../nodes/voting/kinds';
-import { diskOf } from '../../kernel/kinds';
+import { readable, talliesOf } from '../../nodes/voting/observing';
+import { VOTE_DISPLAY, VOTE_INTAKE } from '../../nodes/voting/kinds';
+import { diskOf, stateOf } from '../../kernel/kinds';
 import { total } from '../../nodes/voting/reports';
-import type { VotesPicture } from '../../nodes/voting/shown';
+import { shownVotes, statusOf } from '../../nodes/voting/vote-display/status';
+import { addUp } from '../../patterns/tally/index';
+import { showInsides } from '../../run/cards/insides';
+import { loadInsides } from '../../scenario/parts';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
@@ -19,12 +22,13 @@ import { GATEWAYS } from './scenario';
 
 await testLab('live-voting');
 
-function pictureOf({ sim: { world } }: Session): VotesPicture {
-  const [durable] = world.nodes.flatMap((node) => diskOf(node, VOTE_INTAKE) ?? []);
-  const picture = votesPicture.draw({ durable }, null, null, world);
-  if (!picture) throw new Error('The intake draws nothing.');
-  return picture;
-}
+await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
+
+const displayOf = ({ sim }: Session) =>
+  sim.world.nodes.flatMap((node) => stateOf(node, VOTE_DISPLAY) ?? [])[0];
+
+const instrumentOf = (session: Session, id: string) =>
+  showInsides(session, { cards: [{ id }], names: {} }).cards[id]?.instruments[0];
 
 const runOf = (id: string, beside = false): Session => sharedRun(lab, experimentOf(lab, id), beside);
 
@@ -52,16 +56,17 @@ describe('live voting', { timeout: 60_000 }, () => {
     expect(riseWith('leader')).toBeLessThanOrEqual(0);
   });
 
-  it('after a crash, the view says why more is shown than counted, and agrees with the chart', () => {
+  it('after a crash, the display has no news, and the cards of the tallies agree with the chart', () => {
     const session = runFor(lab, 14, { inputs: ['9s..14s crash tally1'] });
-    const { setBack, partitions } = pictureOf(session);
-    expect(setBack).toEqual(['tally1']);
+    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'No news of p1.' } });
     const { world, model } = session.sim;
     const charted = world.metrics.gauges[model.catalog.places.get('votesWaiting')?.index ?? -1];
     expect(charted).toBeGreaterThan(5);
-    expect(total(partitions.map(({ text }) => parseInt(text)))).toBe(charted);
+    const crowds = ['tally0', 'tally1', 'tally2'].map((id) => instrumentOf(session, id));
+    const parts = crowds.flatMap((one) => (one?.is === 'crowd' ? one.parts : []));
+    expect(total(parts.map(({ count }) => count))).toBe(charted);
     session.advance(16 * US_PER_S);
-    expect(pictureOf(session).setBack).toEqual([]);
+    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'Keeps up.' } });
   });
 
   it('by option, 12 partitions do the work of 1.7; by voter, of nearly 12', () => {
@@ -77,9 +82,10 @@ describe('live voting', { timeout: 60_000 }, () => {
 
   it.each(['crash', 'pause', 'isolate'])('the display names the partition that it waits for: %s', (fault) => {
     const session = runFor(lab, 13, { inputs: [`4s..14s ${fault} tally1`, '7s do intake close'] });
-    expect(pictureOf(session).status.text).toBe('not final · waits for p1');
+    expect(statusOf(displayOf(session)).text).toBe('not final · waits for p1');
+    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'Waits for p1.' } });
     session.advance(18 * US_PER_S);
-    expect(pictureOf(session).status.text).toBe('final result');
+    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'Final result.' } });
   });
 
   it.each([
@@ -100,12 +106,15 @@ describe('live voting', { timeout: 60_000 }, () => {
           '17s do intake close',
         ],
       });
-      const { status, options } = pictureOf(session);
-      expect(status.text).toBe('final result');
-      for (const { accepted, repeats, counted, shown } of options) {
-        expect(repeats).toBeGreaterThan(0);
-        expect([counted, shown]).toEqual([accepted - repeats, accepted - repeats]);
-      }
+      const { nodes } = session.sim.world;
+      const [{ accepted }] = nodes.flatMap((node) => diskOf(node, VOTE_INTAKE) ?? []);
+      const tallies = nodes.flatMap(talliesOf).map(({ tally }) => tally);
+      const repeats = addUp(tallies.map((tally) => tally.repeats));
+      const valid = accepted.map((votes, option) => votes - repeats[option]);
+      expect(statusOf(displayOf(session)).text).toBe('final result');
+      expect(Math.min(...repeats)).toBeGreaterThan(0);
+      expect(addUp(tallies.map(({ votes }) => votes))).toEqual(valid);
+      expect(shownVotes(displayOf(session))).toEqual(valid);
       for (const promise of lab.invariants) expect(viewOf(session).held(promise)).toBe(true);
     },
   );
@@ -123,8 +132,8 @@ describe('live voting', { timeout: 60_000 }, () => {
   });
 
   it('one name counts once, and a thousand names win', () => {
-    const [many, one] = [false, true].map((beside) => pictureOf(runOf('thousand-names', beside)).options);
-    expect(many[3].shown).toBeGreaterThan(many[0].shown + 700);
-    expect(one[3].shown).toBeLessThan(one[0].shown / 4);
+    const [many, one] = [false, true].map((beside) => shownVotes(displayOf(runOf('thousand-names', beside))));
+    expect(many[3]).toBeGreaterThan(many[0] + 700);
+    expect(one[3]).toBeLessThan(one[0] / 4);
   });
 });

@@ -66,7 +66,7 @@ export const lab: Lab = {
     },
   ],
   figure: { chart: 'lag', title: 'Votes that wait' },
-  views: ['tally', 'capacity', 'topic-partitions', 'space-time'],
+  views: ['capacity', 'topic-partitions', 'space-time'],
   opening: {
     cards: ['log', 'tallies', 'display'],
     columns: [1, 1, 1],

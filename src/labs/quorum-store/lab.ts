@@ -229,7 +229,7 @@ export const lab: Lab = {
     opened: [{ id: 'c1', wide: 0.28 }, { id: 's1' }, { id: 's3' }, { id: 's5' }],
   },
   names: { words: { title: 'Price of a ticket', noun: 'price', value: '€#', unset: '€300' } },
-  views: ['copies', 'operation-timeline', 'space-time'],
+  views: ['operation-timeline', 'space-time'],
   invariants: ['linearizable', 'no-stale-quorum-read', 'acknowledged-writes-kept'],
   outcomes: [
     {

@@ -29,18 +29,3 @@ export type SideScore = {
   askedSplit: number;
   answeredSplit: number;
 };
-
-/** The replicas of the first so many keys. */
-export type Copies = { name: 'copies'; ask: { mostKeys: number }; picture: CopiesPicture };
-
-export type CopiesPicture = {
-  /** The number of keys that the clients use. */
-  keys: number;
-  /** By key, in the order of the ring. */
-  replicas: readonly (readonly string[])[];
-  /** The number of replicas that a read and a write wait for. */
-  read: number;
-  write: number;
-  /** Other nodes may stand in for replicas. */
-  isSloppy: boolean;
-};

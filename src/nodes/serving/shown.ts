@@ -162,9 +162,6 @@ export type ShownExchange = {
   status: number | 'under way' | 'no answer';
 };
 
-/** The state of a circuit breaker, as its policy gives it to the inspector. */
-export type { BreakerView } from '../../patterns/circuit-breaker/index';
-
 /** A table of rows by columns, such as routes by statuses. A node or a promise draws it for the view `matrix`. */
 export type Matrix = { name: 'matrix'; ask: null; picture: MatrixPicture };
 

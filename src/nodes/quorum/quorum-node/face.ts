@@ -1,19 +1,9 @@
-import type { Face, Picture, Plain, Tone, Trouble } from '../../../kernel/index';
+import type { Face, Plain, Tone, Trouble } from '../../../kernel/index';
 import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
 import type { Taken } from '../../../patterns/partition-detector/index';
-import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
-import { STORE_CLIENT } from '../kinds';
-import type { Copies } from '../shown';
 import { takenNow } from './splitting';
-import {
-  createNode,
-  needsOf,
-  replicaCount,
-  replicasOf,
-  type QuorumNodeState,
-  type QuorumParams,
-} from './state';
+import { needsOf, replicaCount, type QuorumNodeState, type QuorumParams } from './state';
 
 export function face(state: QuorumNodeState, params: QuorumParams): Face {
   const { durable, suspects, siblings, tombstones, split } = state;
@@ -96,22 +86,6 @@ export function inspect(
     keys: Object.fromEntries(keys.map(([key, versions]) => [`key ${key}`, versions.map(shown)])),
   };
 }
-
-/** The replicas of keys. They follow from the members on the disk, so a node that is down has this picture too. */
-export const copies: Picture<Copies, QuorumNodeState | Pick<QuorumNodeState, 'durable'>, QuorumParams> = {
-  name: 'copies',
-  draw(kept, params, { mostKeys }, world) {
-    const clients = world?.nodes.filter(({ kind }) => kind === STORE_CLIENT || kind === TRAFFIC_SOURCE) ?? [];
-    const keys = Math.max(1, ...clients.map((client) => Number(client.params.keys)));
-    const state = 'ring' in kept ? kept : createNode(kept.durable);
-    return {
-      keys,
-      replicas: Array.from({ length: Math.min(keys, mostKeys) }, (_, key) => replicasOf(state, params, key)),
-      ...needsOf(params, replicaCount(state, params)),
-      isSloppy: params.handoff === 'sloppy',
-    };
-  },
-};
 
 /** Why a node goes on alone, or the store without one node as long as no other is silent. */
 export function explains({

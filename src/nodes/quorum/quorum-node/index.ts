@@ -10,7 +10,7 @@ import type { QuorumMessages } from '../messages';
 import { beginCompare, onCompare, onCompareEnd, onExchange, onExchangeEnd } from './anti-entropy';
 import { hasHeard, REPLICA, trust } from './coordinate';
 import { forgetDeletes, planAnew, planToForget } from './deletes';
-import { copies, explains, face, inspect } from './face';
+import { explains, face, inspect } from './face';
 import { handOver, onHandOffEnd } from './handoff';
 import { quorumNodeParams } from './params';
 import { beginRead, noteOwnRepair, onGetEnd, onRepairEnd } from './reading';
@@ -207,7 +207,6 @@ export const kind = defineNode({
   },
   face,
   inspect,
-  pictures: [copies],
   tells: {
     spare: 'enough copies are left',
     explains,

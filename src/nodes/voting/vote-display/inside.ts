@@ -1,4 +1,4 @@
-/** The inside of a display: the result as a viewer sees it, and the votes that it still lacks. */
+/** The inside of a display: the result as a viewer sees it, and whether it is up to date or final. */
 import { stateOf } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
@@ -6,24 +6,32 @@ import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { grouped } from '../../serving/phrases';
 import { TALLY_STORE, VOTE_DISPLAY, VOTE_TALLY } from '../kinds';
 import type { DisplayState } from './state';
-import { shownVotes } from './status';
+import { shownVotes, statusOf } from './status';
 
-function result({ state, world }: Seen<DisplayState>): Screen {
-  const items = shownVotes(state).map((votes, id): ScreenItem => ({
-    id,
-    form: 'row',
-    text: `Option ${OPTIONS[id]}`,
-    end: grouped(votes),
-  }));
+function verdictOf({ state, world }: Seen<DisplayState>): Screen['verdict'] {
+  const { text, tone } = statusOf(state);
+  if (tone === 'good') return { text: 'Final result.', stress: 'calm' };
+  // The phone has room only for the reason, which is the last part of the status.
+  const reason = text.replace(/.* · /, '');
+  if (tone === 'warn') return { text: `${reason[0].toUpperCase()}${reason.slice(1)}.`, stress: 'warns' };
   const waiting = world.nodes
     .flatMap((node) => stateOf(node, TALLY_STORE)?.waiting ?? [])
     .reduce((a, b) => a + b, 0);
   // What one tally counts in a second is always under way.
   const usual = Number(world.nodes.find(({ kind }) => kind === VOTE_TALLY)?.params.votesPerSec ?? 0);
-  const verdict: Screen['verdict'] =
-    waiting > usual
-      ? { text: `Lacks ${grouped(waiting)} votes.`, stress: 'hurts' }
-      : { text: 'Keeps up.', stress: 'calm' };
+  return waiting > usual
+    ? { text: `Lacks ${grouped(waiting)} votes.`, stress: 'hurts' }
+    : { text: 'Keeps up.', stress: 'calm' };
+}
+
+function result(seen: Seen<DisplayState>): Screen {
+  const items = shownVotes(seen.state).map((votes, id): ScreenItem => ({
+    id,
+    form: 'row',
+    text: `Option ${OPTIONS[id]}`,
+    end: grouped(votes),
+  }));
+  const verdict = verdictOf(seen);
   return { is: 'screen', title: 'Live result', of: '', who: 'one of the viewers', items, verdict };
 }
 

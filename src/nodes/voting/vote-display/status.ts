@@ -1,8 +1,9 @@
 /** What a display shows: the sum of its reports, and how far viewers can trust it. */
 import { addUp, stillOpen } from '../../../patterns/tally/index';
 import { namesOf } from '../reports';
-import type { Status } from '../shown';
 import type { DisplayState } from './state';
+
+type Status = { text: string; tone: 'calm' | 'good' | 'warn' };
 
 /** After this time without a new report, a count is old. */
 const OLD_US = 2_000_000;

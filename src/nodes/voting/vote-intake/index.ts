@@ -13,7 +13,6 @@ import type { LogMessages } from '../../partitioned-log/messages';
 import type { TopicPartitions } from '../../partitioned-log/shown';
 import { clientFields } from '../../serving/client-fields';
 import { VOTE_INTAKE } from '../kinds';
-import { votesPicture } from '../observing';
 import type { VoterMessages, Ballot, IntakeState } from './state';
 
 const params = {
@@ -183,7 +182,7 @@ export const kind = defineNode({
     closedAtUs,
     closeMarks: marked.size,
   }),
-  pictures: [votesPicture, closePicture],
+  pictures: [closePicture],
   noteMeaning: () => 'news',
   tells: {
     afterAction: () => ({

@@ -1,7 +1,7 @@
 /** The inside of a tally: the votes that wait in its partitions, in front of the door at which it counts them. */
 import { diskOf, stateOf } from '../../../kernel/index';
 import { OPTIONS, partitionFor } from '../../../patterns/tally/index';
-import { defineInside, type Seen } from '../../serving/insides/contract';
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { listed } from '../../serving/phrases';
@@ -13,13 +13,11 @@ type Tally = Seen<TallyState, TallyContext['params']>;
 /** The field has room for the votes of so many seconds of counting. */
 const ROOM_SEC = 15;
 
-/** The store measures what waits, so card, chart and line have one number. */
-function waiting({ state, params, world, rate }: Tally): Crowd {
-  const store = world.nodes.flatMap((node) => stateOf(node, TALLY_STORE) ?? []).at(0);
-  const count = [...state.readings.keys()].reduce(
-    (sum, partition) => sum + (store?.waiting.at(partition) ?? 0),
-    0,
-  );
+/** The store measures what waits, so card, chart and line have one number. Votes also wait for a tally that is down. */
+function waiting({ node, params, world, rate }: Watched<Tally['params']>): Crowd {
+  const store = world.nodes.flatMap((one) => stateOf(one, TALLY_STORE) ?? []).at(0);
+  const partitions = [...(diskOf(node, VOTE_TALLY)?.keys() ?? [])];
+  const count = partitions.reduce((sum, partition) => sum + (store?.waiting.at(partition) ?? 0), 0);
   const isKnown = store !== undefined && store.waiting.length > 0;
   const says =
     count === 1 ? ['vote waits'] : ['votes wait in its partition of the log', 'votes wait', 'wait'];
@@ -30,7 +28,7 @@ function waiting({ state, params, world, rate }: Tally): Crowd {
     form: 'presses',
     parts: isKnown ? [{ state: count > params.votesPerSec ? 'harmed' : 'reached', count, says }] : [],
     door: { inPerSec: rate('counted'), refusedPerSec: 0, says: 'counted' },
-    ...(state.readings.size === 0 && { off: 'idle: the log has no partition for it' }),
+    ...(partitions.length === 0 && { off: 'idle: the log has no partition for it' }),
   };
 }
 
@@ -51,5 +49,5 @@ function settingOf({ state, world }: Tally): string {
 export const inside = defineInside<TallyState, Tally['params']>({
   kind: VOTE_TALLY,
   head: (seen) => ({ setting: settingOf(seen), said: NO_NUMBER }),
-  parts: { waiting },
+  lasting: { waiting },
 });
