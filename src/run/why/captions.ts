@@ -5,7 +5,7 @@ import type { Hop } from '../trace/hop';
 import { countWords } from '../narration/quantities';
 import { spell } from '../words';
 import type { Case } from './case';
-import { causeOf, type Cause } from './cause';
+import { causeOf, type Cause } from './blame';
 import type { Caption } from './story';
 import { wentWell, type Trouble } from './trouble';
 import { caption, inOrder, senderWords, tookWords } from './wording';
