@@ -85,6 +85,9 @@ export function changed(
   return { ...scenario, nodes: scenario.nodes.map((node) => (ids.has(node.id) ? change(node) : node)) };
 }
 
+/** A database with replicas or shards: a run shows its router, and its witness or planner, too. */
+export const hasHelpers = ({ nodes, members }: DrawnCard): boolean => nodes.length > members.length;
+
 /** Its servers are a primary and copies that wait, so it holds and does as much as one. */
 export const hasStandby = ({ front, count }: DrawnCard): boolean =>
   front.params?.standby === true && count > 1;

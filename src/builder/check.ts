@@ -1,11 +1,11 @@
 /** The one thing to say of a drawing: what it lacks, a trap, or who would be full first. */
 import type { Scenario } from '../scenario/types';
 import { add } from './add';
-import { cardOf, cardsOf, type DrawnCard } from './cards';
+import { cardsOf, type DrawnCard } from './cards';
 import { connect, hostFor, linkProblem, portFor } from './connect';
 import { forMe, type Finding, type Rule } from './finding';
 import { specOf, valuesOf, type Kinds } from './kinds';
-import { drawnLinks, portsOf, reached } from './links';
+import { drawnLinks, portsOf, usedCards } from './links';
 import { loadFinding } from './overload';
 import { andThen, type Edit } from './settle';
 import { firstTrap } from './traps';
@@ -21,19 +21,6 @@ const gap = (says: string, hint: string, edit?: Edit): Finding => ({
   hint,
   fixes: forMe(edit),
 });
-
-/** The cards that the requests of clients can reach. */
-export function usedCards(kinds: Kinds, scenario: Scenario): Set<string> {
-  // The parts of a lab's protocol, and an autoscaler, may act by themselves.
-  const starts = cardsOf(scenario).filter(({ front, part }) => !part || !specOf(kinds, front).takes);
-  const links = drawnLinks(kinds, scenario).filter(
-    ({ from }) => cardOf(scenario, from)?.front.kind !== 'autoscaler',
-  );
-  return reached(
-    links,
-    starts.map(({ name }) => name),
-  );
-}
 
 /** Adds a part, and links it: null stands for it. */
 function withNew(

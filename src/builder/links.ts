@@ -127,3 +127,16 @@ export function reached(links: readonly DrawnLink[], names: readonly string[]): 
   for (const name of found) for (const to of next.get(name) ?? []) found.add(to);
   return found;
 }
+
+/** The cards that the requests of clients can reach. */
+export function usedCards(kinds: Kinds, scenario: Scenario): Set<string> {
+  // The parts of a lab's protocol, and an autoscaler, may act by themselves.
+  const starts = cardsOf(scenario).filter(({ front, part }) => !part || !specOf(kinds, front).takes);
+  const links = drawnLinks(kinds, scenario).filter(
+    ({ from }) => cardOf(scenario, from)?.front.kind !== 'autoscaler',
+  );
+  return reached(
+    links,
+    starts.map(({ name }) => name),
+  );
+}

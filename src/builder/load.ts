@@ -11,7 +11,7 @@ import {
   type Way,
 } from '../nodes/serving/operations';
 import type { Scenario } from '../scenario/types';
-import { cardOf, cardsOf, hasStandby, type DrawnCard } from './cards';
+import { cardOf, cardsOf, hasStandby, hasHelpers, type DrawnCard } from './cards';
 import { busiestShare, hitShare } from './hits';
 import { namedIn, remembered, specOf, valuesOf, type Kinds } from './kinds';
 import { wireOf } from './link-settings';
@@ -140,7 +140,7 @@ function waysOf(walk: Walk, card: DrawnCard, isWrite: boolean, operation: string
 
 /** There and back. A router, or the server that asks a quorum, makes one more trip inside its card. */
 function tripMs({ kinds, scenario }: Walk, from: DrawnCard, to: DrawnCard): number {
-  const starts = to.nodes.length > to.members.length || to.part?.id === 'key-value' ? [from, to] : [from];
+  const starts = hasHelpers(to) || to.part?.id === 'key-value' ? [from, to] : [from];
   return starts.reduce(
     (ms, { name }) => ms + 2 * (wireOf(kinds, scenario, name, to.name)?.latencyMs ?? 0),
     0,

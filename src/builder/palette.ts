@@ -1,6 +1,7 @@
 /** The parts that can be drawn. Prices are round numbers for teaching, in € a month for each member. */
 import type { ParamValues } from '../kernel/params';
 import type { ScenarioNode } from '../scenario/types';
+import { standsFor } from './stands-for';
 
 export const PART_FAMILIES = ['Traffic', 'Services', 'Data', 'Messages'] as const;
 
@@ -382,10 +383,7 @@ export const unitOf = (part: Part | undefined): readonly [one: string, many: str
   part ? (part.unit ?? ['server', 'servers']) : ['node', 'nodes'];
 
 /** A router, witness or planner. It stands for a driver or a managed service, and not for a machine of the user. */
-export function isHelper(node: ScenarioNode): boolean {
-  const part = partOf(node);
-  return part !== undefined && part.family === undefined;
-}
+export const isHelper = (node: ScenarioNode): boolean => standsFor(node) !== undefined;
 
 /** Tells whether a list such as `free` has a parameter. */
 export function isListed(names: readonly string[], param: string): boolean {

@@ -1,6 +1,6 @@
 /** The edits of the builder that may help against the failure of a card. Whether they do, only runs can tell. */
 import { add } from './add';
-import { cardOf, cardsOf, type DrawnCard } from './cards';
+import { cardOf, cardsOf, hasHelpers, type DrawnCard } from './cards';
 import { connect, disconnect } from './connect';
 import { convert, setParam } from './edits';
 import { repeatedTopic } from './growth';
@@ -82,7 +82,7 @@ const roundMs = (ms: number): number => Math.max(10, Number(ms.toPrecision(1)));
 /** A spare is of no use to callers that go on asking the dead one. */
 function skippingSteps(one: Case, links: readonly DrawnLink[]): Step[] {
   const callers = links.filter(({ reversed }) => !reversed).map(({ from }) => from);
-  const router = one.card.nodes.length > one.card.members.length ? [one.card.name] : [];
+  const router = hasHelpers(one.card) ? [one.card.name] : [];
   return (router.length > 0 ? router : callers).flatMap((name) =>
     ['triesOthers', 'skipsDead']
       .filter((param) => valuesAt(one, name)[param] === false)

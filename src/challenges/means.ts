@@ -1,7 +1,7 @@
 /** The words after a pass. They tell the means of the design that won, and give the lesson to the design that has it. */
-import { cardsOf, type DrawnCard } from '../builder/cards';
+import { cardsOf } from '../builder/cards';
 import { specOf, valuesOf, type Kinds } from '../builder/kinds';
-import { drawnLinks, reached } from '../builder/links';
+import { drawnLinks, usedCards } from '../builder/links';
 import { isListed, partOf } from '../builder/palette';
 import { isRelevant } from '../kernel/params';
 import type { Scenario, ScenarioNode } from '../scenario/types';
@@ -34,21 +34,14 @@ function settingsOf(kinds: Kinds, { given }: Challenge, node: ScenarioNode): str
     );
 }
 
-/** The cards that requests reach, and their autoscalers. A queue that nobody reads does no work. */
-function usedCards(kinds: Kinds, scenario: Scenario): DrawnCard[] {
-  const [cards, links] = [cardsOf(scenario), drawnLinks(kinds, scenario)];
-  const sources = cards.filter(({ front }) => specOf(kinds, front).isSource).map(({ name }) => name);
-  const used = reached(links, sources);
-  return cards.filter(({ name, front }) => {
-    const own = links.filter(({ from }) => from === name);
-    if (specOf(kinds, front).takes === 'events' && own.length === 0) return false;
-    return used.has(name) || own.some(({ type, to }) => type === 'members' && used.has(to));
-  });
-}
-
 /** The added parts and the changed settings, each with its number of servers. */
 function meansOf(kinds: Kinds, challenge: Challenge, scenario: Scenario): Map<string, number> {
-  const cards = usedCards(kinds, scenario);
+  const [used, links] = [usedCards(kinds, scenario), drawnLinks(kinds, scenario)];
+  // A queue that nobody reads does no work, nor does the autoscaler of an unused group.
+  const cards = cardsOf(scenario).filter(({ name, front }) => {
+    const needsOthers = specOf(kinds, front).takes === 'events' || front.kind === 'autoscaler';
+    return used.has(name) && (!needsOthers || links.some(({ from, to }) => from === name && used.has(to)));
+  });
   const means = new Map<string, number>();
   for (const { name, part, count } of cards)
     if (!(name in challenge.given) && part?.family)

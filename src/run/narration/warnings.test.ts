@@ -1,7 +1,7 @@
 /** Only what was drawn is named: the law, for warnings and refusals. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { cardsOf, changed, groupOf, type DrawnCard } from '../../builder/cards';
+import { cardsOf, changed, groupOf, hasHelpers } from '../../builder/cards';
 import { check } from '../../builder/check';
 import { setParam } from '../../builder/edits';
 import { specOf, valuesOf, withParams } from '../../builder/kinds';
@@ -21,11 +21,10 @@ const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;
 const UNDRAWN = /\w-(replicas|shards|witness|planner)\b|\b(router|witness|planner)\b/;
 
 const warnings = (scenario: Scenario): string[] => warningsOf(scenario, buildModel(kinds, scenario));
-const isTrio = ({ nodes, members }: DrawnCard): boolean => nodes.length > members.length;
 
 /** Changes the count or a setting, as the panel of a card does. Half of the edits go to replicas and shards. */
 function editOf(scenario: Scenario, [a, b, c, d]: number[]): { edit: Edit; advice: readonly string[] } {
-  const trios = cardsOf(scenario).filter(isTrio);
+  const trios = cardsOf(scenario).filter(hasHelpers);
   const card = pick(d % 2 === 0 && trios.length > 0 ? trios : cardsOf(scenario), a);
   if (c % 10 === 0) return { edit: setCount(kinds, scenario, card.name, 1 + (b % 4)), advice: [] };
   const node = pick(card.nodes, b);

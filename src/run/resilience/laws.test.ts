@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { cardOf, cardsOf, namesOf, type DrawnCard } from '../../builder/cards';
-import { usedCards } from '../../builder/check';
+import { usedCards } from '../../builder/links';
 import { costOf } from '../../builder/cost';
 import { valuesOf } from '../../builder/kinds';
 import { setCount } from '../../builder/members';

@@ -1,5 +1,5 @@
 /** The sentences of a report, for the page and the command line. */
-import { cardsOf } from '../../builder/cards';
+import { cardsOf, hasHelpers } from '../../builder/cards';
 import { US_PER_S } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
 import { counted } from '../../scenario/wording';
@@ -98,7 +98,7 @@ function loadRow(load: Load, { seeds }: Report, when: string) {
 /** A run shows more boxes for some cards than the report breaks. */
 export function sparedWords(scenario: Scenario): string[] {
   return cardsOf(scenario)
-    .filter(({ nodes, members }) => nodes.length > members.length)
+    .filter(hasHelpers)
     .map(
       ({ name, part }) =>
         `Of ${name}, only the ${part?.unit?.[1] ?? 'servers'} were broken. Its other boxes in a run stand for a driver and a managed service.`,

@@ -1,5 +1,5 @@
 /** One calm run: which parts there are, which requests reach them, and how much work a run is. */
-import { cardOf, hasStandby } from '../../builder/cards';
+import { cardOf, hasStandby, hasHelpers } from '../../builder/cards';
 import { growthWords } from '../../builder/growth';
 import { drawnLinks, isCall, reached } from '../../builder/links';
 import { unaffectedBy } from '../../kernel/contract';
@@ -97,7 +97,7 @@ export function membersOf({ model, plan }: Ground, name: string): number[] {
 /** A card is one part, unless its members have different jobs: other kinds, or other parts that they call. */
 function partNameOf({ model: { nodes, groups }, plan }: Ground, { id, group }: ModelNode): string {
   const card = cardOf(plan.scenario, id);
-  if (card && card.nodes.length > card.members.length) return card.name;
+  if (card && hasHelpers(card)) return card.name;
   const jobOf = ({ kind, params }: ModelNode): string =>
     [
       kind.kind,

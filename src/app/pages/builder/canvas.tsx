@@ -1,7 +1,6 @@
 import { ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { usedCards } from '../../../builder/check';
-import { keyOf } from '../../../builder/links';
+import { keyOf, usedCards } from '../../../builder/links';
 import { IconButton } from '../../../ui/button';
 import { useSize } from '../../../ui/use-size';
 import { linkIn } from './acts';
