@@ -1,4 +1,5 @@
 /** What a run shows of why it missed a target: a part that stood alone, a long wait for a dead one, a full one. */
+import { standsFor } from '../builder/stands-for';
 import { takesDown, type Input } from '../kernel/input';
 import type { ModelNode } from '../kernel/model';
 import { US_PER_S } from '../kernel/time';
@@ -44,7 +45,7 @@ function deathOf(
   );
   const alone = wiresOf(run.model).find(({ to }) => to.every((node) => dead.includes(node)));
   if (!alone) return isFull ? longWait(run, scenario, dead) : undefined;
-  const isRouter = alone.to[0].kind.kind.endsWith('-router');
+  const isRouter = standsFor(alone.to[0].kind) === 'driver';
   return `When ${isRouter ? 'the router of ' : ''}${alone.name} is gone, nothing takes its place.`;
 }
 
@@ -92,8 +93,8 @@ function whySlow(run: Finished, { atMost = 0 }: Target, span: Span): string {
 }
 
 /** Follows the requests of the second in which most have failed. */
-function failureOf(run: Finished, sources: readonly ModelNode[], [from, to]: Span): string | undefined {
-  const ids = sources.map(({ id }) => id);
+function failureOf(run: Finished, { at }: Target, [from, to]: Span): string | undefined {
+  const ids = sourcesOf(run, at).map(({ id }) => id);
   const failures = Array.from({ length: to - from }, (_, i) =>
     ids
       .flatMap((id) => BAD_ENDS.map((end) => countIn(run, `${id}.requests.${end}`, [from + i, from + i + 1])))
@@ -101,12 +102,8 @@ function failureOf(run: Finished, sources: readonly ModelNode[], [from, to]: Spa
   );
   if (!failures.some(Boolean)) return undefined;
   const endSec = from + failures.indexOf(Math.max(...failures)) + 1;
-  const cause = whyFailed(
-    run.traced(),
-    ids,
-    Math.max(0, endSec - FOLLOWED_SEC) * US_PER_S,
-    endSec * US_PER_S,
-  );
+  const fromUs = Math.max(0, endSec - FOLLOWED_SEC) * US_PER_S;
+  const cause = whyFailed(run.traced(), ids, fromUs, endSec * US_PER_S);
   return cause && `Requests fail: ${cause}.`;
 }
 
@@ -135,17 +132,17 @@ function whyUnserved(
   // Behind a rate limiter, a busy part need not be the one that refuses.
   const isLimited =
     target.of !== 'p95' && run.model.nodes.some(({ id }) => countIn(run, `${id}.refused`, span) > 0);
-  const refusal = isLimited && failureOf(run, sourcesOf(run, target.at), span);
+  const refusal = isLimited && failureOf(run, target, span);
   if (refusal) return refusal;
   if (full) return `${full} is full: its workers are busy nearly all the time.`;
   if (target.of === 'p95' && valueOf(run, target, span) !== null) return whySlow(run, target, span);
   if (target.of === 'answered' && meets(target, valueOf(run, { ...target, of: 'any-answer' }, span)))
     return fallbackOf(run, span);
-  return failureOf(run, sourcesOf(run, target.at), span);
+  return failureOf(run, target, span);
 }
 
 /** Empty where the run shows none, as for a counter that only an own challenge knows. */
-export function causeOf(run: Finished, scenario: Scenario, inputs: readonly Input[], target: Target): string {
+export function missOf(run: Finished, scenario: Scenario, inputs: readonly Input[], target: Target): string {
   const { of, metric = '', over, atLeast } = target;
   const [part] = metric.split('.');
   if (of === 'stale') return whyStale(run) ?? '';

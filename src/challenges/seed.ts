@@ -13,7 +13,7 @@ import { buildModel } from '../scenario/build';
 import type { Catalogue } from '../scenario/catalogue';
 import type { Scenario } from '../scenario/types';
 import { formatInput } from '../scenario/words';
-import { causeOf } from './cause';
+import { missOf } from './cause';
 import { meets, spanOf, unstored, valueOf, wrongAtSec } from './figures';
 import { Handled, subjectsOf } from './handled';
 import { delayUsOf, inputsOf, runsOf } from './trials';
@@ -82,7 +82,7 @@ function* tryRun(
       const span = spanOf(done, one);
       const value = valueOf(done, one, span);
       if (meets(one, value)) return [{ target, value, miss: null }];
-      const cause = causeOf(done, scenario, inputs, one);
+      const cause = missOf(done, scenario, inputs, one);
       return [{ target, value, miss: { opensAtSec: Math.max(0, wrongAtSec(done, one) - 1), cause } }];
     });
     const cost = Math.round(paid / untilSec / BILLS);

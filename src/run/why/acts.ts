@@ -1,7 +1,7 @@
 /** The acts of the user: which of them touch a node or a link, and what they are called in a caption. */
 import { parseLinkTarget, parseMessageTarget, parseParamTarget, type Input } from '../../kernel/input';
 import type { LostMessage } from '../../kernel/message';
-import type { Model } from '../../kernel/model';
+import type { Model, ModelNode } from '../../kernel/model';
 import { clipsOf, type Clip } from '../history/log';
 import type { Traced } from '../history/past';
 import { touchesLink } from '../trace/reasons';
@@ -76,20 +76,19 @@ export function actWords(model: Model, input: Input, named = ''): string {
     return value < 1 ? 'lowered the traffic' : `sent ${numberWord(value)} times the traffic`;
   if (action === 'set') {
     const { node = target, param = '' } = parseParamTarget(target) ?? {};
-    const title = kindOf(model, node)?.params[param]?.title;
-    return `changed ${title === undefined ? 'a setting' : `“${title}”`} of ${objectOf(model, node, '')}`;
+    const title = model.groups.has(node) && nodeOf(model, node).kind.params[param]?.title;
+    return `changed ${title ? `“${title}”` : 'a setting'} of ${objectOf(model, node, '')}`;
   }
   if (action === 'do') {
-    const title = kindOf(model, target)?.actions?.[String(args[0])]?.title ?? String(args[0]);
+    const title = nodeOf(model, target).kind.actions?.[String(args[0])]?.title ?? String(args[0]);
     return `told ${it}: “${title}”`;
   }
   return (VERBS[action] ?? 'changed %').replace('%', it);
 }
 
-function kindOf({ groups, nodes }: Model, name: string): Model['nodes'][number]['kind'] | undefined {
-  const index = groups.get(name)?.[0];
-  return index === undefined ? undefined : nodes[index].kind;
-}
+/** A group stands for its first member. */
+export const nodeOf = ({ groups, nodes }: Model, name: string): ModelNode =>
+  nodes[groups.get(name)?.[0] ?? 0];
 
 function objectOf(model: Model, target: string, named: string): string {
   if (parseMessageTarget(target)) return 'a message';

@@ -9,13 +9,13 @@ import type { Blame } from './trouble';
 import { caption, namesWords } from './wording';
 import { isStale } from './wrongs';
 
-export interface Cause {
+export interface Blamed {
   caption: Caption;
   act: Clip | null;
 }
 
 /** @returns null when the trace shows no cause */
-export function causeOf(told: Case): Cause | null {
+export function blameCaption(told: Case): Blamed | null {
   const { blame, loss } = told.trouble;
   if (blame) return { caption: blamed(told, blame), act: blame.act };
   if (loss) {
@@ -85,13 +85,13 @@ function blamed(told: Case, blame: Blame): Caption {
 }
 
 /** The others in the node are the cause. */
-function crowded(told: Case): Cause | null {
+function crowded(told: Case): Blamed | null {
   const { crowd, trouble, acts, model, scan, endUs } = told;
   const { arrival, node } = trouble;
   if (!crowd || !arrival) return null;
   const earlier = acts.filter(({ input }) => input.atUs <= arrival.atUs);
   const you = (act: Clip, named = ''): string => `you ${actWords(model, act.input, named)}`;
-  const cause = (act: Clip | null, label: string, ...says: (string | false)[]): Cause => ({
+  const cause = (act: Clip | null, label: string, ...says: (string | false)[]): Blamed => ({
     act,
     caption: caption(midway(told, act), label, ...says),
   });
@@ -102,13 +102,9 @@ function crowded(told: Case): Cause | null {
     earlier.findLast((act) => overlaps(act, arrival.atUs, endUs) && hits(model, act.input, heldBy.node));
   if (isCrowded && heldBy && holder) {
     const held = `${heldBy.workers} of ${heldBy.of} workers wait for {${heldBy.node}}`;
-    const { caption: said } = cause(
-      holder,
-      'no free worker',
-      `${held}: ${you(holder, heldBy.node)}.`,
-      `${held}.`,
-    );
-    return { act: holder, caption: { ...said, node: heldBy.node } };
+    const at = { ...midway(told, holder), node: heldBy.node };
+    const says = `${held}: ${you(holder, heldBy.node)}.`;
+    return { act: holder, caption: caption(at, 'no free worker', says, `${held}.`) };
   }
   const act = earlier.findLast(({ input }) => hits(model, input, node)) ?? earlier.at(-1) ?? null;
   if (told.missed !== null && sameKey > 1) {
@@ -145,20 +141,14 @@ function crowded(told: Case): Cause | null {
 }
 
 /** No way leads from an act to the request. The act is named only when such harm was not there before it. */
-function afterAct(told: Case): Cause | null {
+function afterAct(told: Case): Blamed | null {
   const { acts, model, trouble, one } = told;
   const earlier = acts.filter(({ input }) => input.atUs <= told.endUs);
   const act = earlier.findLast(({ input }) => hits(model, input, trouble.node)) ?? earlier.at(-1);
   if (!act || !told.isNewSince(act.input.atUs)) return null;
-  const you = `you ${actWords(model, act.input)}`;
   const what = one.wrong ? 'This' : told.fate === 'failed' ? 'Such failures' : 'Such waits';
-  return {
-    act,
-    caption: caption(
-      midway(told, act),
-      'your act',
-      `${what} began after ${you}.`,
-      `${what} began after your last change.`,
-    ),
-  };
+  const says = [`you ${actWords(model, act.input)}`, 'your last change'].map(
+    (it) => `${what} began after ${it}.`,
+  );
+  return { act, caption: caption(midway(told, act), 'your act', ...says) };
 }

@@ -4,26 +4,24 @@ import { withArticle } from '../../scenario/wording';
 import type { Hop } from '../trace/hop';
 import { countWords } from '../narration/quantities';
 import { spell } from '../words';
+import { nodeOf } from './acts';
 import type { Case } from './case';
-import { causeOf, type Cause } from './blame';
+import { blameCaption, type Blamed } from './blame';
+import { causeWords, isReason } from './cause';
 import type { Caption } from './story';
 import { wentWell, type Trouble } from './trouble';
 import { caption, inOrder, senderWords, tookWords } from './wording';
 import { isStale, WRONGS } from './wrongs';
 
-export function captionsOf(told: Case): { captions: Caption[]; act: Cause['act'] } {
-  const cause = told.fate === 'answered' ? null : causeOf(told);
+export function captionsOf(told: Case): { captions: Caption[]; act: Blamed['act'] } {
+  const cause = told.fate === 'answered' ? null : blameCaption(told);
   const captions = [wanted(told), turned(told), ...(cause ? [cause.caption] : []), ended(told)];
   return { captions: inOrder(captions), act: cause?.act ?? null };
 }
 
-function kindOf({ nodes, nodeIndex }: Model, id: string): Model['nodes'][number]['kind'] {
-  return nodes[nodeIndex.get(id) ?? 0].kind;
-}
-
 /** The cache that a read has passed, or has asked in vain, just before it went on to another node. */
 export function missedCache(model: Model, { hops, hop }: Trouble): string | null {
-  const isCache = (id: string): boolean => kindOf(model, id).glyph === 'cache';
+  const isCache = (id: string): boolean => nodeOf(model, id).kind.glyph === 'cache';
   if (hop?.type !== 'read' || isCache(hop.to)) return null;
   if (isCache(hop.from)) return hop.from;
   const asked = hops.find(
@@ -36,7 +34,7 @@ export function missedCache(model: Model, { hops, hop }: Trouble): string | null
 const NOUNS = ['read', 'write', 'payment', 'order', 'query', 'request', 'login', 'scan'];
 
 function nounOf(model: Model, { from, to, type }: Hop): string {
-  const own = [from, to].map((id) => kindOf(model, id).steps?.messages?.[type]).find((name) => name);
+  const own = [from, to].map((id) => nodeOf(model, id).kind.steps?.messages?.[type]).find((name) => name);
   return withArticle(own ?? (NOUNS.includes(type) ? type : 'request'));
 }
 
@@ -44,18 +42,10 @@ function wanted({ model, one, trouble: { hops } }: Case): Caption {
   const first = hops.at(0);
   const { node } = one.start;
   // The picture may show a phone in place of the client.
-  const who = senderWords(node).replace(/^\{/, kindOf(model, node).isSource ? 'The client {' : '{');
+  const who = senderWords(node).replace(/^\{/, nodeOf(model, node).kind.isSource ? 'The client {' : '{');
   const sends = first && `${who} sends ${nounOf(model, first)} to {${first.to}}.`;
   return caption(one.start, 'asks', sends, `${who} begins a request.`);
 }
-
-const REFUSES: Readonly<Partial<Record<string, string>>> = {
-  'circuit-breaker': 'its breaker is open',
-  bulkhead: 'the bulkhead for these calls is full',
-  'rate-limit': 'its rate limit is reached',
-  throttle: 'it throttles its own calls',
-  deadline: 'the deadline is too near',
-};
 
 function turned(told: Case): Caption {
   const { one, trouble, crowd, missed, fate } = told;
@@ -63,7 +53,9 @@ function turned(told: Case): Caption {
   const me = `{${node}}`;
   if (refusal) {
     const { policy, to } = refusal;
-    const why = REFUSES[policy] ?? `its ${spell(policy).replaceAll('-', ' ')} refuses`;
+    const why = isReason(policy)
+      ? causeWords({ reason: policy, part: node }, true)
+      : `its ${spell(policy).replaceAll('-', ' ')} refuses`;
     const says = policy === '' ? `${me} has nobody to ask.` : `${me} does not call {${to}}: ${why}.`;
     return caption(refusal, 'no call', says);
   }
@@ -148,7 +140,7 @@ function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Ca
     return caption(end, 'fallback', `After ${after}, ${me} gets only a fallback answer.`);
   if (end.status === 'completed') {
     const by = tries.at(-1)?.to ?? '';
-    const leads = kindOf(model, by).tells?.leads?.mode;
+    const leads = nodeOf(model, by).kind.tells?.leads?.mode;
     const isNew = scan.traced.marks.some(
       ({ node, moved, atUs }) =>
         node === by && moved && moved.change.to === leads && atUs > start.atUs && atUs <= endUs,

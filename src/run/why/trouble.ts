@@ -6,7 +6,7 @@ import type { Hop } from '../trace/hop';
 import { hopsOf } from '../trace/hops';
 import type { Clip } from '../history/log';
 import { touchesLink } from '../trace/reasons';
-import { actOfLoss, hits, overlaps } from './acts';
+import { actOfLoss, hits, nodeOf, overlaps } from './acts';
 import type { Arrival, Followed, Scan } from './scan';
 import { isStale } from './wrongs';
 
@@ -49,6 +49,9 @@ export function wentWell({ end }: Hop): boolean {
 export function isOf(hop: Hop, { from, to, role, call, attempt }: Message): boolean {
   return hop.from === (role === 'reply' ? to : from) && hop.call === call && hop.attempt === attempt;
 }
+
+export const arrivalOf = ({ arrivals }: Followed, hop: Hop): Arrival | undefined =>
+  arrivals.find(({ message }) => isOf(hop, message));
 
 /** Of several tries, the first that an act explains; else the longest. */
 export function troubleOf(scan: Scan, acts: readonly Clip[], one: Followed): Trouble {
@@ -144,14 +147,13 @@ function apart(
   only: string | undefined,
 ): Blame | undefined {
   const otherOf = ({ message }: Loss): string => (incoming ? message.from : message.to);
-  const isClient = (id: string): boolean => model.nodes[model.nodeIndex.get(id) ?? 0].kind.isSource === true;
   const lost = losses.filter(
     (loss) =>
       (incoming ? loss.message.to : loss.message.from) === node &&
       loss.atUs >= fromUs &&
       loss.atUs <= toUs &&
       (only ?? otherOf(loss)) === otherOf(loss) &&
-      !isClient(otherOf(loss)) &&
+      !nodeOf(model, otherOf(loss)).kind.isSource &&
       actOfLoss(acts, loss),
   );
   const loss = lost.at(-1);

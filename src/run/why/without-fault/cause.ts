@@ -2,10 +2,11 @@
 import type { ModelNode } from '../../../kernel/model';
 import { US_PER_MS } from '../../../kernel/time';
 import type { ServiceTables } from '../../../nodes/serving/operations';
+import type { Cause } from '../cause';
 import type { Followed } from '../scan';
-import { isOf, troubleOf, wentWell } from '../trouble';
+import { arrivalOf, isOf, troubleOf, wentWell } from '../trouble';
 import type { Hop } from '../../trace/hop';
-import type { Cause, Evidence } from './evidence';
+import type { Evidence } from './evidence';
 import { misfitOf, refusalOf } from './refusal';
 
 /** The caller has stopped waiting. An answer can also pass on that another caller has. */
@@ -26,42 +27,30 @@ export function causeOf(evidence: Evidence, one: Followed): Cause {
   const circle = circleOf(evidence, hops, node);
   if (circle) return circle;
   const part = node.group;
-  const arrival = one.arrivals.find(({ message }) => hop && isOf(hop, message));
   const loss = evidence.scan.losses.find(
     ({ message }) => message.request === one.number && way.some((each) => isOf(each, message)),
   );
   if (loss) {
     const { from, to } = loss.message;
-    const ends = [from, to].map((id) => `{${evidence.node(id).group}}`).sort();
-    return {
-      part,
-      says:
-        loss.why === 'down'
-          ? `{${to}} is not running`
-          : `the link between ${ends.join(' and ')} loses messages`,
-    };
+    if (loss.why === 'down') return { reason: 'down', part, others: [to] };
+    return { reason: 'lossyLink', part, others: [from, to].map((id) => evidence.node(id).group).sort() };
   }
   const hasCalled = hops.some(({ parent }) => hops[parent] === hop);
   const misfit = hasCalled && hop ? null : misfitOf(evidence, node, hop);
-  if (misfit !== null) return { part, says: misfit };
+  if (misfit) return misfit;
   const late = way.find(isGivenUp);
-  if (!hop || !late) return { part, ...refusalOf(evidence, { node, hop, arrival, one }) };
+  if (!hop || !late) return { part, ...refusalOf(evidence, node, one, hop) };
   const limitUs = (late.deadlineUs || (late.endedUs ?? one.end?.atUs ?? 0)) - late.sentUs;
-  const limit = `the timeout of {${evidence.node(late.from).group}} (${msWords(limitUs / US_PER_MS)})`;
+  const timeout = { part, others: [evidence.node(late.from).group], limit: msWords(limitUs / US_PER_MS) };
   const workMs = workOf(node, hop);
-  if (workMs * US_PER_MS >= limitUs)
-    return { part, says: `{${part}} works ${msWords(workMs)} on each, which ${limit} does not allow` };
+  if (workMs * US_PER_MS >= limitUs) return { reason: 'longWork', ...timeout, what: msWords(workMs) };
+  const arrival = arrivalOf(one, hop);
   const waited = hop.spans.find(({ name }) => name === 'waiting');
   if (arrival?.isQueued && (!waited || waited.toUs - waited.fromUs > limitUs / 2))
-    return {
-      part,
-      says: `{${part}} is overloaded, and its queue is too long for ${limit}`,
-      crowded: arrival,
-    };
-  if ((hop.arrivedUs ?? Infinity) - hop.sentUs > limitUs / 4)
-    return { part, says: `the link to {${part}} is too slow for ${limit}` };
-  if (Number(node.params.hangRatio) > 0) return { part, says: `{${part}} hangs, as its hangRatio says` };
-  return { part, says: `{${part}} ${hasCalled ? 'and its calls take' : 'takes'} too long for ${limit}` };
+    return { reason: 'longQueue', ...timeout, crowded: arrival };
+  if ((hop.arrivedUs ?? Infinity) - hop.sentUs > limitUs / 4) return { reason: 'slowLink', ...timeout };
+  if (Number(node.params.hangRatio) > 0) return { reason: 'hangs', part };
+  return { reason: hasCalled ? 'slowCalls' : 'slow', ...timeout };
 }
 
 const msWords = (ms: number): string => `${Number(ms.toPrecision(3)).toLocaleString('en')} ms`;
@@ -108,10 +97,6 @@ function circleOf(evidence: Evidence, hops: readonly Hop[], node: ModelNode): Ca
       ? stuck?.map(({ id }) => id)
       : back.slice(back.indexOf(again), back.lastIndexOf(again));
   if (!ids) return null;
-  const parts = [...new Set(ids.map((id) => `{${evidence.node(id).group}}`))].sort();
-  const who =
-    parts.length > 1
-      ? `${parts.slice(0, -1).join(', ')} and ${parts[parts.length - 1]} call each other`
-      : `${parts[0]} calls itself`;
-  return { part: '', says: `${who} in a circle` };
+  const others = [...new Set(ids.map((id) => evidence.node(id).group))].sort();
+  return { reason: others.length > 1 ? 'circle' : 'selfCall', part: '', others };
 }

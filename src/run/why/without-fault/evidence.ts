@@ -3,16 +3,8 @@ import type { ModelNode } from '../../../kernel/model';
 import { isCall, wiresOf, type Wire } from '../../../scenario/wiring';
 import { machinesOf } from '../../cards/faces';
 import { countOf, hasMetric } from '../../metrics/metrics-of';
-import type { Arrival, Scan } from '../scan';
-
-export interface Cause {
-  /** A clause, with names in braces. */
-  says: string;
-  /** The group or single node at which it lies. */
-  part: string;
-  /** The request came to a node that had no free worker. */
-  crowded?: Arrival;
-}
+import { nodeOf } from '../acts';
+import type { Scan } from '../scan';
 
 export class Evidence {
   readonly scan: Scan;
@@ -24,8 +16,7 @@ export class Evidence {
   }
 
   node(id: string): ModelNode {
-    const { nodes, nodeIndex } = this.scan.traced.model;
-    return nodes[nodeIndex.get(id) ?? 0];
+    return nodeOf(this.scan.traced.model, id);
   }
 
   wiresFrom(node: ModelNode): Wire[] {

@@ -3,12 +3,13 @@ import { isGood, type Status } from '../../../kernel/message';
 import { US_PER_S } from '../../../kernel/time';
 import type { Traced } from '../../history/past';
 import { countOf } from '../../metrics/metrics-of';
+import { causeWords } from '../cause';
 import { crowdAt } from '../crowd';
 import { messageOf, scanRun, type Followed, type Scan } from '../scan';
 import { capital, withLinks } from '../../narration/parts';
 import type { ToldPart } from '../../narration/told';
 import { causeOf } from './cause';
-import { Evidence, type Cause } from './evidence';
+import { Evidence } from './evidence';
 
 /** What is read again. The second stretch is for requests that take longer to fail than the first one lasts. */
 const STRETCHES = [
@@ -64,12 +65,13 @@ export function whyFailed(
 function usualCause(scan: Scan, failed: readonly Followed[]): string {
   const evidence = new Evidence(scan);
   const every = Math.ceil(failed.length / SAMPLE);
-  const causes = failed.filter((_, i) => i % every === 0).map((one) => causeOf(evidence, one));
-  const times = ({ says }: Cause): number => causes.filter((other) => other.says === says).length;
+  const found = failed.filter((_, i) => i % every === 0).map((one) => causeOf(evidence, one));
+  const causes = found.map((cause) => ({ ...cause, says: causeWords(cause) }));
+  const times = ({ says }: { says: string }): number => causes.filter((other) => other.says === says).length;
   const usual = causes.reduce((best, one) => (times(one) >= times(best) ? one : best));
   const held = usual.crowded && crowdAt(scan.traced, usual.crowded)?.heldBy;
   const says = held ? `${usual.says}. Its workers wait for {${evidence.node(held.node).group}}` : usual.says;
-  const others = causes.filter(({ part }) => part !== usual.part);
+  const others = causes.filter((one) => one.part !== usual.part && one.says !== usual.says);
   const second = others.find((one) => times(one) >= causes.length / 5);
   return second ? `${says}. Also, ${second.says}` : says;
 }

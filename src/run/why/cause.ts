@@ -1,0 +1,67 @@
+/** The cause of a failed request as data, and its words. */
+import { linked } from '../../nodes/serving/phrases';
+import type { Arrival } from './scan';
+
+export interface Cause {
+  reason: keyof typeof CLAUSES;
+  /** `{me}`: the group or single node at which it lies. */
+  part: string;
+  /** `{it}`: a callee, the caller whose timeout has ended the request, the ends of a link, or a circle. */
+  others?: readonly string[];
+  /** `{what}`: a kind, mode, parameter or amount. */
+  what?: string;
+  /** `{limit}`: a timeout or the window of a rate limit, with its unit. */
+  limit?: string;
+  /** The request came to a node that had no free worker. */
+  crowded?: Arrival;
+}
+
+/** Policies have their ids as reasons. A second wording is short enough for a caption. */
+const CLAUSES = {
+  'circuit-breaker':
+    'the circuit breaker of {me} is open, because calls to {it} fail or are slow|its breaker is open',
+  bulkhead: 'the bulkhead of {me} for {it} is full|the bulkhead for these calls is full',
+  'rate-limit': '{me} limits the rate of its calls to {it}|its rate limit is reached',
+  throttle: '{me} throttles its calls, because {it} refuses many|it throttles its own calls',
+  deadline: 'their deadline has passed before {me} can call {it}|the deadline is too near',
+  down: '{it} is not running',
+  lossyLink: 'the link between {it} loses messages',
+  circle: '{it} call each other in a circle',
+  selfCall: '{it} calls itself in a circle',
+  foreign: '{me} is of kind {what}, which does not understand them',
+  noCallee: '{me} has nobody to send them to, because {what} is empty',
+  noLeader: '{it} has no {what}',
+  notLeader: 'they go to members of {it} that are not its {what}',
+  noHealthyServer: '{me} finds no healthy server',
+  noCertificate: '{me} takes only callers with a certificate',
+  noConnection: '{me} has no free connection',
+  noQuorum: '{me} reaches too few copies for a quorum',
+  noShard: 'no shard behind {me} has their keys',
+  longWork: '{me} works {what} on each, which the timeout of {it} ({limit}) does not allow',
+  longQueue: '{me} is overloaded, and its queue is too long for the timeout of {it} ({limit})',
+  slowLink: 'the link to {me} is too slow for the timeout of {it} ({limit})',
+  slow: '{me} takes too long for the timeout of {it} ({limit})',
+  slowCalls: '{me} and its calls take too long for the timeout of {it} ({limit})',
+  hangs: '{me} hangs, as its hangRatio says',
+  fullQueue: '{me} is overloaded, and its queue is full',
+  backlog: '{me} is full, because its messages are not taken fast enough',
+  sheds: '{me} is overloaded, and sheds load',
+  droppedLate: '{me} drops them, because they have waited too long',
+  overLimit: 'they are over the rate limit of {me}, {what} in {limit}',
+  errors: '{me} answers with errors',
+  setErrors: '{me} answers with errors, as its {what} says',
+  failingOperations: '{me} answers with errors, as its operations say',
+  refuses: '{me} does not accept them',
+};
+
+export const isReason = (id: string): id is Cause['reason'] => Object.hasOwn(CLAUSES, id);
+
+/** A clause, with names in braces. */
+export function causeWords(
+  { reason, part, others = [], what = '', limit = '' }: Cause,
+  isShort = false,
+): string {
+  const words: Record<string, string> = { me: `{${part}}`, it: linked(others), what, limit };
+  const [long, short = long] = CLAUSES[reason].split('|');
+  return (isShort ? short : long).replace(/\{(\w+)\}/g, (_, name: string) => words[name]);
+}
