@@ -1,4 +1,5 @@
 /** Runs all trials of a challenge with one seed. */
+import { withCardNames } from '../builder/card-names';
 import { priceOf } from '../builder/cost';
 import type { Model } from '../kernel/model';
 import { Simulation } from '../kernel/simulation';
@@ -82,7 +83,7 @@ function* tryRun(
       const span = spanOf(done, one);
       const value = valueOf(done, one, span);
       if (meets(one, value)) return [{ target, value, miss: null }];
-      const cause = missOf(done, scenario, inputs, one);
+      const cause = withCardNames(scenario, missOf(done, scenario, inputs, one));
       return [{ target, value, miss: { opensAtSec: Math.max(0, wrongAtSec(done, one) - 1), cause } }];
     });
     const cost = Math.round(paid / untilSec / BILLS);

@@ -28,7 +28,7 @@ export function answerAbout(
     case 'lacks':
       return PARTS.lacks.code.warningsOf(session.spec.scenario, session.model, session.branch.inputs);
     case 'failing':
-      return PARTS.failing.code.whyFailing(session, session.playheadUs);
+      return PARTS.failing.code.whyFailing(session, session.playheadUs, session.spec.scenario);
     case 'holds':
       return message.claims.map((facts) => facts.every((fact) => PARTS.facts.code.holds(session, fact)));
     case 'moment':

@@ -1,6 +1,8 @@
 /** Explains requests that fail although nothing was broken: reads the last seconds again, and finds the usual cause. */
+import { withCardNames } from '../../../builder/card-names';
 import { isGood, type Status } from '../../../kernel/message';
 import { US_PER_S } from '../../../kernel/time';
+import type { Scenario } from '../../../scenario/types';
 import type { Traced } from '../../history/past';
 import { countOf } from '../../metrics/metrics-of';
 import { causeWords } from '../cause';
@@ -30,8 +32,11 @@ export function hasFailedLately({ model, sim: { world } }: Traced, nowUs: number
 const hasFailed = ({ end }: Followed): boolean =>
   end !== null && !isGood(end.status) && end.status !== 'cancelled';
 
-/** `All writes are refused: pg has no primary.` Null when no request has failed lately. */
-export function whyFailing(traced: Traced, nowUs: number): ToldPart[] | null {
+/**
+ * `All writes are refused: pg has no primary.` Null when no request has failed lately.
+ * @param drawing its cards are named in place of the groups inside them
+ */
+export function whyFailing(traced: Traced, nowUs: number, drawing?: Scenario): ToldPart[] | null {
   if (!hasFailedLately(traced, nowUs)) return null;
   for (const { us, events } of STRETCHES) {
     const lengthUs = Math.min(us, nowUs, Math.ceil((events * nowUs) / traced.sim.world.events));
@@ -40,8 +45,9 @@ export function whyFailing(traced: Traced, nowUs: number): ToldPart[] | null {
     if (failed.length === 0) continue;
     const sentence = `${whatFails(scan, failed)}: ${usualCause(scan, failed)}.`;
     // Only a node can be pointed at.
-    const plain = sentence.replace(/\{(.*?)\}/g, (all, name: string) =>
-      traced.model.nodeIndex.has(name) ? all : name,
+    const plain = (drawing ? withCardNames(drawing, sentence) : sentence).replace(
+      /\{(.*?)\}/g,
+      (all, name: string) => (traced.model.nodeIndex.has(name) ? all : name),
     );
     return capital(withLinks(plain));
   }
