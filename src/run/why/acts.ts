@@ -76,7 +76,8 @@ export function actWords(model: Model, input: Input, named = ''): string {
     return value < 1 ? 'lowered the traffic' : `sent ${numberWord(value)} times the traffic`;
   if (action === 'set') {
     const { node = target, param = '' } = parseParamTarget(target) ?? {};
-    const title = model.groups.has(node) && nodeOf(model, node).kind.params[param]?.title;
+    const { params } = nodeOf(model, node).kind;
+    const title = model.groups.has(node) && param in params && params[param].title;
     return `changed ${title ? `“${title}”` : 'a setting'} of ${objectOf(model, node, '')}`;
   }
   if (action === 'do') {
