@@ -3,12 +3,9 @@
 /** Index of the first point at or after a position; 0 after the last point, because the ring is a circle. */
 export function firstFrom(points: Float64Array, position: number): number {
   let low = 0;
-  let high = points.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (points[middle] < position) low = middle + 1;
-    else high = middle;
-  }
+  // The comparison is a factor and no branch, which the processor would mispredict every second time.
+  for (let left = points.length; left > 0; left >>= 1)
+    low += Number(points[low + (left >> 1)] < position) * ((left + 1) >> 1);
   return low === points.length ? 0 : low;
 }
 
@@ -21,7 +18,7 @@ export type SearchStep = {
   before: boolean;
 };
 
-/** The steps of `firstFrom`, as a list. */
+/** The steps of the textbook binary search, which ends at the same point as `firstFrom`. */
 export function searchSteps(points: Float64Array, position: number): SearchStep[] {
   const steps: SearchStep[] = [];
   let low = 0;
