@@ -4,7 +4,7 @@
  */
 import type { Plain } from '../../kernel/plain';
 import type { LfuOrder } from './lfu';
-import type { CacheKey } from './rule';
+import type { CacheKey, EvictionRule } from './rule';
 import { RULES, type EvictionOrder, type EvictionPolicy } from './rules';
 
 /** `absolute`: the time to live starts when the entry is stored. `sliding`: each hit starts it again. */
@@ -74,6 +74,8 @@ export type StoreResult = {
   readonly evicted: CacheKey | null;
 };
 
+type Rule = EvictionRule<EvictionOrder>;
+
 const MISS = Object.freeze({ outcome: 'miss' });
 
 /** A store that was refused. */
@@ -119,14 +121,14 @@ export function lookup<V extends Plain>(state: CacheState<V>, key: CacheKey, now
     drop(state, key, slot);
     return { outcome: 'expired', entry };
   }
-  hit(state, slot, nowUs);
+  hit(state, slot, nowUs, RULES[state.policy]);
   return { outcome: 'hit', entry: entryAt(state, slot) };
 }
 
 /** Records a read of an entry that has not expired. */
-function hit(state: CacheState, slot: number, nowUs: number): void {
+function hit(state: CacheState, slot: number, nowUs: number, rule: Rule): void {
   const sliding = state.ttlMode === 'sliding';
-  RULES[state.policy].use(state.order, slot, sliding);
+  rule.use(state.order, slot, sliding);
   if (sliding) state.expiresAtUs[slot] = nowUs + state.ttlUs;
 }
 
@@ -160,11 +162,12 @@ export function store<V extends Plain>(
     return null;
   }
   if (present !== undefined) drop(state, key, present);
-  return bringIn(state, key, value, nowUs, chance, version);
+  return bringIn(state, key, value, nowUs, chance, version, RULES[state.policy]);
 }
 
 /**
  * Reads a key and stores the value when the key is missing or expired, like `lookup` followed by `store`.
+ * @param rule that of the cache, for a caller that looks it up once for many reads
  * @returns undefined for a hit; otherwise the result of the store
  */
 export function readOrStore<V extends Plain>(
@@ -173,17 +176,18 @@ export function readOrStore<V extends Plain>(
   value: V,
   nowUs: number,
   chance: () => number,
+  rule: Rule = RULES[state.policy],
 ): CacheKey | null | undefined {
   const slot = state.slotOf.get(key);
   if (slot !== undefined) {
     if (nowUs < state.expiresAtUs[slot]) {
-      hit(state, slot, nowUs);
+      hit(state, slot, nowUs, rule);
       return undefined;
     }
     drop(state, key, slot);
   }
   if (state.leases.size > 0) state.leases.delete(key);
-  return bringIn(state, key, value, nowUs, chance, 0);
+  return bringIn(state, key, value, nowUs, chance, 0, rule);
 }
 
 /** Adds a new entry. Another one is evicted when there is no room. @returns the evicted key, or null */
@@ -194,9 +198,9 @@ function bringIn<V extends Plain>(
   nowUs: number,
   chance: () => number,
   version: number,
+  rule: Rule,
 ): CacheKey | null {
   const { slotOf, keys, order } = state;
-  const rule = RULES[state.policy];
   let evicted: CacheKey | null = null;
   let slot: number;
   if (slotOf.size >= state.capacity) {

@@ -19,7 +19,7 @@ import {
   lookup,
   nextReads,
   RACE_POLICIES,
-  runOn,
+  runThrough,
   store,
   useTables,
   type CacheState,
@@ -53,13 +53,9 @@ function countHits(
   told(runner);
   const { words, offset } = streamOf('chance');
   const chance = (): number => nextUniform(words, offset);
-  const next = policy === 'optimum' ? nextReads(keys, MOST_KEYS) : null;
-  let before = 0;
-  for (let i = 0; i < keys.length; i++) {
-    if (i === from) before = runner.hits;
-    runOn(runner, i + 1, keys[i], i + 1, chance, (next?.[i] ?? Infinity) + 1);
-  }
-  return runner.hits - before;
+  const next = policy === 'optimum' ? nextReads(keys, MOST_KEYS) : [];
+  runThrough(runner, keys, next, [0, from], chance);
+  return runThrough(runner, keys, next, [from, keys.length], chance);
 }
 
 /** All keys of the traces are below this number. */

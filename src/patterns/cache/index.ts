@@ -30,7 +30,7 @@ export {
   doubtProphecies,
   raceOn,
   resizeRace,
-  runOn,
+  runThrough,
   useTables,
   type Race,
   type Runner,

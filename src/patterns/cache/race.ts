@@ -6,7 +6,7 @@ import { createCache, readOrStore, resize, type CacheState } from './cache';
 import { KeyTable } from './key-table';
 import { doubt, foretell, type OptimumOrder } from './optimum';
 import type { CacheKey } from './rule';
-import { EVICTION_POLICIES, type EvictionPolicy } from './rules';
+import { EVICTION_POLICIES, RULES, type EvictionPolicy } from './rules';
 
 /** All rules of the race. The one that knows the future is the last. */
 export const RACE_POLICIES = [...EVICTION_POLICIES, 'optimum'] as const;
@@ -71,7 +71,7 @@ export function raceOn(race: Race, key: CacheKey, now: number, chance: () => num
 }
 
 /** Lets one runner read a key. @param read its number, from 1 */
-export function runOn(
+function runOn(
   runner: Runner,
   read: number,
   key: CacheKey,
@@ -90,6 +90,28 @@ export function runOn(
     runner.newcomer = key;
     runner.evictedAt = read;
   }
+}
+
+/**
+ * Lets one runner read a part of a list. Only its cache changes. The time of a read is its number, from 1.
+ * @param next the result of `nextReads`, which only the optimum needs
+ * @returns the number of hits
+ */
+export function runThrough(
+  { cache }: Runner,
+  keys: ArrayLike<number>,
+  next: ArrayLike<number>,
+  [from, until]: readonly [number, number],
+  chance: () => number,
+): number {
+  const rule = RULES[cache.policy];
+  const future = cache.policy === 'optimum' ? (cache.order as OptimumOrder) : null;
+  let hits = 0;
+  for (let read = from; read < until; read++) {
+    if (future) foretell(future, next[read] + 1);
+    if (readOrStore(cache, keys[read], null, read + 1, chance, rule) === undefined) hits++;
+  }
+  return hits;
 }
 
 /** Changes the capacity of all caches. */

@@ -7,7 +7,7 @@ import {
   createRace,
   nextReads,
   raceOn,
-  runOn,
+  runThrough,
   useTables,
   type Race,
   type Runner,
@@ -63,17 +63,19 @@ export class KeyRace {
     this.running ??= this.start();
     const { runner, chance } = this.running;
     const row = this.rows[this.rows.length - 1];
+    const { length } = row.curve;
+    const startOf = (stretch: number): number => Math.ceil((stretch * reads.length) / length);
     const until = Math.min(reads.length, this.running.read + LOOK_EVERY);
-    for (let read = this.running.read; read < until; read++) {
-      const before = runner.hits;
-      runOn(runner, read + 1, reads[read], read + 1, chance, this.next[read] + 1);
-      if (runner.hits > before) row.curve[Math.floor((read * row.curve.length) / reads.length)]++;
+    for (let { read } = this.running; read < until;) {
+      const stretch = Math.floor((read * length) / reads.length);
+      const end = Math.min(until, startOf(stretch + 1));
+      const hits = runThrough(runner, reads, this.next, [read, end], chance);
+      row.curve[stretch] += hits;
+      row.hits += hits;
+      read = end;
     }
     this.running.read = until;
     if (until < reads.length) return;
-    row.hits = runner.hits;
-    const { length } = row.curve;
-    const startOf = (stretch: number): number => Math.ceil((stretch * reads.length) / length);
     row.curve = row.curve.map((hits, i) => hits / (startOf(i + 1) - startOf(i)));
     this.running = null;
   }
