@@ -52,10 +52,10 @@ export function ringThrough(history: readonly Entry[], index: number): number[] 
   const cameFrom = new Int32Array(start + 1).fill(-1);
   const reached = [start];
   for (const from of reached) {
-    if (from !== start && isBefore(from, start)) return wayTo(cameFrom, from, start, first);
     for (let to = 0; to < start; to++) {
       if (cameFrom[to] >= 0 || !isBefore(from, to)) continue;
       cameFrom[to] = from;
+      if (isBefore(to, start)) return wayTo(cameFrom, to, start, first);
       reached.push(to);
     }
   }
