@@ -66,11 +66,16 @@ export function takeCheckpoint(world: World, reachedUs = world.nowUs): Checkpoin
   };
 }
 
+/** By checkpoint, and by the one before it. Every new checkpoint asks for the memory of all others. */
+const weighed = new WeakMap<Checkpoint, WeakMap<Checkpoint, number>>();
+
 /**
  * The memory that a checkpoint adds to the one before it. Both share the windows that were closed before the earlier
  * one.
  */
 export function addedBytes(checkpoint: Checkpoint, before: Checkpoint): number {
+  const known = weighed.get(checkpoint)?.get(before);
+  if (known !== undefined) return known;
   const {
     bytes,
     windowBytes: [fast, slow],
@@ -78,30 +83,25 @@ export function addedBytes(checkpoint: Checkpoint, before: Checkpoint): number {
   } = checkpoint;
   const since = (windows: readonly { toUs: number }[]): number =>
     windows.length - firstWindowAfter(windows, before.nowUs);
-  return (
+  const added =
     bytes +
     fast * since(world.metrics.fast) +
     slow * since(world.metrics.slow) +
-    pageBytes(checkpoint, before)
-  );
+    pageBytes(checkpoint, before);
+  weighed.set(checkpoint, new WeakMap([[before, added]]));
+  return added;
 }
 
 /** What a typed array takes beside its content. */
 const ARRAY_BYTES = 208;
-/** By checkpoint, and by the one before it. */
-const weighed = new WeakMap<Checkpoint, WeakMap<Checkpoint, number>>();
 
 /** The memory of the pages that the checkpoint before does not have. The first of a list stands before itself. */
 function pageBytes(checkpoint: Checkpoint, before: Checkpoint): number {
   if (checkpoint.paged.length === 0) return 0;
-  const known = weighed.get(checkpoint)?.get(before);
-  if (known !== undefined) return known;
   const added = new Set(checkpoint.paged.flatMap(({ $pages }) => $pages));
   if (before !== checkpoint)
     for (const { $pages } of before.paged) for (const page of $pages) added.delete(page);
-  const bytes = [...added].reduce((sum, page) => sum + page.byteLength + ARRAY_BYTES, 0);
-  weighed.set(checkpoint, new WeakMap([[before, bytes]]));
-  return bytes;
+  return [...added].reduce((sum, page) => sum + page.byteLength + ARRAY_BYTES, 0);
 }
 
 /** The memory of all checkpoints of a list, which are in order. */
