@@ -88,7 +88,7 @@ export function createServer(id: string, settings: PaxosSettings, durable: Durab
     reported: new Map(),
     proposals: new Map(),
     nextSlot: 1,
-    lastVoters: Array.from({ length: VOTERS_KEPT }, () => null),
+    lastVoters: new Array<null>(VOTERS_KEPT).fill(null),
     wish: null,
   };
 }

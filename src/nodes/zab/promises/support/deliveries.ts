@@ -21,7 +21,9 @@ export function noDeliveries(): Deliveries {
 
 /** The running servers that may have changed. */
 export function changedServers(world: SeenWorld, only: number): Readonly<ZabServer>[] {
-  return changedNodes(world, only).flatMap((node) => stateOf(node, ZAB_SERVER) ?? []);
+  return changedNodes(world, only)
+    .map((node) => stateOf(node, ZAB_SERVER))
+    .filter((server) => server !== null);
 }
 
 /** Calls `visit` for each change that a server has delivered since the last check. */
