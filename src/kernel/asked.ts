@@ -42,8 +42,10 @@ function withRoom(counts: AskedCounts | null, windows: number): AskedCounts {
 /** A request that was asked then has its answer, or will not get one any more. */
 export function countDecided(m: Metrics, node: number, askedAtUs: number, answered: boolean): void {
   const counts = m.asked[node];
-  if (counts !== null)
-    counts[firstWindowAfter(m.fast, askedAtUs) * STRIDE + (answered ? ANSWERED : GIVEN_UP)]++;
+  if (counts === null) return;
+  // Most requests end in the window in which they were asked, which needs no search.
+  const window = askedAtUs >= m.fromUs ? m.fast.length : firstWindowAfter(m.fast, askedAtUs);
+  counts[window * STRIDE + (answered ? ANSWERED : GIVEN_UP)]++;
 }
 
 /** Nobody waits any more for what a node has asked. */

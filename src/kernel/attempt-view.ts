@@ -26,7 +26,8 @@ export function attemptView(call: Call, attempt: Attempt, memo: number): Attempt
   shown.attemptAtUs = attempt.atUs;
   shown.endsByUs = call.endsByUs;
   shown.servedByUs = call.servedByUs;
-  shown.others = call.open.length - (call.open.includes(attempt) ? 1 : 0);
+  shown.others = 0;
+  for (const open of call.open) if (open !== attempt) shown.others++;
   shown.memo = memo;
   return shown;
 }

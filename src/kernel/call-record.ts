@@ -51,14 +51,27 @@ export interface Call {
 export interface Attempt {
   number: number;
   atUs: number;
-  /** Ids of the policies that let the attempt pass, from the outermost, and their memos. */
-  passed: string[];
-  memos: number[];
+  /** The innermost policy that let the attempt pass. */
+  passed: Passed | null;
   giveUp: EventHandle;
   givenUpBy: string;
   hedge: EventHandle;
   /** The callee is told when the attempt is given up. */
   tellsCallee: boolean;
+}
+
+/** A policy that let an attempt pass, with its memo. A linked list, which attempts with equal memos share. */
+export interface Passed extends Shared {
+  readonly id: string;
+  readonly memo: number;
+  readonly outer: Passed | null;
+}
+
+/** The memo of a policy on an attempt; null when the policy did not let it pass. */
+export function memoOf(attempt: Readonly<Pick<Attempt, 'passed'>>, policy: string): number | null {
+  let { passed } = attempt;
+  while (passed !== null && passed.id !== policy) passed = passed.outer;
+  return passed && passed.memo;
 }
 
 /** The request of a call that has ended: it has no body and no data. */
@@ -119,7 +132,11 @@ export function copyCall(call: Call): Call {
     answer: copyPlain(call.answer),
     by: call.by,
     attempts: call.attempts,
-    open: copyPlain(call.open),
+    open: call.open.map(copyAttempt),
     next: call.next,
   };
+}
+
+function copyAttempt({ number, atUs, passed, giveUp, givenUpBy, hedge, tellsCallee }: Attempt): Attempt {
+  return { number, atUs, passed, giveUp, givenUpBy, hedge, tellsCallee };
 }

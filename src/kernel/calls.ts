@@ -101,27 +101,27 @@ function sendAttempt(sim: Simulation, node: SimNode, call: Call, attempt: number
   transmit(sim, node, toIndex, role, type, null, asked.body, id, slot, attempt, request, bytes, deadlineUs);
 }
 
-/** The policies that have let the current attempt pass so far. One shared list, because new lists cost memory. */
-const passing: string[] = [];
-const passingMemos: number[] = [];
-
-function keepPassed(attempt: Attempt, count: number): void {
-  attempt.passed = passing.slice(0, count);
-  attempt.memos = passingMemos.slice(0, count);
+/** Notes that a policy has let an attempt pass. Most attempts pass as the one before did, and share its list. */
+function notePassed(attempt: Attempt, policy: PolicyState, memo: number): void {
+  const outer = attempt.passed;
+  if (policy.passed?.memo !== memo || policy.passed.outer !== outer)
+    policy.passed = { $shared: true, id: policy.id, memo, outer };
+  attempt.passed = policy.passed;
 }
 
 function openAttempt(sim: Simulation, call: Call): Attempt {
   const attempt: Attempt = {
     number: ++call.attempts,
     atUs: sim.world.nowUs,
-    passed: [],
-    memos: [],
+    passed: null,
     giveUp: NO_EVENT,
     givenUpBy: '',
     hedge: NO_EVENT,
     tellsCallee: false,
   };
-  call.open.push(attempt);
+  // The first `push` to a list reserves room for 17 items.
+  if (call.open.length === 0) call.open = [attempt];
+  else call.open.push(attempt);
   return attempt;
 }
 
@@ -130,10 +130,8 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
   const attempt = openAttempt(sim, call);
   let giveUpAtUs = Infinity;
   let hedgeAfterUs = Infinity;
-  let passed = 0;
   for (const policy of policies) {
     const verdict = before(sim, node, call, attempt, policy);
-    if (verdict.do !== 'pass') keepPassed(attempt, passed);
     if (verdict.do === 'refuse') {
       // The end is told in an event of its own, so that no handler runs inside the call that it has just made.
       attempt.giveUp = later(
@@ -154,8 +152,7 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
       call.next = later(sim, node, call, 'wait', Math.max(sim.world.nowUs, againUs), attempt.number);
       return;
     }
-    passing[passed] = policy.id;
-    passingMemos[passed++] = verdict.memo ?? 0;
+    notePassed(attempt, policy, verdict.memo ?? 0);
     if (verdict.endsByUs !== undefined) call.endsByUs = verdict.endsByUs;
     const atUs = limitUs(sim, node, verdict);
     if (atUs < giveUpAtUs) {
@@ -165,7 +162,6 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
     if (verdict.tellsCallee === true) attempt.tellsCallee = true;
     if (verdict.hedgeAfterUs !== undefined) hedgeAfterUs = verdict.hedgeAfterUs;
   }
-  keepPassed(attempt, passed);
   const limited = giveUpAtUs < Infinity;
   if (limited) attempt.giveUp = later(sim, node, call, 'giveUp', giveUpAtUs, attempt.number);
   if (hedgeAfterUs < Infinity)
@@ -212,12 +208,12 @@ function tellPassed(
   status: Status,
 ): number | null {
   let retryAfterUs: number | null = null;
-  for (let i = attempt.passed.length - 1; i >= 0; i--) {
-    const policy = findPolicy(node, call.key, attempt.passed[i]);
+  for (let { passed } = attempt; passed !== null; passed = passed.outer) {
+    const { after } = policyKind(sim, passed.id);
+    const policy = after && findPolicy(node, call.key, passed.id);
     if (!policy) continue;
     const context = sim.policyContext.for(node, call.key, policy);
-    const seen = attemptView(call, attempt, attempt.memos[i]);
-    const again = policyKind(sim, policy.id).after?.(context, policy.state, seen, status) ?? null;
+    const again = after(context, policy.state, attemptView(call, attempt, passed.memo), status);
     if (again !== null) retryAfterUs = again;
   }
   return retryAfterUs;

@@ -20,6 +20,7 @@ export type {
 export { defineNode, failEverything, failRequests, ignore, requestsFace } from './define-node';
 export { definePromise } from './define-promise';
 export { sampleZipf, zipfTable, type Distribution, type DistributionName } from './distributions';
+export { memoOf } from './call-record';
 export type { CallTimer } from './events';
 export type {
   Asked,

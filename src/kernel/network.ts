@@ -154,7 +154,7 @@ function launch(sim: Simulation, link: SimLink, message: Message, extraUs: numbe
     link.freeAtUs = departUs;
   }
   const { latencyUs } = spec;
-  const flightUs = latencyUs.name === 'constant' ? latencyUs.mean : drawLatencyUs(sim, spec);
+  const flightUs = latencyUs.name === 'constant' ? latencyUs.mean : drawLatencyUs(sim, link, spec);
   let atUs = departUs + flightUs + extraUs;
   if (spec.ordered && !overtaken) {
     if (atUs < link.lastAtUs) atUs = link.lastAtUs;
@@ -163,9 +163,9 @@ function launch(sim: Simulation, link: SimLink, message: Message, extraUs: numbe
   pushEvent(sim.world.queue, atUs, eventMeta(EVENT.deliver, link.to), link.index, sim.world.events, message);
 }
 
-function drawLatencyUs(sim: Simulation, spec: ModelLink): number {
-  const offset = sim.stream(`${spec.from}->${spec.to}/latency`);
-  return Math.round(sample(sim.world.random.words, offset, spec.latencyUs));
+function drawLatencyUs(sim: Simulation, link: SimLink, spec: ModelLink): number {
+  if (link.latencyStream < 0) link.latencyStream = sim.stream(`${spec.from}->${spec.to}/latency`);
+  return Math.round(sample(sim.world.random.words, link.latencyStream, spec.latencyUs));
 }
 
 /** Tells whether the link currently delivers nothing. */

@@ -57,8 +57,11 @@ export class Observer {
   /** Notes that all nodes share. They outlast crashes, and are part of checkpoints and not of the trace hash. */
   notes<T extends Plain>(name: string, init: () => T): T {
     const { notes } = this.run.world;
-    if (!notes.has(name)) notes.set(name, init());
-    return notes.get(name) as T;
+    const known = notes.get(name);
+    if (known !== undefined) return known as T;
+    const made = init();
+    notes.set(name, made);
+    return made;
   }
 
   /**

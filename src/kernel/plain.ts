@@ -120,7 +120,8 @@ export function findImpurities(root: unknown): string[] {
       findings.push(`${path} is a ${typeof value}`);
     if (typeof value !== 'object' || value === null) return;
     const record = value as Record<string, unknown>;
-    if (record.$shared === true) return;
+    // A typed array without items cannot change.
+    if (record.$shared === true || (ArrayBuffer.isView(value) && value.byteLength === 0)) return;
     const before = seen.get(value);
     if (before !== undefined) {
       findings.push(`${path} is the same object as ${before}`);

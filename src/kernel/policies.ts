@@ -40,10 +40,18 @@ export function usePolicies(sim: Simulation, node: SimNode, key: string, uses: r
   const sorted = [...uses].sort((a, b) => orderOf(sim, a.id) - orderOf(sim, b.id));
   const before = node.policies.get(key) ?? [];
   const policies = sorted.map(({ id, params }): PolicyState => {
-    const filled = { ...defaultParams(policyKind(sim, id).params), ...params };
+    const filled = { ...defaultsOf(policyKind(sim, id)), ...params };
     const kept = before.find((policy) => policy.id === id);
     if (kept) return { ...kept, params: filled };
-    return { id, params: filled, state: null, lastChange: null, modeSinceUs: sim.world.nowUs };
+    return {
+      id,
+      params: filled,
+      state: null,
+      lastChange: null,
+      modeSinceUs: sim.world.nowUs,
+      passed: null,
+      stream: -1,
+    };
   });
   for (const { id } of before)
     if (!policies.some((policy) => policy.id === id)) cancelTimersOf(sim, node, key, id);
@@ -54,6 +62,15 @@ export function usePolicies(sim: Simulation, node: SimNode, key: string, uses: r
     if (policy.state === null) policy.state = kind.init(context);
     else kind.onParams?.(context, policy.state);
   }
+}
+
+/** A cache, because a search starts thousands of nodes a second. */
+const defaults = new WeakMap<AnyPolicyKind, ParamValues>();
+
+function defaultsOf(kind: AnyPolicyKind): ParamValues {
+  const known = defaults.get(kind) ?? defaultParams(kind.params);
+  defaults.set(kind, known);
+  return known;
 }
 
 /** Cancels the timers of a policy that is no longer in use. */
@@ -106,8 +123,9 @@ export class CallPolicyContext implements PolicyContext {
   }
 
   uniform(): number {
-    const offset = this.sim.stream(`${this.node.id}/${this.key}/${this.policy.id}`);
-    return nextUniform(this.sim.world.random.words, offset);
+    const { sim, policy } = this;
+    if (policy.stream < 0) policy.stream = sim.stream(`${this.node.id}/${this.key}/${policy.id}`);
+    return nextUniform(sim.world.random.words, policy.stream);
   }
 
   setTimer(name: string, delayUs: number): EventHandle {

@@ -100,7 +100,7 @@ function runBoth(ops: Op[]): void {
       }
     }
     expect(pendingCount(q)).toBe(twin.items.length);
-    if (index % 17 === 0) q = copyQueue(q, (payload) => payload);
+    if (index % 17 === 0) q = copyQueue(q);
   }
   while (twin.items.length > 0) take();
   expect(earliest(q)).toBe(-1);

@@ -76,7 +76,7 @@ export function pendingCount(q: EventQueue): number {
  * @param meta kind + 16 × node
  * @param arg a number for the handler
  * @param cause number of the event that schedules it
- * @param payload plain data for the handler, or null
+ * @param payload data for the handler that never changes, or null
  */
 export function pushEvent(
   q: EventQueue,
@@ -195,7 +195,7 @@ export function forEachPending(q: EventQueue, visit: (slot: number) => void): vo
 
 /** The slots of all pending events in the order they will be taken. It copies the queue: for faults and for display. */
 export function pendingInOrder(q: EventQueue): number[] {
-  const copy = copyQueue(q, (payload) => payload);
+  const copy = copyQueue(q);
   const slots: number[] = [];
   for (let slot = earliest(copy); slot >= 0; slot = earliest(copy)) {
     slots.push(slot);
@@ -205,15 +205,13 @@ export function pendingInOrder(q: EventQueue): number[] {
 }
 
 /**
- * A copy for a checkpoint. Payloads of pending events are copied by `copyPayload`; other payloads are dropped. The
+ * A copy for a checkpoint. It shares the payloads of pending events, which never change, and drops the others. The
  * fields are in the same order as in `createQueue`, so that the engine can use the same compiled code.
  */
-export function copyQueue(q: EventQueue, copyPayload: (payload: unknown) => unknown): EventQueue {
+export function copyQueue(q: EventQueue): EventQueue {
   const records = q.records.slice();
-  const payloads = q.payloads.slice().fill(null);
-  forEachPending(q, (slot) => {
-    payloads[slot] = copyPayload(q.payloads[slot]);
-  });
+  const payloads = q.payloads.slice();
+  for (let i = 0; i < q.freeCount; i++) payloads[q.free[i]] = null;
   return {
     records,
     links: new Int32Array(records.buffer),

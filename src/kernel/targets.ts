@@ -9,7 +9,7 @@ import type { Plain } from './plain';
 import { nextBelow } from './random';
 import type { Simulation } from './simulation';
 import { skips } from './skipping';
-import { NOTHING_ASKED, type Attempt, type Call } from './call-record';
+import { memoOf, NOTHING_ASKED, type Attempt, type Call } from './call-record';
 import type { SimNode } from './world';
 
 /** The delay before a call without a target fails. */
@@ -118,5 +118,5 @@ export function failOverUs(
   by: string,
 ): 0 | null {
   if (!call.asked.isToGroup || call.attempts > 1 || !isUnanswered({ status, by })) return null;
-  return attempt.passed.includes('retry') || sim.world.nowUs >= call.endsByUs ? null : 0;
+  return memoOf(attempt, 'retry') !== null || sim.world.nowUs >= call.endsByUs ? null : 0;
 }

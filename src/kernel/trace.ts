@@ -108,9 +108,9 @@ export function writeEntry(
 
 /** Removes all entries, before a replay. */
 export function clearRecorder(r: Recorder): void {
+  r.subjects.fill(null, 0, r.written);
   r.first = 0;
   r.written = 0;
-  r.subjects.fill(null);
 }
 
 /** The number of readable entries. */

@@ -18,8 +18,10 @@ export function storeBehind(observer: Observer, to: string, op: Operation, route
   return [WRITES, ...stores, ...(stores.length === 1 ? [] : [to, route])].join(' ');
 }
 
+const noVersions = (): Versions => new Map();
+
 function versionsIn(observer: Observer, store: string): Versions {
-  return observer.notes<Versions>(store, () => new Map());
+  return observer.notes(store, noVersions);
 }
 
 export function versionsOf(observer: Observer, store: string, key: number): readonly number[] {

@@ -1,5 +1,5 @@
 /** The circuit breaker that a message has passed, for the promises about breakers. */
-import { policyStateOf, type Message, type SeenNode, type SeenWorld } from '../../../../kernel/index';
+import { memoOf, policyStateOf, type Message, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import type { Breaker } from '../../../../patterns/circuit-breaker/index';
 import { CIRCUIT_BREAKER } from '../../kinds';
 
@@ -22,6 +22,5 @@ export function guardOf(world: SeenWorld, message: Message): Guard | null {
 /** The number of open calls that the breaker allowed in its current mode, according to the kernel's own records. */
 export function callsOut({ node, key, breaker }: Guard): number {
   const open = node.calls.filter((call) => call.id > 0 && call.key === key).flatMap((call) => call.open);
-  return open.filter(({ passed, memos }) => memos[passed.indexOf(CIRCUIT_BREAKER)] === breaker.generation)
-    .length;
+  return open.filter((attempt) => memoOf(attempt, CIRCUIT_BREAKER) === breaker.generation).length;
 }

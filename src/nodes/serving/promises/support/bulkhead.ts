@@ -1,5 +1,5 @@
 /** Bulkheads and their open calls, for the promises about them. */
-import { policyStateOf, type SeenNode } from '../../../../kernel/index';
+import { memoOf, policyStateOf, type SeenNode } from '../../../../kernel/index';
 import { BULKHEAD } from '../../kinds';
 import type { BulkheadState } from '../../policies/bulkhead/index';
 
@@ -13,7 +13,7 @@ export function callsOut({ calls }: SeenNode, key: string, { memo }: BulkheadSta
   let out = 0;
   for (const call of calls) {
     if (call.id === 0 || call.key !== key) continue;
-    for (const { passed, memos } of call.open) if (memos[passed.indexOf(BULKHEAD)] === memo) out++;
+    for (const attempt of call.open) if (memoOf(attempt, BULKHEAD) === memo) out++;
   }
   return out;
 }
