@@ -1,35 +1,31 @@
 import { Popover as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
+import { ExistingTrigger } from './existing-trigger';
 import styles from './popover.module.css';
 
-/** A button with a small window above it. Esc and a click outside close it. */
-export function Popover({
-  title,
-  open,
-  onOpen,
-  button,
-  children,
-}: {
+export interface PopoverProps {
+  id: string;
   title: string;
+  trigger: HTMLElement;
   open: boolean;
   onOpen: (open: boolean) => void;
-  /** The button that opens the popover. */
-  button: ReactNode;
+  /** The popover opens below its button, with these styles and without a heading. */
+  below?: { className: string | undefined; align: 'start' | 'end' };
   children: ReactNode;
-}) {
+}
+
+const ABOVE = { className: styles.popover, side: 'top', align: 'end', sideOffset: 8 } as const;
+
+/** A small window at a button. Esc and a click outside close it. */
+export function Popover({ id, title, trigger, open, onOpen, below, children }: PopoverProps) {
   return (
     <Radix.Root open={open} onOpenChange={onOpen}>
-      <Radix.Trigger asChild>{button}</Radix.Trigger>
+      <Radix.Trigger asChild>
+        <ExistingTrigger element={trigger} />
+      </Radix.Trigger>
       <Radix.Portal>
-        <Radix.Content
-          className={styles.popover}
-          side="top"
-          align="end"
-          sideOffset={8}
-          collisionPadding={8}
-          aria-label={title}
-        >
-          <h2 className={styles.title}>{title}</h2>
+        <Radix.Content id={id} sideOffset={6} collisionPadding={8} aria-label={title} {...(below ?? ABOVE)}>
+          {!below && <h2 className={styles.title}>{title}</h2>}
           {children}
         </Radix.Content>
       </Radix.Portal>

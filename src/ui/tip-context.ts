@@ -8,5 +8,5 @@ export interface TipProps {
   children: ReactNode;
 }
 
-/** How tips are drawn. The code that places them is large, so only pages with a `TipProvider` load it. */
+/** How tooltips are drawn. Only pages with a `TipProvider` load that code. */
 export const TipContext = createContext<((tip: TipProps) => ReactNode) | null>(null);

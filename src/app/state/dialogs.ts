@@ -24,12 +24,14 @@ interface Dialogs {
   resume: boolean;
   /** The outcome that is selected when *Find a failure* opens; null selects the first one. */
   outcome: string | null;
+  /** What the user has typed into the command palette before it was there. */
+  typed: string;
 }
 
-export const useDialogs = create<Dialogs>(() => ({ open: null, resume: false, outcome: null }));
+export const useDialogs = create<Dialogs>(() => ({ open: null, resume: false, outcome: null, typed: '' }));
 
 export function openPalette(): void {
-  useDialogs.setState({ open: 'palette', resume: false });
+  useDialogs.setState({ open: 'palette', resume: false, typed: '' });
 }
 
 /** Opens the list of keys. The run pauses, so that the user has time to read. */

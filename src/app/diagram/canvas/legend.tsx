@@ -1,7 +1,7 @@
-import { Popover } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { standsFor } from '../../../builder/stands-for';
 import { MessageMark, type MarkName } from '../../../ui/message-mark';
+import { PopoverButton } from '../../state/loading/popover-button';
 import { useLab } from '../../state/run/store';
 import styles from './legend.module.css';
 
@@ -19,79 +19,76 @@ const MESSAGES: readonly (readonly [MarkName, string])[] = [
 export function Legend() {
   const hasHelpers = useLab(({ spec }) => spec?.scenario.nodes.some((node) => node.part && standsFor(node)));
   return (
-    <Popover.Root>
-      <Popover.Trigger className={styles.trigger}>Legend</Popover.Trigger>
-      <Popover.Portal>
-        <Popover.Content
-          className={styles.legend}
-          align="end"
-          sideOffset={6}
-          collisionPadding={8}
-          aria-label="Legend"
+    <PopoverButton
+      title="Legend"
+      below={{ className: styles.legend, align: 'end' }}
+      button={
+        <button type="button" className={styles.trigger}>
+          Legend
+        </button>
+      }
+    >
+      {MESSAGES.map(([mark, text]) => (
+        <p key={mark} className={styles.row}>
+          <MessageMark mark={mark} />
+          {text}
+        </p>
+      ))}
+      <hr className={styles.rule} />
+      <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="1.5" />}>link, hardly used</Row>
+      <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="5" />}>
+        link, about 100 messages a second
+      </Row>
+      <Row mark={<path d="M1 8h4m6 0h4M6 6l4 4m0-4-4 4" stroke="var(--you)" strokeWidth="2" />}>
+        cut by you
+      </Row>
+      <hr className={styles.rule} />
+      <Row
+        mark={
+          <>
+            <rect x="1" y="5" width="6" height="6" rx="2" fill="var(--acc)" />
+            <rect x="9.5" y="5.5" width="5" height="5" rx="1.5" fill="none" stroke="var(--link)" />
+          </>
+        }
+      >
+        on a card: places, taken and free. Their tip says what for
+      </Row>
+      <Row mark={<rect x="4.5" y="4.5" width="7" height="7" fill="none" stroke="var(--acc)" />}>
+        in the chart: a request without an answer yet
+      </Row>
+      <hr className={styles.rule} />
+      <Row
+        mark={
+          <text x="8" y="12" textAnchor="middle" fontSize="9" fontWeight="700" fill="var(--ink)">
+            ×50
+          </text>
+        }
+      >
+        a bundle of 50 messages in flight
+      </Row>
+      <Row mark={<path d="M1 8h14" stroke="var(--acc)" strokeWidth="4" />}>
+        flow: too many messages to draw. The number is their rate, without replies and control messages such
+        as polls
+      </Row>
+      {hasHelpers && (
+        <Row
+          mark={
+            <rect
+              x="1"
+              y="3"
+              width="14"
+              height="10"
+              rx="3"
+              fill="none"
+              stroke="var(--ink2)"
+              strokeDasharray="1 2"
+            />
+          }
         >
-          {MESSAGES.map(([mark, text]) => (
-            <p key={mark} className={styles.row}>
-              <MessageMark mark={mark} />
-              {text}
-            </p>
-          ))}
-          <hr className={styles.rule} />
-          <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="1.5" />}>link, hardly used</Row>
-          <Row mark={<path d="M1 8h14" stroke="var(--link)" strokeWidth="5" />}>
-            link, about 100 messages a second
-          </Row>
-          <Row mark={<path d="M1 8h4m6 0h4M6 6l4 4m0-4-4 4" stroke="var(--you)" strokeWidth="2" />}>
-            cut by you
-          </Row>
-          <hr className={styles.rule} />
-          <Row
-            mark={
-              <>
-                <rect x="1" y="5" width="6" height="6" rx="2" fill="var(--acc)" />
-                <rect x="9.5" y="5.5" width="5" height="5" rx="1.5" fill="none" stroke="var(--link)" />
-              </>
-            }
-          >
-            on a card: places, taken and free. Their tip says what for
-          </Row>
-          <Row mark={<rect x="4.5" y="4.5" width="7" height="7" fill="none" stroke="var(--acc)" />}>
-            in the chart: a request without an answer yet
-          </Row>
-          <hr className={styles.rule} />
-          <Row
-            mark={
-              <text x="8" y="12" textAnchor="middle" fontSize="9" fontWeight="700" fill="var(--ink)">
-                ×50
-              </text>
-            }
-          >
-            a bundle of 50 messages in flight
-          </Row>
-          <Row mark={<path d="M1 8h14" stroke="var(--acc)" strokeWidth="4" />}>
-            flow: too many messages to draw. The number is their rate, without replies and control messages
-            such as polls
-          </Row>
-          {hasHelpers && (
-            <Row
-              mark={
-                <rect
-                  x="1"
-                  y="3"
-                  width="14"
-                  height="10"
-                  rx="3"
-                  fill="none"
-                  stroke="var(--ink2)"
-                  strokeDasharray="1 2"
-                />
-              }
-            >
-              the driver or the managed service of a database: no server of yours
-            </Row>
-          )}
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+          the driver or the managed service of a database: no server of yours
+        </Row>
+      )}
+    </PopoverButton>
   );
 }
 

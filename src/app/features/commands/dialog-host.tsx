@@ -1,24 +1,21 @@
-import { useEffect, type ComponentType } from 'react';
-import { Dialog } from '../../../ui/dialog';
+import { useEffect, type ComponentType, type ReactNode } from 'react';
 import { part } from '../../state/loading/part';
 import { showCanvas } from '../../state/sheet';
-import { closeDialogs, useDialogs } from '../../state/dialogs';
+import { useDialogs } from '../../state/dialogs';
 import { FileDrop } from './file-drop';
 import { listenToKeys } from './key-listener';
+import { PlainDialog } from './plain-dialog';
+import { TypeAhead } from './type-ahead';
 
 /** A dialog whose code is loaded when the dialog is first opened. Until then nothing is shown. */
-function dialog(title: string, load: () => Promise<ComponentType<object>>) {
+function dialog(title: string, load: () => Promise<ComponentType<object>>, waiting: ReactNode = null) {
   return part(`The dialog “${title}”`, load, {
-    waiting: null,
-    frame: (content) => (
-      <Dialog title={title} onClose={closeDialogs}>
-        {content}
-      </Dialog>
-    ),
+    waiting,
+    frame: (content) => <PlainDialog title={title}>{content}</PlainDialog>,
   });
 }
 
-const Palette = dialog('Commands', async () => (await import('./palette')).Palette);
+const Palette = dialog('Commands', async () => (await import('./palette')).Palette, <TypeAhead />);
 const Help = dialog('Keys', async () => (await import('./help')).Help);
 const GuideMaker = dialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
 const ChallengeMaker = dialog(
@@ -42,9 +39,6 @@ const Rescue = dialog(
 );
 const Trouble = dialog('Find a failure', async () => (await import('./trouble')).Trouble);
 
-/** After this time in milliseconds, the lab itself has loaded its code. */
-const PALETTE_AFTER_MS = 3_000;
-
 /** *Break it for me*, which the builder has too. */
 export function ReportHost() {
   return useDialogs(({ open }) => open === 'report') && <Report />;
@@ -55,11 +49,12 @@ export function Dialogs({ drop = <FileDrop /> }) {
   const open = useDialogs((dialogs) => dialogs.open);
   useEffect(() => {
     const end = listenToKeys();
-    // The palette is loaded in advance. Otherwise the text that the user types during loading would be lost.
-    const fetching = setTimeout(() => void Palette.preload(), PALETTE_AFTER_MS);
+    // Whoever uses the keyboard may want the palette. Its shortcut begins with a key of its own.
+    const preload = (): void => void Palette.preload();
+    window.addEventListener('keydown', preload, { once: true });
     return () => {
       end();
-      clearTimeout(fetching);
+      window.removeEventListener('keydown', preload);
       useDialogs.setState({ open: null, resume: false });
       showCanvas();
     };

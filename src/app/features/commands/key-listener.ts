@@ -8,7 +8,7 @@ import { commandOf, type KeyPlace } from '../../state/actions/keys';
 
 const TYPED_IN =
   'textarea, select, input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"], [type="file"])';
-const OVERLAY = '[role="dialog"]:not([data-sheet]), [role="alertdialog"], [role="menu"]';
+const OVERLAY = 'dialog[open], [role="dialog"]:not([data-sheet]), [role="alertdialog"], [role="menu"]';
 
 function focusOf(element: Element | null): KeyPlace['focus'] {
   if (!element || element === document.body) return 'page';

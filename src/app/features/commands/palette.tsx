@@ -9,7 +9,7 @@ import { isThere } from '../../state/run/nodes';
 import { useLab } from '../../state/run/store';
 import type { Command } from '../../state/actions/action';
 import { allCommands } from './commands';
-import { closeDialogs } from '../../state/dialogs';
+import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { findCommands } from './find';
 import styles from './palette.module.css';
 
@@ -18,13 +18,14 @@ const NODES_ASKED = 60;
 
 /** The command palette: the user finds every command by typing. */
 export function Palette() {
-  const [text, setText] = useState('');
+  const [text, setText] = useState(useDialogs.getState().typed);
   // The state at the time of opening, so that the rows do not change while the user types.
   const [state] = useState(useLab.getState);
   const example = state.opened?.nodes.findLast(({ id }) => isThere(state, id))?.id ?? 's2';
   const details = useDetails();
   const commands = useMemo(() => allCommands(state, details), [state, details]);
   const groups = useMemo(() => findCommands(commands, text), [commands, text]);
+  const input = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLDivElement>(null);
   // After each change of the text, the best match is selected.
   useEffect(() => {
@@ -39,10 +40,19 @@ export function Palette() {
     >
       <Dialog.Portal>
         <Dialog.Overlay className={dialog.scrim} />
-        <Dialog.Content className={styles.palette} aria-describedby={undefined}>
+        <Dialog.Content
+          className={styles.palette}
+          aria-describedby={undefined}
+          onOpenAutoFocus={(event) => {
+            // Radix would select the text that was typed ahead, and the next key would replace it.
+            event.preventDefault();
+            input.current?.focus();
+          }}
+        >
           <Dialog.Title className="visually-hidden">Commands</Dialog.Title>
           <Menu className={styles.menu} label="Commands" shouldFilter={false} vimBindings={false} loop>
             <Menu.Input
+              ref={input}
               className={styles.input}
               placeholder={`Type a command, such as “crash ${example}”.`}
               value={text}

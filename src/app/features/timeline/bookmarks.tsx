@@ -1,8 +1,8 @@
 import { Bookmark as BookmarkIcon } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
-import { Popover } from '../../../ui/popover';
 import { cssPercent, formatMoment } from '../../../ui/format';
 import { part } from '../../state/loading/part';
+import { PopoverButton } from '../../state/loading/popover-button';
 import { NONE, useLab } from '../../state/run/store';
 import { goToBookmark } from './bookmark-actions';
 import styles from './bookmarks.module.css';
@@ -18,7 +18,7 @@ export function Bookmarks() {
   const open = useTimeTools((tools) => tools.open === 'bookmarks');
   const count = useLab((state) => state.log?.bookmarks?.length) ?? 0;
   return (
-    <Popover
+    <PopoverButton
       title="Bookmarks"
       open={open}
       onOpen={(to) => {
@@ -27,7 +27,7 @@ export function Bookmarks() {
       button={<IconButton label={`Bookmarks: ${count}`} icon={<BookmarkIcon size={16} />} />}
     >
       <BookmarkList />
-    </Popover>
+    </PopoverButton>
   );
 }
 

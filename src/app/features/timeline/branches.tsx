@@ -1,7 +1,7 @@
 import { GitBranch } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
-import { Popover } from '../../../ui/popover';
 import { part } from '../../state/loading/part';
+import { PopoverButton } from '../../state/loading/popover-button';
 import { useLab } from '../../state/run/store';
 import { useTimeTools } from './tools';
 
@@ -12,7 +12,7 @@ export function Branches() {
   const open = useTimeTools((tools) => tools.open === 'branches');
   const count = useLab((state) => state.log?.branches.length) ?? 0;
   return (
-    <Popover
+    <PopoverButton
       title="Branches"
       open={open}
       onOpen={(to) => {
@@ -27,6 +27,6 @@ export function Branches() {
       }
     >
       <BranchList />
-    </Popover>
+    </PopoverButton>
   );
 }

@@ -1,7 +1,7 @@
 import { Goal } from 'lucide-react';
 import { IconButton } from '../../../ui/button';
-import { Popover } from '../../../ui/popover';
 import { part } from '../../state/loading/part';
+import { PopoverButton } from '../../state/loading/popover-button';
 import { useTimeTools } from './tools';
 
 const UntilQuestions = part(
@@ -13,7 +13,7 @@ const UntilQuestions = part(
 export function RunUntil() {
   const open = useTimeTools((tools) => tools.open === 'until');
   return (
-    <Popover
+    <PopoverButton
       title="Run until"
       open={open}
       onOpen={(to) => {
@@ -22,6 +22,6 @@ export function RunUntil() {
       button={<IconButton label="Run until…" icon={<Goal size={16} />} />}
     >
       <UntilQuestions />
-    </Popover>
+    </PopoverButton>
   );
 }

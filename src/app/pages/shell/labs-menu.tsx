@@ -1,5 +1,5 @@
 import { ChevronDown } from 'lucide-react';
-import { Popover } from 'radix-ui';
+import { PopoverButton } from '../../state/loading/popover-button';
 import { useSheet } from '../../state/sheet';
 import { Sidebar } from './lazy-sidebar';
 import styles from './top-bar.module.css';
@@ -31,23 +31,22 @@ export function LabsMenu({ title, wide }: { title: string; wide: boolean }) {
     );
   }
   return (
-    <Popover.Root open={open} onOpenChange={setOpen}>
-      <Popover.Trigger className={styles.labs}>{name}</Popover.Trigger>
-      <Popover.Portal>
-        <Popover.Content
-          className={styles.list}
-          align="start"
-          sideOffset={6}
-          collisionPadding={8}
-          aria-label="List of labs"
-        >
-          <Sidebar
-            onLeave={() => {
-              setOpen(false);
-            }}
-          />
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <PopoverButton
+      title="List of labs"
+      open={open}
+      onOpen={setOpen}
+      below={{ className: styles.list, align: 'start' }}
+      button={
+        <button type="button" className={styles.labs} onPointerEnter={() => void Sidebar.preload()}>
+          {name}
+        </button>
+      }
+    >
+      <Sidebar
+        onLeave={() => {
+          setOpen(false);
+        }}
+      />
+    </PopoverButton>
   );
 }

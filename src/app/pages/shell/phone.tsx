@@ -1,4 +1,3 @@
-import { Dialog } from 'radix-ui';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
 import { useBeatPlace } from '../../state/beats/store';
@@ -7,18 +6,21 @@ import { GuideCard } from '../../features/guide/lazy-card';
 import { isLed, useGuide } from '../../state/guide';
 import { SpeakingLine } from '../../features/narration/speaking-line';
 import { Guard } from '../../state/loading/guard';
-import { ToolContent } from '../../features/panels/tool-panel';
+import { part } from '../../state/loading/part';
 import { LOW } from '../../charts/story-chart/layout';
 import { Transport } from '../../features/timeline/transport';
-import { TOOL_TITLES } from '../../state/tools';
 import { ExportMenu } from '../../features/export/export-menu';
 import { ViewArea } from '../../views/view-area';
 import { ReplayPlace } from '../../features/why/replay-places';
 import { ClientsRow } from './clients-row';
-import { showCanvas, useSheet, type SheetId } from '../../state/sheet';
+import { useSheet } from '../../state/sheet';
 import styles from './shell.module.css';
 import { VerdictSheet } from './time-sheet';
-import { Sidebar } from './lazy-sidebar';
+
+const Sheet = part('This panel', async () => (await import('./phone-sheet')).Sheet, {
+  waiting: null,
+  frame: (content) => <div className={styles.sheet}>{content}</div>,
+});
 
 /** The usual height of the line with its buttons. */
 const LINE_PX = 180;
@@ -44,6 +46,13 @@ export function Phone({ line }: { line?: ReactNode }) {
     // The action bar pushes the line up, which must not hide what was tapped.
     picture.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
   }, [roomPx]);
+  useEffect(() => {
+    const preload = (): void => void Sheet.preload();
+    window.addEventListener('pointerdown', preload, { once: true, capture: true });
+    return () => {
+      window.removeEventListener('pointerdown', preload, true);
+    };
+  }, []);
   return (
     <div className={classes(styles.phone, open !== null && styles.withSheet)}>
       <div
@@ -73,31 +82,5 @@ export function Phone({ line }: { line?: ReactNode }) {
       </div>
       {open !== null && <Sheet id={open} />}
     </div>
-  );
-}
-
-/** It has no veil, and stays open while the picture is used. */
-function Sheet({ id }: { id: SheetId }) {
-  return (
-    <Dialog.Root open modal={false} onOpenChange={showCanvas}>
-      <Dialog.Content
-        className={styles.sheet}
-        data-sheet={id}
-        aria-describedby={undefined}
-        onInteractOutside={(event) => {
-          event.preventDefault();
-        }}
-      >
-        <div className={styles.sheetHead}>
-          <Dialog.Title>{id === 'labs' ? 'Labs' : TOOL_TITLES[id]}</Dialog.Title>
-          <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
-        </div>
-        <div key={id} className={styles.sheetBody}>
-          <Guard what="This panel">
-            {id === 'labs' ? <Sidebar onLeave={showCanvas} /> : <ToolContent id={id} />}
-          </Guard>
-        </div>
-      </Dialog.Content>
-    </Dialog.Root>
   );
 }

@@ -1,8 +1,8 @@
 import { Minus, Plus } from 'lucide-react';
-import { Popover } from 'radix-ui';
 import { useMemo } from 'react';
 import { Button, IconButton } from '../../../ui/button';
 import { formatSpan } from '../../../ui/format';
+import { PopoverButton } from '../../state/loading/popover-button';
 import { NONE, useLab } from '../../state/run/store';
 import { WhyButton } from '../why-button';
 import { HEAD_PX } from './geometry';
@@ -86,64 +86,57 @@ function FilterMenu() {
   const types = useMemo(() => (data ? typesIn(data) : []), [data]);
   const left = hidden.size + hiddenNodes.size;
   return (
-    <Popover.Root>
-      <Popover.Trigger asChild>
+    <PopoverButton
+      title="Filter"
+      below={{ className: styles.filter, align: 'start' }}
+      button={
         <Button size="small" look={left > 0 ? 'chosen' : 'ghost'}>
           {left > 0 ? `Filter: ${left} left out` : 'Filter'}
         </Button>
-      </Popover.Trigger>
-      <Popover.Portal>
-        <Popover.Content
-          className={styles.filter}
-          align="start"
-          sideOffset={6}
-          collisionPadding={8}
-          aria-label="Filter"
-        >
-          <fieldset>
-            <legend>Messages</legend>
-            {[...new Set([...types, ...hidden])].map((type) => (
-              <label key={type}>
-                <input
-                  type="checkbox"
-                  checked={!hidden.has(type)}
-                  onChange={() => {
-                    useStage.setState({ types: toggled(hidden, type) });
-                  }}
-                />
-                {type}
-              </label>
-            ))}
-          </fieldset>
-          <fieldset>
-            <legend>Nodes</legend>
-            {nodes.map(({ id }, i) =>
-              (faces[id]?.life ?? 'absent') === 'absent' ? null : (
-                <label key={id}>
-                  <input
-                    type="checkbox"
-                    checked={!hiddenNodes.has(i)}
-                    onChange={() => {
-                      useStage.setState({ nodes: toggled(hiddenNodes, i) });
-                    }}
-                  />
-                  {id}
-                </label>
-              ),
-            )}
-          </fieldset>
-          <label className={styles.collapse}>
+      }
+    >
+      <fieldset>
+        <legend>Messages</legend>
+        {[...new Set([...types, ...hidden])].map((type) => (
+          <label key={type}>
             <input
               type="checkbox"
-              checked={collapsed}
+              checked={!hidden.has(type)}
               onChange={() => {
-                useStage.setState({ collapsed: !collapsed });
+                useStage.setState({ types: toggled(hidden, type) });
               }}
             />
-            Collapse runs of timers and work
+            {type}
           </label>
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+        ))}
+      </fieldset>
+      <fieldset>
+        <legend>Nodes</legend>
+        {nodes.map(({ id }, i) =>
+          (faces[id]?.life ?? 'absent') === 'absent' ? null : (
+            <label key={id}>
+              <input
+                type="checkbox"
+                checked={!hiddenNodes.has(i)}
+                onChange={() => {
+                  useStage.setState({ nodes: toggled(hiddenNodes, i) });
+                }}
+              />
+              {id}
+            </label>
+          ),
+        )}
+      </fieldset>
+      <label className={styles.collapse}>
+        <input
+          type="checkbox"
+          checked={collapsed}
+          onChange={() => {
+            useStage.setState({ collapsed: !collapsed });
+          }}
+        />
+        Collapse runs of timers and work
+      </label>
+    </PopoverButton>
   );
 }

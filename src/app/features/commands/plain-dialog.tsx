@@ -1,0 +1,23 @@
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import styles from '../../../ui/dialog.module.css';
+import { closeDialogs } from '../../state/dialogs';
+
+function showModal(dialog: HTMLDialogElement | null): void {
+  dialog?.showModal();
+}
+
+/** The browser's own dialog, for the message that another one failed. It needs no code that may be missing too. */
+export function PlainDialog({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <dialog ref={showModal} className={styles.dialog} aria-label={title} onClose={closeDialogs}>
+      <header className={styles.head}>
+        <h2 className={styles.title}>{title}</h2>
+        <button type="button" className={styles.close} aria-label="Close" onClick={closeDialogs}>
+          <X size={16} aria-hidden="true" />
+        </button>
+      </header>
+      <div className={styles.body}>{children}</div>
+    </dialog>
+  );
+}

@@ -1,0 +1,33 @@
+import { Dialog } from 'radix-ui';
+import { ToolContent } from '../../features/panels/tool-panel';
+import { Guard } from '../../state/loading/guard';
+import { showCanvas, type SheetId } from '../../state/sheet';
+import { TOOL_TITLES } from '../../state/tools';
+import { Sidebar } from './lazy-sidebar';
+import styles from './shell.module.css';
+
+/** A tool on a narrow screen. The sheet has no backdrop, and stays open while the picture is used. */
+export function Sheet({ id }: { id: SheetId }) {
+  return (
+    <Dialog.Root open modal={false} onOpenChange={showCanvas}>
+      <Dialog.Content
+        className={styles.sheet}
+        data-sheet={id}
+        aria-describedby={undefined}
+        onInteractOutside={(event) => {
+          event.preventDefault();
+        }}
+      >
+        <div className={styles.sheetHead}>
+          <Dialog.Title>{id === 'labs' ? 'Labs' : TOOL_TITLES[id]}</Dialog.Title>
+          <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
+        </div>
+        <div key={id} className={styles.sheetBody}>
+          <Guard what="This panel">
+            {id === 'labs' ? <Sidebar onLeave={showCanvas} /> : <ToolContent id={id} />}
+          </Guard>
+        </div>
+      </Dialog.Content>
+    </Dialog.Root>
+  );
+}
