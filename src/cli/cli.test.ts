@@ -4,7 +4,7 @@ import { labEntries } from '../labs/index';
 import { wordsOf } from '../labs/keywords';
 import { lab } from '../labs/load-balancing/lab';
 import type { RunSummary } from '../run/metrics/view';
-import { recordingText } from '../scenario/recording';
+import { recordingText } from '../scenario/write-moment';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
 import { smallMoment } from '../scenario/testing/moments';
 import { fileOf, sim } from './testing/sim';

@@ -13,7 +13,7 @@ import { isChallenge, placedInFile, type FileContent } from '../scenario/file';
 import { stopSetup, stopUs } from '../scenario/guide';
 import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
-import { readShortMoment } from '../scenario/moment-link';
+import { readShortMoment } from '../scenario/read-moment-link';
 import { unpack } from '../scenario/pack';
 import { labRevision } from '../scenario/revision';
 import { CODE_LAB, type Program } from '../scenario/types';

@@ -2,7 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { codeOf, readLink } from '../app/features/share/link';
+import { codeOf } from '../app/features/share/link';
+import { readLink } from '../app/features/share/read-link';
 import { openMoment } from '../app/features/share/testing/samples';
 import { fileOf, sim } from '../cli/testing/sim';
 import { lab as caches } from '../labs/cache-patterns/lab';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { codeOf, readLink } from '../app/features/share/link';
+import { codeOf } from '../app/features/share/link';
+import { readLink } from '../app/features/share/read-link';
 import { labEntries, loadLab } from '../labs/index';
 import { hasMetric } from '../run/metrics/metrics-of';
 import { applyKnobs, buildModel } from '../scenario/build';

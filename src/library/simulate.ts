@@ -13,7 +13,7 @@ import { oneLine } from '../scenario/guide-result';
 import type { Moment } from '../scenario/moment';
 import { addressOf, CODE_LINK_CHARS, shortMoment } from '../scenario/moment-link';
 import { pack } from '../scenario/pack';
-import { recordingName, recordingText } from '../scenario/recording';
+import { recordingName, recordingText } from '../scenario/write-moment';
 import { formatInput } from '../scenario/words';
 import type { Host } from './host';
 import { readBase, readCount, readSeeds, readWorkers } from './options';

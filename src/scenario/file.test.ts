@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { buildModel, ScenarioProblem } from './build';
 import { placedInFile, readFile, sizeProblem } from './file';
 import { builtIn } from './parts';
-import { recordingText } from './recording';
+import { recordingText } from './write-moment';
 import { smallMoment } from './testing/moments';
 import type { Scenario } from './types';
 

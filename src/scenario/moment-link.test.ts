@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MOMENT_LIMITS, MOMENT_VERSION, type Moment } from './moment';
-import { readShortMoment, shortMoment } from './moment-link';
+import { MOMENT_LIMITS, type Moment } from './moment';
+import { MOMENT_VERSION } from './write-moment';
+import { shortMoment } from './moment-link';
+import { readShortMoment } from './read-moment-link';
 import { moments, smallMoment } from './testing/moments';
 
 type Short = Record<string, unknown>;

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
-import { checkMoment, MOMENT_LIMITS, writeMoment, type WrittenMoment } from './moment';
+import { checkMoment, MOMENT_LIMITS, type WrittenMoment } from './moment';
+import { writeMoment } from './write-moment';
 import { moments, smallMoment } from './testing/moments';
 
 /** A moment after it was written to a file and read again. */

@@ -22,8 +22,8 @@ import {
 import { migrate, type Migrations } from './migrate';
 import { checkScenario, LIMITS, programForm } from './schema';
 import { CODE_LAB, OWN_LAB, type Program, type Scenario } from './types';
-
-export const MOMENT_VERSION = 1;
+import { MOMENT_VERSION, MOST_EVENTS, optional } from './write-moment';
+import { NOTE_LENGTH } from './text-lengths';
 
 /** Limits, so that the run of a moment can be repeated. */
 export const MOMENT_LIMITS = {
@@ -103,10 +103,7 @@ export interface Moment {
 }
 
 const TARGET_LENGTH = LIMITS.nodes * (LIMITS.idLength + 3);
-const NOTE_LENGTH = 200;
 const time = wholeBetween(0, MOMENT_LIMITS.us);
-/** As the position of a moment, it stands for all events up to the moment's time. */
-export const MOST_EVENTS = 1e12;
 const eventCount = wholeBetween(0, MOST_EVENTS);
 
 const input = v.strictObject({
@@ -208,81 +205,6 @@ export type WrittenMoment = v.InferOutput<typeof momentForm>;
 
 /** Steps from older versions to this one. There is no older version yet. */
 const MIGRATIONS: Migrations = {};
-
-/** Converts a moment to the form of files: plain data for JSON, in a fixed order. */
-export function writeMoment(moment: Moment): WrittenMoment {
-  const { log, scenario, ...rest } = moment;
-  const table = inputTable(log.branches);
-  return {
-    version: MOMENT_VERSION,
-    lab: rest.lab,
-    ...(scenario ? { scenario } : {}),
-    engine: rest.engine,
-    revision: rest.revision,
-    knobs: rest.knobs,
-    seed: rest.seed,
-    inputs: table.inputs,
-    branches: log.branches.map(({ id, title, parentId, forkAtUs, headUs, inputs }, index) => ({
-      id,
-      title: title.slice(0, LIMITS.titleLength),
-      parentId: log.branches.slice(0, index).some((one) => one.id === parentId) ? parentId : null,
-      forkAtUs,
-      headUs,
-      inputs: inputs.map((one) => table.placeOf(one)),
-    })),
-    current: log.current,
-    bookmarks: (log.bookmarks ?? []).map(({ id, branch: on, us, events, note }) => ({
-      id,
-      branch: on,
-      us,
-      events,
-      note: note.slice(0, NOTE_LENGTH),
-    })),
-    us: rest.us,
-    events: rest.events,
-    selection: rest.selection,
-    views: [...rest.views],
-    speed: rest.speed,
-    hash: rest.hash,
-    ...optional(rest),
-  };
-}
-
-type Optional = Pick<Moment, 'beat' | 'pressUs' | 'chart' | 'why' | 'program'>;
-
-function optional({ beat, pressUs, chart, why, program }: Optional): Optional {
-  return {
-    ...(beat !== undefined && { beat }),
-    ...(pressUs !== undefined && { pressUs }),
-    ...(chart && { chart }),
-    ...(why !== undefined && { why }),
-    ...(program && { program }),
-  };
-}
-
-/** All different inputs of some branches. An input that was edited on one branch differs from the original. */
-function inputTable(branches: readonly MomentBranch[]) {
-  const places = new Map<string, number>();
-  const inputs: WrittenMoment['inputs'] = [];
-  const keyOf = (one: Input): string =>
-    JSON.stringify([one.id, one.atUs, one.untilUs, one.action, one.target, one.args, one.muted]);
-  for (const one of branches.flatMap((each) => each.inputs)) {
-    const key = keyOf(one);
-    if (places.has(key)) continue;
-    places.set(key, inputs.length);
-    const { id, atUs, untilUs, action, target, args, muted } = one;
-    inputs.push({
-      id,
-      atUs,
-      untilUs,
-      action,
-      target,
-      args: [...args],
-      muted,
-    });
-  }
-  return { inputs, placeOf: (one: Input): number => places.get(keyOf(one)) ?? 0 };
-}
 
 /**
  * Checks an external moment of any known version. The result is the moment, or one sentence with the problem and its

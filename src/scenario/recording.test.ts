@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { moments, smallMoment } from './testing/moments';
-import { isRecording, readRecording, recordingText } from './recording';
+import { isRecording, readRecording } from './recording';
+import { recordingText } from './write-moment';
 
 function contentOf(text: string): Readonly<Record<string, unknown>> {
   const content: unknown = JSON.parse(text);

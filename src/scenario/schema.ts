@@ -16,13 +16,14 @@ import {
 import { migrate, type Migrations } from './migrate';
 import { serviceTables } from './operations-schema';
 import { MOST_LINKS, SCENARIO_VERSION, type Scenario } from './types';
+import { TITLE_LENGTH } from './text-lengths';
 
 /** Limits, so that a scenario can be drawn and run. */
 export const LIMITS = {
   nodes: 200,
   links: MOST_LINKS,
   idLength: ID_LENGTH,
-  titleLength: 120,
+  titleLength: TITLE_LENGTH,
   fileBytes: 1_000_000,
 };
 

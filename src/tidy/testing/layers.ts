@@ -94,7 +94,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/schema',
     // The page writes and reads links, recordings and drafts.
     'scenario/moment',
+    'scenario/write-moment',
     'scenario/moment-link',
+    'scenario/read-moment-link',
     'scenario/revision',
     // Newer pages read the data that the browser has stored.
     'scenario/migrate',

@@ -4,7 +4,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { CHALLENGES } from '../../../challenges/list/index';
 import type { Guide } from '../../../scenario/guide';
 import { writeResult } from '../../../scenario/guide-result';
-import { checkMoment, writeMoment, type Moment } from '../../../scenario/moment';
+import { checkMoment, type Moment } from '../../../scenario/moment';
+import { writeMoment } from '../../../scenario/write-moment';
 import { checkScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
 import { Database, storageOf } from '../share/testing/database';
@@ -77,6 +78,7 @@ async function visit() {
     ...(await import('../../diagram/canvas/layout')),
     ...(await import('../share/shelf')),
     ...(await import('../../state/storage/drafts')),
+    ...(await import('../../state/storage/read-draft')),
     ...(await import('../share/left')),
     ...(await import('../../state/storage/storage')),
     ...(await import('../../state/run/store')),

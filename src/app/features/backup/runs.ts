@@ -1,6 +1,8 @@
 /** The kept runs in a backup. The browser has them in its database, and the latest ones also in `localStorage`. */
-import { checkMoment, writeMoment } from '../../../scenario/moment';
-import { freshId, keptFrom, keptOf, readDraft, workOf, type Kept } from '../../state/storage/drafts';
+import { checkMoment } from '../../../scenario/moment';
+import { writeMoment } from '../../../scenario/write-moment';
+import { freshId, keptOf, workOf, type Kept } from '../../state/storage/drafts';
+import { keptFrom, readDraft } from '../../state/storage/read-draft';
 import { allLeft } from '../share/left';
 import type { Run } from './file';
 

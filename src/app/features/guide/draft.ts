@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import type { InputLog } from '../../../protocol/messages';
 import type { Fact } from '../../../scenario/guide';
-import { checkMoment, writeMoment, type Moment } from '../../../scenario/moment';
+import { checkMoment, type Moment } from '../../../scenario/moment';
+import { writeMoment } from '../../../scenario/write-moment';
 import { otherNames } from '../backup/others';
 import { askToKeep } from '../../state/storage/persistence';
 import { followStored, recall, remember, type Form } from '../../state/storage/storage';

@@ -3,7 +3,7 @@ import type { Checked } from '../../../patterns/reading/checked';
 import { checkGuide, GUIDE_VERSION, writeGuide, type OwnGuide } from '../../../scenario/guide-file';
 import { END } from '../../../scenario/moment-link';
 import { pack } from '../../../scenario/pack';
-import { unpackCode } from '../share/link';
+import { unpackCode } from '../share/read-link';
 
 /** The path of a guide; null when it has a scenario of its own, which only files carry. */
 export async function ownPath(own: OwnGuide): Promise<string | null> {

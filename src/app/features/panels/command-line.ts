@@ -1,5 +1,5 @@
 import type { RunSummary } from '../../../protocol/messages';
-import { recordingName } from '../../../scenario/recording';
+import { recordingName } from '../../../scenario/write-moment';
 import { quoted } from '../../../scenario/words';
 
 /** The command that starts the simulator. The installed package has its own command. */

@@ -4,7 +4,7 @@ import { DismissButton } from '../../../ui/dismiss-button';
 import { openBreaking } from '../../state/dialogs';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
-import { Line } from '../share/moment-bar';
+import { Line } from '../share/line';
 import { isOnScreen } from '../../state/resilience/on-screen';
 import { useOpenedRun } from '../../state/resilience/opened';
 

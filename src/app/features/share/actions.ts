@@ -5,7 +5,7 @@ import { CODE_LINK_CHARS } from '../../../scenario/moment-link';
 import { OWN_LAB, type Scenario } from '../../../scenario/types';
 import type { Command } from '../../state/actions/action';
 import { closeDialogs, openKeptRuns, openShareDialog } from '../../state/dialogs';
-import { recordingName, recordingText } from '../../../scenario/recording';
+import { recordingName, recordingText } from '../../../scenario/write-moment';
 import { saveBlob } from '../../../ui/save-file';
 import { controller } from '../../state/run/controller';
 import { knobsNow, notify, useLab } from '../../state/run/store';
@@ -25,7 +25,7 @@ export async function shareMoment(): Promise<void> {
 }
 
 async function linkToMoment(): Promise<Omit<Shared, 'copied'> | null> {
-  const taken = await takeMoment();
+  const taken = await takeMoment(() => void shareMoment());
   if (taken?.ok === false) notify(`This moment cannot be shared. ${taken.problem}`, 'bad');
   if (!taken?.ok) return null;
   const moment = taken.value;
@@ -67,7 +67,7 @@ function jsonFile(text: string): Blob {
 }
 
 async function takenOrSaid() {
-  const taken = await takeMoment();
+  const taken = await takeMoment(() => void saveRecording());
   if (taken?.ok === false) notify(`This run cannot be saved. ${taken.problem}`, 'bad');
   return taken?.ok === true ? taken.value : null;
 }

@@ -6,7 +6,8 @@ import type { Moment } from '../../../scenario/moment';
 import { shortMoment } from '../../../scenario/moment-link';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
 import { pathOf } from '../../state/address';
-import { codeOf, linkOf, readLink } from './link';
+import { codeOf, linkOf } from './link';
+import { readLink } from './read-link';
 
 const PAGE = 'https://faultline.example/play/';
 

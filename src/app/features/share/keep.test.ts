@@ -3,7 +3,8 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { checkMoment, writeMoment } from '../../../scenario/moment';
+import { checkMoment } from '../../../scenario/moment';
+import { writeMoment } from '../../../scenario/write-moment';
 import { labRevision } from '../../../scenario/revision';
 import type { Experiment } from '../../../scenario/types';
 import { animate, lab, openPage, settle, withoutBrowser } from '../../state/run/testing/page';

@@ -1,7 +1,8 @@
 /** Stores the runs of a lab as drafts while they continue. Each run has its own draft, from its first change on. */
 import type { Frame, RunSpec } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
-import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../../scenario/moment';
+import type { Moment, WrittenMoment } from '../../../scenario/moment';
+import { writeMoment } from '../../../scenario/write-moment';
 import { OWN_LAB } from '../../../scenario/types';
 import { beatOn, isCalm } from '../../state/beats/store';
 import { isLed, useGuide } from '../../state/guide';
@@ -11,8 +12,9 @@ import { runOf } from '../../state/run/same-run';
 import { notify, useLab, type LabState } from '../../state/run/store';
 import { tellNotKept } from '../../state/storage/storage';
 import { freshId, keptOf, workIn, workOf, type Kept } from '../../state/storage/drafts';
-import { leaveDraft, takeLeft } from './left';
-import { draftWith, shelve } from './shelf';
+import type * as Reading from './find-draft';
+import { leaveDraft, leftDrafts } from './left';
+import { shelve, shelved } from './shelf';
 import { useShare } from '../../state/share';
 import { momentAt } from './take';
 
@@ -47,9 +49,18 @@ const followed = new WeakMap<object, Followed>();
 /** Drafts are stored in the database one after the other. */
 let queue: Promise<void> = Promise.resolve();
 
+/** The code that checks and finds drafts, once a run had to be stored. */
+let reading: typeof Reading | undefined;
+
 /** Resolves when all requested drafts are stored. */
 export function allKept(): Promise<void> {
   return queue;
+}
+
+/** Tells whether a lab has drafts, without reading them. */
+export async function hasDrafts(lab: string): Promise<boolean> {
+  await queue;
+  return leftDrafts(lab).length > 0 || (await shelved(lab).catch(() => [])).length > 0;
 }
 
 /** The id of the draft of the current run; null when it has none. */
@@ -136,16 +147,24 @@ function keepRun(taken: Taken | null): void {
   const text = JSON.stringify(moment);
   if (text === run.text) return;
   run.text = text;
-  const checked = checkMoment(moment);
-  if (checked.ok) queue = queue.then(() => putAway(taken));
-  else if (!run.refused) notify(`The latest changes to this run are not kept. ${checked.problem}`, 'bad');
-  run.refused = !checked.ok;
+  queue = queue.then(() => putAway(taken));
 }
 
+/** Without a database, or without the code that checks a draft, the draft goes to `localStorage`. */
 async function putAway(taken: Taken): Promise<void> {
   const { run, moment } = taken;
   try {
-    if (!run.found) await find(run, moment.lab);
+    reading ??= await import('./find-draft');
+    const { checkMoment, draftWith, takeLeft } = reading;
+    const checked = checkMoment(moment);
+    if (!checked.ok && !run.refused)
+      notify(`The latest changes to this run are not kept. ${checked.problem}`, 'bad');
+    run.refused = !checked.ok;
+    if (run.refused) return;
+    // A run that was opened from a draft, or has the same content as one, continues this draft.
+    const earlier = run.found ? undefined : await draftWith(run.start, moment.lab);
+    if (earlier) Object.assign(run, { id: earlier.id, shelvedMs: earlier.savedAtMs });
+    run.found = true;
     const draft = draftOf(taken);
     run.id = await shelve(draft, [run.shelvedMs, run.leftMs]);
     run.shelvedMs = draft.savedAtMs;
@@ -158,16 +177,6 @@ async function putAway(taken: Taken): Promise<void> {
 
 function draftOf({ run, moment }: Taken): Kept {
   return keptOf(moment, run, Date.now(), [run.shelvedMs, run.leftMs]);
-}
-
-/**
- * Searches for an earlier draft of a run that was opened from a draft or has the same content. The run then continues
- * this draft.
- */
-async function find(run: Followed, lab: string): Promise<void> {
-  const draft = await draftWith(run.start, lab);
-  if (draft) Object.assign(run, { id: draft.id, shelvedMs: draft.savedAtMs });
-  run.found = true;
 }
 
 /** Stores the run when the user leaves the page, which may be the last chance. */

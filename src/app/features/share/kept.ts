@@ -8,18 +8,13 @@ import { saveBlob } from '../../../ui/save-file';
 import { useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { readText, removeText } from '../../state/storage/storage';
-import {
-  isOfNewerPage,
-  keptFrom,
-  readDraft,
-  workOf,
-  type Draft,
-  type Kept,
-} from '../../state/storage/drafts';
+import { workOf, type Draft, type Kept } from '../../state/storage/drafts';
+import { isOfNewerPage, keptFrom, readDraft } from '../../state/storage/read-draft';
 import { allKept } from './keep';
-import { leaveDraft, leftDrafts, takeLeft } from './left';
+import { leaveDraft, leftDrafts } from './left';
+import { takeLeft, draftWith } from './find-draft';
 import { openMoment } from './open';
-import { decline, draftWith, shelve, shelved, unshelve } from './shelf';
+import { decline, shelve, shelved, unshelve } from './shelf';
 import { useShare } from '../../state/share';
 import { momentAt } from './take';
 import { draftLine } from './words';

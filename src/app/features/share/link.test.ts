@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
-import { codeOf, LINK_CHARS, linkOf, readLink } from './link';
+import { codeOf, LINK_CHARS, linkOf } from './link';
+import { readLink } from './read-link';
 import { pack } from '../../../scenario/pack';
 
 const PAGE = 'https://faultline.example/play/#/raft';

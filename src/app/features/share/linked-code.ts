@@ -4,7 +4,8 @@ import type { Checked } from '../../../patterns/reading/checked';
 import type { Moment } from '../../../scenario/moment';
 import { CODE_LAB, type Program } from '../../../scenario/types';
 import { pathOf } from '../../state/address';
-import { codeOf, readLink } from './link';
+import { codeOf } from './link';
+import { readLink } from './read-link';
 
 export interface LinkedCode {
   program: Program;

@@ -1,14 +1,16 @@
 import { Play } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { Button } from '../../../ui/button';
 import { DismissButton } from '../../../ui/dismiss-button';
-import { openKeptRuns } from '../../state/dialogs';
+import { part } from '../../state/loading/part';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
-import styles from './moment-bar.module.css';
-import { declineRun, openRun } from './kept';
+import { Line } from './line';
 import { openMoment } from './open';
 import { useShare } from '../../state/share';
+
+const OfferLine = part('The line about your last run', async () => (await import('./offer-line')).OfferLine, {
+  waiting: null,
+});
 
 /**
  * Lines about a moment that is being opened, and about a stored run. Each has its own line.
@@ -36,17 +38,7 @@ export function MomentBar() {
           </Button>
         </Line>
       )}
-      {offer && !whole && (
-        <Line text={offer.line}>
-          <Button size="small" onClick={() => void openRun(offer)}>
-            Open it
-          </Button>
-          <Button size="small" look="ghost" onClick={openKeptRuns}>
-            All kept runs…
-          </Button>
-          <DismissButton label="Not now" onClick={declineRun} />
-        </Line>
-      )}
+      {offer && !whole && <OfferLine offer={offer} />}
     </>
   );
 }
@@ -72,26 +64,5 @@ export function ArrivalLine() {
         }}
       />
     </Line>
-  );
-}
-
-/** A line across the page with its actions. */
-export function Line({
-  text,
-  warning = null,
-  children,
-}: {
-  text: string;
-  warning?: string | null;
-  children?: ReactNode;
-}) {
-  return (
-    <div className={styles.line} role="status">
-      <p title={text}>
-        {text}
-        {warning !== null && <strong className={styles.warning}> {warning}</strong>}
-      </p>
-      <div className={styles.buttons}>{children}</div>
-    </div>
   );
 }

@@ -21,14 +21,17 @@ import { bringAxis } from '../../charts/story-chart/brought';
 import { setOpenViews } from '../../state/open-views';
 import { replayRequest } from '../../state/why/ask-why';
 import { formOf, pathOf } from '../../state/address';
-import { codeOf, linkOf, readLink } from './link';
+import { codeOf, linkOf } from './link';
 import { startOf, type MomentStart } from '../../state/run/start';
 import { useShare } from '../../state/share';
 import { labTitle } from './title';
 import { momentLine } from './words';
 
-/** The name of the missing part in the message. */
+/** The names of missing parts in messages. */
 const SCENARIO = 'The scenario of this moment';
+const LINK = 'The code that reads links';
+
+const loadReader = () => import('./read-link');
 
 /** A longer replay is shown to the user. */
 const SLOW_MS = 600;
@@ -59,7 +62,7 @@ export async function enterLab(
   own: Omit<Entry, 'lab'> = {},
 ): Promise<void> {
   const code = own.start ? null : codeOf(location.hash, id);
-  const linked = code === null ? null : await readLink(id, code);
+  const linked = code === null ? null : await (await untilThere(LINK, loadReader, alive)).readLink(id, code);
   if (!alive()) return;
   const brought = waiting?.moment.lab === id ? waiting : own.brought;
   waiting = null;
@@ -119,7 +122,9 @@ export async function followAddress(): Promise<void> {
   const code = home ? codeOf(location.hash, home.id) : null;
   if (!home || home.id === OWN_LAB || home.id.startsWith(CODE_LAB)) return;
   if (code === null) return followGuide(home.id);
-  const linked = await readLink(home.id, code);
+  const reader = await loadOrSay(LINK, loadReader, () => void followAddress());
+  if (!reader) return;
+  const linked = await reader.readLink(home.id, code);
   if (linked.ok) await openMoment(linked.value, 'The link');
   else notify(linked.problem, 'bad');
 }

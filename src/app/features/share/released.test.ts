@@ -11,7 +11,8 @@ import { labEntries, loadLab } from '../../../labs/index';
 import { isSameRun } from '../../../run/history/made-with';
 import { readFile } from '../../../scenario/file';
 import { labRevision } from '../../../scenario/revision';
-import { codeOf, readLink } from './link';
+import { codeOf } from './link';
+import { readLink } from './read-link';
 import { makeSample, openMoment, runScenario, sampleText, type Stand } from './testing/samples';
 
 interface Sample extends Stand {

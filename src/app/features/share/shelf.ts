@@ -3,7 +3,7 @@
  * database.
  */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import { DRAFT_VERSION, freshId, readDraft, workOf, type Kept } from '../../state/storage/drafts';
+import { DRAFT_FORM, freshId, type Kept } from '../../state/storage/drafts';
 
 /** The maximum number of drafts per lab. */
 const MOST = 30;
@@ -60,7 +60,7 @@ export async function shelve(draft: Kept, known: readonly number[]): Promise<str
   const isOwn = !there || [...known, draft.savedAtMs].includes(there.savedAtMs);
   const id = isOwn ? draft.id : freshId();
   await change.store.put({ ...draft, id, ...(isOwn && there?.changed === 1 ? { changed: 1 } : {}) });
-  const all = IDBKeyRange.bound([DRAFT_VERSION, draft.lab], [DRAFT_VERSION, draft.lab, []]);
+  const all = IDBKeyRange.bound([DRAFT_FORM.version, draft.lab], [DRAFT_FORM.version, draft.lab, []]);
   const ids = await change.store.index('age').getAllKeys(all);
   await Promise.all(ids.slice(0, -MOST).map((old) => change.store.delete(old)));
   await change.done;
@@ -80,14 +80,6 @@ export async function allShelved(): Promise<Kept[]> {
 export async function addAll(drafts: readonly Kept[]): Promise<void> {
   const change = (await shelf()).transaction('drafts', 'readwrite');
   await Promise.all([...drafts.map((draft) => change.store.put(draft)), change.done]);
-}
-
-/** The draft of a lab with the same work. */
-export async function draftWith(work: string, lab: string): Promise<Kept | undefined> {
-  return (await shelved(lab)).find((kept) => {
-    const draft = readDraft(kept);
-    return draft.ok && workOf(draft.value.moment) === work;
-  });
 }
 
 /** Notes that the user has declined a draft. This note is removed when the draft is stored again. */

@@ -1,10 +1,12 @@
 /** Turns the current run into a moment. */
 import { releasedRevision } from '../../../labs/index';
 import type { Checked } from '../../../patterns/reading/checked';
-import { checkMoment, MOST_EVENTS, writeMoment, type Moment } from '../../../scenario/moment';
+import type { Moment } from '../../../scenario/moment';
+import { MOST_EVENTS, writeMoment } from '../../../scenario/write-moment';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
 import { beatNumber, pressTime } from '../../state/beats/store';
+import { loadOrSay } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { useLab, type RunPlace } from '../../state/run/store';
 import { shownAxis } from '../../charts/story-chart/feed';
@@ -44,8 +46,11 @@ export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string 
   };
 }
 
-/** The current moment with its hash from the worker. If it cannot be shared, one sentence gives the reason. */
-export async function takeMoment(): Promise<Checked<Moment> | null> {
+/**
+ * The current moment with its hash from the worker. If it cannot be shared, one sentence gives the reason.
+ * @param again repeats the user's action when the code of the check does not come
+ */
+export async function takeMoment(again: () => void): Promise<Checked<Moment> | null> {
   // A replay stands before its request has ended. The moment is the one at which it was asked for.
   const { request: why } = useWhy.getState();
   await controller.comeBack?.();
@@ -55,6 +60,9 @@ export async function takeMoment(): Promise<Checked<Moment> | null> {
   if (!place || !facts) return null;
   const { log, position, hash } = facts;
   const moment = momentAt({ ...place, spec: { ...place.spec, log }, position }, hash);
+  if (!moment) return null;
+  const written = writeMoment({ ...moment, why: why ?? undefined, chart: shownAxis() });
   // The moment is read again as a check, so that only a valid moment is shared.
-  return moment && checkMoment(writeMoment({ ...moment, why: why ?? undefined, chart: shownAxis() }));
+  const code = await loadOrSay('The code that checks runs', () => import('../../../scenario/moment'), again);
+  return code && code.checkMoment(written);
 }

@@ -9,9 +9,8 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { untilThere } from '../../state/run/until-there';
 import { formOf } from '../../state/address';
-import { keepDrafts } from './keep';
-import { offerRun } from './kept';
-import { linkOf } from './link';
+import { hasDrafts, keepDrafts } from './keep';
+import { codeOf, linkOf } from './link';
 import { enterLab, followAddress, type Entry } from './open';
 import { openPart } from './parts';
 import { useShare } from '../../state/share';
@@ -35,7 +34,8 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
     const load = async () => {
       const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): Entry => ({ lab }));
       if (loading) controller.prepare();
-      return Promise.all([loading, loadBeats(labId)]);
+      const reading = codeOf(location.hash, labId) !== null && import('./read-link');
+      return Promise.all([loading, loadBeats(labId), reading]);
     };
     untilThere('The lab', load, alive)
       .then(async ([entry, beats]) => {
@@ -44,7 +44,7 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
         if (!alive()) return;
         if (keepsRuns) {
           endDrafts = keepDrafts();
-          void offerRun(labId);
+          void offerKept(labId);
         }
         window.addEventListener('hashchange', follow);
         useShare.setState({ hasArrived: true, awaitsGuide: false });
@@ -68,6 +68,12 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
   }, [labId, keepsRuns]);
   useForgottenArrival();
   return problem;
+}
+
+/** Offers a stored run, if the lab has one. When the code for that does not come, the list of kept runs still has it. */
+async function offerKept(lab: string): Promise<void> {
+  const code = (await hasDrafts(lab)) ? await import('./kept').catch(() => null) : null;
+  await code?.offerRun(lab);
 }
 
 /** Makes the address a link to the current moment. */

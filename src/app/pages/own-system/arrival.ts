@@ -2,7 +2,8 @@
 import { OWN_LAB } from '../../../scenario/types';
 import type { SetFrame } from '../../features/film/shot';
 import { formOf, pathOf } from '../../state/address';
-import { codeOf, readLink } from '../../features/share/link';
+import { codeOf } from '../../features/share/link';
+import { readLink } from '../../features/share/read-link';
 import { readSystemLink, SYSTEM_PATH } from '../../features/share/system-link';
 import { openOwnMoment } from '../../features/open-system/open';
 import { keptSystem } from '../../state/storage/systems';

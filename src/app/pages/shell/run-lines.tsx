@@ -5,7 +5,7 @@ import { part } from '../../state/loading/part';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../../features/share/title';
 import { backToMyRun, useTrouble } from '../../state/run/find-failure';
-import { Line } from '../../features/share/moment-bar';
+import { Line } from '../../features/share/line';
 import { openHome } from './open-home';
 
 const OpenedLine = part(

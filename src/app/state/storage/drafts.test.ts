@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { writeMoment } from '../../../scenario/moment';
+import { writeMoment } from '../../../scenario/write-moment';
 import { moments, smallMoment } from '../../../scenario/testing/moments';
-import { keptFrom, keptOf, readDraft, workOf, type Kept } from './drafts';
+import { keptOf, workOf, type Kept } from './drafts';
+import { keptFrom, readDraft } from './read-draft';
 
 const NOW_MS = 1_800_000_000_000;
 const about = { id: 'mine', changed: true };

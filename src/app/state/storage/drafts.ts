@@ -1,8 +1,8 @@
-/** Drafts are runs that this browser stores as texts. Stored texts are checked as strictly as links. Pure. */
+/** Drafts are runs that this browser stores as texts. Pure. */
 import { revisionName } from '../../../labs/index';
-import type { Checked } from '../../../patterns/reading/checked';
-import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../../scenario/moment';
-import { formText, isNewer, readForm, type Fields, type Form } from './storage';
+import type { Moment, WrittenMoment } from '../../../scenario/moment';
+import { writeMoment } from '../../../scenario/write-moment';
+import { formText, type Form } from './storage';
 
 export interface Draft {
   moment: Moment;
@@ -25,9 +25,7 @@ export interface Kept {
 }
 
 /** The first pages wrote only `savedAtMs` and `moment`, and still read them. */
-const FORM: Form = { subject: 'draft', version: 1, migrations: { 0: (old) => old } };
-
-export const DRAFT_VERSION = FORM.version;
+export const DRAFT_FORM: Form = { subject: 'draft', version: 1, migrations: { 0: (old) => old } };
 
 export function freshId(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join('-');
@@ -44,45 +42,8 @@ export function keptOf(
   known: readonly number[],
 ): Kept {
   const about = { id, lab: moment.lab, savedAtMs, changed: changed ? 1 : 0 } as const;
-  const text = formText({ ...about, known, moment }, FORM);
-  return { ...about, version: FORM.version, text };
-}
-
-/** A stored text as a draft, even if the text is invalid, and the times at which it was stored before. */
-export function keptFrom(text: string, lab: string, nowMs: number): { kept: Kept; known: number[] } {
-  const read = readForm(text, FORM);
-  const { id, savedAtMs, changed, known }: Fields = read.ok ? read.value : {};
-  const kept: Kept = { id: freshId(), lab, savedAtMs: isTime(savedAtMs) ? savedAtMs : nowMs, text };
-  if (!isTime(savedAtMs) || !readDraft(kept).ok) return { kept, known: [] };
-  return {
-    kept: {
-      ...kept,
-      // A draft without an id was written by the first pages, which stored only changed runs.
-      id: typeof id === 'string' ? id : `${lab}-${savedAtMs}`,
-      changed: changed === 0 ? 0 : 1,
-      version: FORM.version,
-    },
-    known: Array.isArray(known) ? known.filter(isTime) : [],
-  };
-}
-
-/** Tells whether a text was written by a newer version of the page. */
-export function isOfNewerPage(text: string): boolean {
-  return isNewer(text, FORM);
-}
-
-function isTime(value: unknown): value is number {
-  return typeof value === 'number' && value >= 0 && value < 8e15;
-}
-
-/** Reads a draft of a lab. The result is the draft or one sentence about the error. */
-export function readDraft({ text, lab, savedAtMs }: Kept): Checked<Draft> {
-  const read = readForm(text, FORM);
-  const checked = read.ok ? checkMoment(read.value.moment) : read;
-  if (!checked.ok) return checked;
-  return checked.value.lab === lab
-    ? { ok: true, value: { moment: checked.value, savedAtMs } }
-    : { ok: false, problem: `The run belongs to the lab ${checked.value.lab}.` };
+  const text = formText({ ...about, known, moment }, DRAFT_FORM);
+  return { ...about, version: DRAFT_FORM.version, text };
 }
 
 /** The user's work in a run, as a text. The playhead and the selection are not part of it. */

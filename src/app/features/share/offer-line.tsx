@@ -1,0 +1,21 @@
+import { Button } from '../../../ui/button';
+import { DismissButton } from '../../../ui/dismiss-button';
+import { openKeptRuns } from '../../state/dialogs';
+import type { Draft } from '../../state/storage/drafts';
+import { declineRun, openRun } from './kept';
+import { Line } from './line';
+
+/** Offers the stored run of an earlier visit. */
+export function OfferLine({ offer }: { offer: Draft & { line: string } }) {
+  return (
+    <Line text={offer.line}>
+      <Button size="small" onClick={() => void openRun(offer)}>
+        Open it
+      </Button>
+      <Button size="small" look="ghost" onClick={openKeptRuns}>
+        All kept runs…
+      </Button>
+      <DismissButton label="Not now" onClick={declineRun} />
+    </Line>
+  );
+}

@@ -1,0 +1,60 @@
+/** Reads links. The page loads this code, with the validation of moments, only when it opens a link. */
+import type { Checked } from '../../../patterns/reading/checked';
+import type { Moment } from '../../../scenario/moment';
+import { END } from '../../../scenario/moment-link';
+import { unpack } from '../../../scenario/pack';
+import { readShortMoment } from '../../../scenario/read-moment-link';
+
+/**
+ * A mark that protects the end of a link. Programs remove some characters there or add others: Markdown uses such lines
+ * for emphasis.
+ */
+const EDGE = '_';
+const EDGES = 3;
+
+/** Reads the moment of a link. The result is the moment, or one sentence about the error and its position. */
+export async function readLink(lab: string, code: string): Promise<Checked<Moment>> {
+  const { version, content } = await unpackCode(code);
+  const checked = content.ok ? readShortMoment(lab, version, content.value) : content;
+  return checked.ok ? checked : problem(`The link was not opened: ${checked.problem}`);
+}
+
+/** The version and the unchecked content of `1.<packed>.e`. */
+export async function unpackCode(code: string): Promise<{ version: number; content: Checked<unknown> }> {
+  const [, version = '', rest = ''] = /^(\d{1,9})\.(.*)$/s.exec(code) ?? [];
+  const content = version === '' ? problem('its version is missing.') : await contentOf(packings(rest));
+  return { version: Number(version), content };
+}
+
+/** The content of the first valid text among some packed ones; otherwise the problem with the first. */
+async function contentOf([packed = '', ...others]: readonly string[]): Promise<Checked<unknown>> {
+  const unpacked = await unpack(packed);
+  const content = unpacked.ok ? parse(unpacked.value) : unpacked;
+  if (content.ok || others.length === 0) return content;
+  const other = await contentOf(others);
+  return other.ok ? other : content;
+}
+
+function parse(text: string): Checked<unknown> {
+  try {
+    return { ok: true, value: JSON.parse(text) };
+  } catch {
+    return problem('its content is not JSON, so it is damaged.');
+  }
+}
+
+/** The possible packed texts of a link, the most probable first. */
+function packings(rest: string): string[] {
+  const end = rest.indexOf(END);
+  // Characters between the two marks that cannot be part of the packed text were added by other programs.
+  const marked = end < 0 ? [] : [rest.slice(0, end).replace(/[^\w-]/g, '')];
+  const bare = /^[\w-]*/.exec(rest)?.[0] ?? '';
+  const edges = Array.from({ length: EDGES }, (_, i) => EDGE.repeat(i + 1));
+  const longer = edges.map((edge) => bare + edge);
+  const shorter = edges.filter((edge) => bare.endsWith(edge)).map((edge) => bare.slice(0, -edge.length));
+  return [...marked, bare, ...longer, ...shorter];
+}
+
+function problem(what: string): Checked<never> {
+  return { ok: false, problem: what };
+}
