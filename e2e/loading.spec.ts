@@ -68,6 +68,39 @@ test('parts of the page that fail or do not come say so, and the run goes on', a
   await clock(page).toBeGreaterThan(2);
 });
 
+test('keys and clicks that come before their code are not lost', async ({ page }) => {
+  await page.goto('/#/load-balancing');
+  await isAlive(page);
+  const late = async (file: RegExp, use: () => Promise<void>): Promise<void> => {
+    const held = new Promise<Route>((hold) => void page.route(file, hold, { times: 1 }));
+    await use();
+    await (await held).continue();
+  };
+  await late(/\/palette-[\w-]+\.js$/, async () => {
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('show loo');
+    await page.keyboard.press('Backspace');
+  });
+  const field = page.getByRole('combobox', { name: 'Commands' });
+  await expect(field).toBeFocused();
+  await page.keyboard.type('g');
+  await expect(field).toHaveValue('show log');
+  await page.keyboard.press('Escape');
+
+  const legend = page.getByRole('button', { name: 'Legend' });
+  await late(/\/popover-[\w-]+\.js$/, () => legend.click());
+  await expect(page.getByRole('dialog', { name: 'Legend' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(legend).toBeFocused();
+
+  const back = page.getByRole('button', { name: 'Back one event' });
+  await late(/\/tip-bubble-[\w-]+\.js$/, () => back.focus());
+  await expect(back).toHaveAccessibleDescription(/^Back one event/);
+  await expect(back).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('tooltip')).toBeHidden();
+});
+
 test('after a new deployment the page is loaded anew, at the moment where it was', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const log = (await openTool(page, 'More')).getByRole('button', { name: 'Log' });
