@@ -1,5 +1,5 @@
 /** The points of a chart as comma-separated values. */
-import type { Range } from './ranges';
+import type { Range } from '../time-axis';
 import type { ShownLine } from './shot';
 
 type CsvLine = Pick<ShownLine, 'title' | 'points'>;

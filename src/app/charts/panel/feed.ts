@@ -9,9 +9,10 @@ import { usePrefs } from '../../state/storage/prefs';
 import { usePinnedRun } from '../../state/run/pinned-run';
 import { controller } from '../../state/run/controller';
 import { besideOf, NONE, useLab, type LabState, type Trial } from '../../state/run/store';
-import { askFor, sameRange, type Range } from './ranges';
+import { sameRange } from './ranges';
+import { askFor, type Range } from '../time-axis';
 import { shotOf } from './shot';
-import { nextTurn, takeTurn, waitMs, type TurnBudget } from './turns';
+import { nextTurn, takeTurn, waitMs, type TurnBudget } from '../turns';
 import { clearCharts, spreadsOf, useChartView, useShots, useSpreads, wantedRange, whereAbouts } from './view';
 
 /** The data of the compared run for one chart. */

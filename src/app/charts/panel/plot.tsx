@@ -17,7 +17,8 @@ import { Above, Below } from './overlay';
 import { pathOf, stairsOf } from './path';
 import { ENOUGH_SAMPLES, type ChartShot, type ShownLine } from './shot';
 import type { PlotGeometry } from './surface';
-import { formatTimeTick, formatValueTick, timeTicks } from './ticks';
+import { formatValueTick } from './ticks';
+import { formatTimeTick, timeTicks } from '../time-axis';
 
 export interface PlotProps {
   shot: ChartShot;

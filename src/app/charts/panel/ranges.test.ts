@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { askFor, liveRange, rangeBetween, stepOf, zoomBy } from './ranges';
+import { liveRange, rangeBetween, zoomBy } from './ranges';
+import { askFor, stepOf } from '../time-axis';
 
 const S = 1_000_000;
 const range = (from: number, to: number) => ({ fromUs: from * S, toUs: to * S });

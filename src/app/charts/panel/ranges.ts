@@ -2,11 +2,7 @@
  * The time range that the charts show, and the distance between their points. Times are microseconds of simulated
  * time.
  */
-
-export interface Range {
-  fromUs: number;
-  toUs: number;
-}
+import { stepOf, type Range } from '../time-axis';
 
 const US_PER_S = 1_000_000;
 /** The time range without a zoom, as soon as the run is this long. */
@@ -21,12 +17,6 @@ const LONGEST_STRIDE_US = 20 * US_PER_S;
 const STRIDE_EVERY_SEC = 1.5;
 /** The shortest time range of a zoom: percentiles have only one point per second. */
 const CLOSEST_US = US_PER_S;
-/** The length of the intervals in which the worker counts. No point of a chart covers less time. */
-export const WINDOW_US = 100_000;
-/** The possible lengths of the interval that one point of a rate or share covers. */
-const STEPS_US = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600].map((sec) => sec * US_PER_S);
-/** The approximate number of points of a line. */
-const POINTS = 60;
 
 /**
  * The last minute of the run; at the start, the range begins at 0. If the playhead is more than half a minute behind
@@ -72,24 +62,6 @@ export function clampTo(range: Range, us: number): number {
 
 export function sameRange(a: Range, b: Range): boolean {
   return a.fromUs === b.fromUs && a.toUs === b.toUs;
-}
-
-/** The length of the interval that one point covers. */
-export function stepOf(range: Range): number {
-  const wanted = (range.toUs - range.fromUs) / POINTS;
-  return STEPS_US.find((us) => us >= wanted) ?? WINDOW_US * Math.ceil(wanted / WINDOW_US);
-}
-
-/**
- * The range to request from the worker. It is somewhat longer than the visible range, so that lines begin outside it.
- */
-export function askFor(range: Range): Range & { stepUs: number } {
-  const stepUs = stepOf(range);
-  return {
-    fromUs: Math.max(0, range.fromUs - Math.max(2 * stepUs, 2 * US_PER_S)),
-    toUs: range.toUs,
-    stepUs,
-  };
 }
 
 /** Points for a whole run are kept only for its last part, up to this number. */

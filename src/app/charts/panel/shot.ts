@@ -1,7 +1,8 @@
 /** The data of a chart at one moment: its lines with their styles, and the matching axis. */
 import type { ChartData, ChartLine } from '../../../protocol/messages';
 import { isLevel, type ChartSeries, type ChartSpec } from '../../../scenario/types';
-import { stepOf, type Range } from './ranges';
+import { stepOf, type Range } from '../time-axis';
+import { isShare, shownUnit } from '../units';
 import { valueScale, type ValueScale } from './ticks';
 
 /** A point of a line: seconds and value. The value is null where there is none. */
@@ -131,16 +132,6 @@ function highestPercentile(spec: ChartSpec): ChartSeries | undefined {
   return spec.series
     .filter(({ of, stat }) => of === undefined && order.includes(stat))
     .sort((a, b) => order.indexOf(b.stat) - order.indexOf(a.stat))[0];
-}
-
-/** The unit in which a chart shows its values: shares as percentages. */
-export function shownUnit(spec: ChartSpec): string {
-  return isShare(spec) ? '%' : spec.unit;
-}
-
-/** Tells whether the values of a chart are shares of 1, which are shown as percentages. */
-export function isShare({ unit, series }: ChartSpec): boolean {
-  return (unit === '' || unit === '%') && series.every(({ stat }) => stat === 'share' || stat === 'ratio');
 }
 
 /** Prepares the data from the worker for drawing. */

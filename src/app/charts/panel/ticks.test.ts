@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatReading, formatTimeTick, formatValueTick, shareOf, timeTicks, valueScale } from './ticks';
+import { formatReading, formatValueTick, shareOf, valueScale } from './ticks';
+import { formatTimeTick, timeTicks } from '../time-axis';
 
 const S = 1_000_000;
 const linear = (min: number, max: number, top = 0) => ({ log: false, top, min, max });

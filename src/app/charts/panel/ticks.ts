@@ -1,23 +1,5 @@
-/** Computes axes: their ends, the numbers on them, and the text of these numbers. */
+/** Computes the value axis: its ends, the numbers on it, and the text of these numbers. */
 import { formatNumber, formatWithUnit, MANY_MS } from '../../../ui/format';
-import type { Range } from './ranges';
-
-const TIME_STEPS_SEC = [0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1800, 3600];
-
-/** Round times of a range in seconds, at most `most`. */
-export function timeTicks(range: Range, most: number): number[] {
-  const [from, to] = [range.fromUs / 1e6, range.toUs / 1e6];
-  const fits = (step: number): boolean => Math.floor(to / step) - Math.ceil(from / step) + 1 <= most;
-  const step = TIME_STEPS_SEC.find(fits) ?? to - from;
-  const ticks: number[] = [];
-  for (let i = Math.ceil(from / step); i * step <= to; i++) ticks.push(Number((i * step).toFixed(3)));
-  return ticks;
-}
-
-/** The text of a time on the axis. */
-export function formatTimeTick(sec: number): string {
-  return `${Number(sec.toFixed(1))} s`;
-}
 
 /** An axis of values. */
 export interface ValueScale {

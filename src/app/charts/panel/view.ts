@@ -5,7 +5,8 @@ import { currentBranch } from '../../../run/history/log';
 import { usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
-import { liveRange, stepOf, type Range } from './ranges';
+import { liveRange } from './ranges';
+import { stepOf, type Range } from '../time-axis';
 import { lineKey, type ChartShot, type SpreadBand } from './shot';
 
 interface ChartView {

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { axisFor, canShow, fittedAxis, pixelOf, type Axis, type AxisNeeds } from './axis';
+import { axisFor, canShow, fittedAxis, type Axis, type AxisNeeds } from './axis';
+import { pixelOf } from '../time-axis';
 
 const SEC = 1_000_000;
 const usual: AxisNeeds = { playheadUs: 0, headUs: 0, width: 960, speed: 1, perSec: 40 };

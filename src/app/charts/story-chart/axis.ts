@@ -1,5 +1,5 @@
 /** The stretch of time that the chart shows, and the width of its columns. */
-import type { Range } from '../panel/ranges';
+import type { Range } from '../time-axis';
 
 const US_PER_S = 1_000_000;
 /** The stretch that a wide chart shows of a run at about the speed of real time. */
@@ -120,9 +120,4 @@ function columnFor(perSec: number | null, beforeUs: number | null): number {
     known !== undefined && held(known) >= KEPT_REQUESTS.least && held(known) <= KEPT_REQUESTS.most;
   if (perSec === null || keeps) return known ?? NARROWEST_US;
   return COLUMNS_US.find((us) => held(us) >= LEAST_REQUESTS) ?? WIDEST_US;
-}
-
-/** The place of a time, in pixels from the beginning of the axis. */
-export function pixelOf({ fromUs, toUs }: Range, width: number, us: number): number {
-  return ((us - fromUs) / (toUs - fromUs)) * width;
 }

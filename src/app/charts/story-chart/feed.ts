@@ -1,6 +1,6 @@
 /** Asks the worker for the chart: ten times a second at most while the run goes on, and once after each change else. */
 import type { Story, StoryAsk } from '../../../protocol/messages';
-import { askFor } from '../panel/ranges';
+import { askFor } from '../time-axis';
 import { whereAbouts } from '../panel/view';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

@@ -2,7 +2,7 @@
 import type { ChartData } from '../../../protocol/messages';
 import type { Opened } from '../../../protocol/opened';
 import { isLevel, type ChartSpec, type Lab } from '../../../scenario/types';
-import { isShare, shownUnit } from '../panel/shot';
+import { isShare, shownUnit } from '../units';
 import type { Column } from './columns';
 
 /** Cards read their numbers over this time, so the lab's figure does too. */

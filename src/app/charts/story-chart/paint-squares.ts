@@ -1,7 +1,7 @@
 /** Draws the columns or the level of the chart, and the ghost of the other run around them. */
 import { numberAt, written } from '../../state/beats/line';
 import type { Palette } from '../../../ui/colours';
-import { pixelOf } from './axis';
+import { pixelOf } from '../time-axis';
 import { squares } from './layout';
 import type { Bar, Picture } from './picture';
 

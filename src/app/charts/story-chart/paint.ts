@@ -1,9 +1,7 @@
 /** Draws the chart on its canvas. */
 import { readPalette, type Palette } from '../../../ui/colours';
-import { layoutBands } from '../panel/bands';
-import { formatTimeTick, timeTicks } from '../panel/ticks';
-import { pixelOf } from './axis';
-import { bandsFor } from './faults';
+import { bandsFor, layoutBands } from '../bands';
+import { formatTimeTick, pixelOf, timeTicks } from '../time-axis';
 import { FAILED, type Lane, type LanePoint } from './lanes';
 import { laneBox, SLIM } from './layout';
 import { DASHES, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';

@@ -1,7 +1,7 @@
 /** Everything that is drawn, with its place. */
 import type { Clip, Story, Told } from '../../../protocol/messages';
 import type { ChartSpec } from '../../../scenario/types';
-import type { Range } from '../panel/ranges';
+import type { Range } from '../time-axis';
 import type { Axis } from './axis';
 import { columnsOf } from './columns';
 import { FAILED, failedLane, figureLane, MOST_LANES, timeLane, whileAnswered, type Lane } from './lanes';

@@ -5,7 +5,7 @@ import { formatSince } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useTimeSlider } from '../slider/time-slider';
-import { pixelOf } from './axis';
+import { pixelOf } from '../time-axis';
 import { paint, readInk, type Ink } from './paint';
 import type { Picture } from './picture';
 import { useStoryChart } from './shot';

@@ -2,7 +2,7 @@
 import type { ChartData, ChartLine, ShivizLog } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/file-names';
 import { csvOf } from '../../charts/panel/csv';
-import { WINDOW_US } from '../../charts/panel/ranges';
+import { WINDOW_US } from '../../charts/time-axis';
 import { readTokens } from '../../../ui/colours';
 import { useOverlay } from '../../diagram/canvas/overlay';
 import { shownTopology } from '../../diagram/canvas/shown-topology';

@@ -2,7 +2,8 @@
 import type { Awaited, Until } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/typed';
 import type { ChartSeries, ChartSpec } from '../../../scenario/types';
-import { looksOf, shownUnit } from '../../charts/panel/shot';
+import { looksOf } from '../../charts/panel/shot';
+import { shownUnit } from '../../charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
 

@@ -3,7 +3,7 @@ import type { Opened, RunSummary } from '../../../protocol/messages';
 import { figureOf, figuresOf, type Figure } from '../../../run/sweep/figures';
 import type { Spread } from '../../../run/sweep/statistics';
 import type { ChartSpec } from '../../../scenario/types';
-import { shownUnit } from '../../charts/panel/shot';
+import { shownUnit } from '../../charts/units';
 import { formatReading } from '../../charts/panel/ticks';
 
 /** The direction in which a figure improves. */

@@ -3,7 +3,7 @@ import { Download } from 'lucide-react';
 import { fileStem } from '../../../scenario/file-names';
 import { Button } from '../../../ui/button';
 import { csvText } from '../../charts/panel/csv';
-import { shownUnit } from '../../charts/panel/shot';
+import { shownUnit } from '../../charts/units';
 import { pointsOf, sweepRows, useSweep, type Sweep } from './sweeps';
 import { saveBlob } from '../../../ui/save-file';
 import { useLab } from '../../state/run/store';

@@ -1,7 +1,7 @@
 /** Computes the position of fault bands in a chart, and which of their labels have enough space. */
-import type { Clip } from '../../../protocol/messages';
-import { isMoment } from '../slider/range';
-import type { Range } from './ranges';
+import type { Clip } from '../../protocol/messages';
+import { isMoment } from './slider/range';
+import type { Range } from './time-axis';
 
 /** A band in pixels of the plot, from its left edge. */
 interface Band {
@@ -68,4 +68,12 @@ export function layoutBands(
 function shortened(words: string, letters: number): string {
   if (words.length <= letters) return words;
   return letters < LEAST_LETTERS ? '' : `${words.slice(0, letters - 1).trimEnd()}…`;
+}
+
+/** The clips that get a band: without those that only ended another one, as its own end shows it. */
+export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
+  const ended = new Set(clips.filter(({ closedEarly }) => closedEarly).map(({ endsAtUs }) => endsAtUs));
+  return clips.filter(
+    (clip) => !isMoment(clip) || clip.input.action === 'set' || !ended.has(clip.input.atUs),
+  );
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Clip } from '../../../protocol/messages';
-import { inputWords } from '../../../scenario/words';
-import { layoutBands } from './bands';
+import type { Clip } from '../../protocol/messages';
+import { inputWords } from '../../scenario/words';
+import { bandsFor, layoutBands } from './bands';
 
 const S = 1_000_000;
 const MINUTE = { fromUs: 0, toUs: 60 * S };
@@ -71,4 +71,12 @@ describe('fault bands', () => {
   it('have no label that would leave the plot', () => {
     expect(layoutBands([clip('a', 55, null)], MINUTE, 300, 60 * S, 2)[0]?.label).toBeNull();
   });
+});
+
+it('a restart gets no band: it is the end of another one', () => {
+  const crash = { ...clip('a', 5, 8), closedEarly: true };
+  const restart = clip('b', 8, 8, 'restart');
+  const knob = clip('c', 8, null, 'set', 's2.workers');
+  expect(bandsFor([crash, restart, knob])).toEqual([crash, knob]);
+  expect(bandsFor([restart])).toEqual([restart]);
 });
