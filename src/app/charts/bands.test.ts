@@ -19,14 +19,13 @@ describe('fault bands', () => {
       id: 'a',
       x: 100,
       width: 100,
-      open: false,
       label: { text: 's2 crash', row: 0 },
     });
   });
 
   it('reach to the head while they are open', () => {
     const [band] = layoutBands([clip('a', 10, null)], MINUTE, 600, 45 * S, 1);
-    expect(band).toMatchObject({ x: 100, width: 350, open: true });
+    expect(band).toMatchObject({ x: 100, width: 350 });
   });
 
   it('are cut off at the edges, and left out beyond them', () => {
@@ -44,8 +43,8 @@ describe('fault bands', () => {
     const knob = clip('a', 10, null, 'set', 'lb.probes');
     const flush = clip('b', 45, 45, 'do', 'cache');
     expect(layoutBands([knob, flush], MINUTE, 300, 60 * S, 1)).toMatchObject([
-      { x: 50, width: 2, open: false, label: { text: 'lb.probes = undefined' } },
-      { x: 225, width: 2, open: false, label: { text: 'cache' } },
+      { x: 50, width: 2, label: { text: 'lb.probes = undefined' } },
+      { x: 225, width: 2, label: { text: 'cache' } },
     ]);
   });
 

@@ -1,7 +1,7 @@
 /** Computes the position of fault bands in a chart, and which of their labels have enough space. */
 import type { Clip } from '../../protocol/messages';
 import { isMoment } from './slider/range';
-import type { Range } from './time-axis';
+import { pixelOf, type Range } from './time-axis';
 
 /** A band in pixels of the plot, from its left edge. */
 interface Band {
@@ -10,8 +10,6 @@ interface Band {
   width: number;
   /** The meaning of the band. */
   words: string;
-  /** The band has no end yet. */
-  open: boolean;
   /** The label; null when there is no space for it. */
   label: { text: string; row: number } | null;
 }
@@ -36,7 +34,6 @@ export function layoutBands(
   headUs: number,
   rows: number,
 ): Band[] {
-  const pixels = (us: number): number => (us * width) / (range.toUs - range.fromUs);
   const taken = Array.from({ length: rows }, () => -Infinity);
   return clips
     .map((clip) => ({
@@ -50,7 +47,7 @@ export function layoutBands(
     .filter(({ fromUs, toUs }) => fromUs <= range.toUs && toUs >= range.fromUs)
     .sort((a, b) => a.fromUs - b.fromUs)
     .map(({ clip, fromUs, toUs }) => {
-      const x = pixels(fromUs - range.fromUs);
+      const x = pixelOf(range, width, fromUs);
       const text = shortened(clip.words, Math.floor((width - x - LABEL_GAP) / LABEL_LETTER));
       const row = text === '' ? -1 : taken.findIndex((until) => until <= x);
       if (row >= 0) taken[row] = x + LABEL_GAP + text.length * LABEL_LETTER;
@@ -58,8 +55,7 @@ export function layoutBands(
         id: clip.input.id,
         words: clip.words,
         x,
-        width: Math.max(LEAST_WIDTH, pixels(toUs - fromUs)),
-        open: !isMoment(clip) && clip.endsAtUs === null,
+        width: Math.max(LEAST_WIDTH, pixelOf(range, width, toUs) - x),
         label: row < 0 ? null : { text, row },
       };
     });

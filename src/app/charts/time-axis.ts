@@ -50,5 +50,10 @@ export function formatTimeTick(sec: number): string {
 
 /** The place of a time, in pixels from the beginning of the axis. */
 export function pixelOf({ fromUs, toUs }: Range, width: number, us: number): number {
-  return ((us - fromUs) / (toUs - fromUs)) * width;
+  return ((us - fromUs) * width) / (toUs - fromUs);
+}
+
+/** The time at a distance in pixels from the beginning of the axis. */
+export function timeAt({ fromUs, toUs }: Range, width: number, x: number): number {
+  return fromUs + (x / width) * (toUs - fromUs);
 }

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { NONE, useLab } from '../../state/run/store';
 import { ChartPanel } from './chart-panel';
 import styles from './charts.module.css';
-import { ChartFeed } from './feed';
+import { feedCharts } from './feed';
 import { Plot } from './lazy-plot';
 
 /** The charts of the lab over one common stretch of time, one below the other. */
@@ -12,7 +12,7 @@ export function AllCharts() {
   useEffect(() => {
     void Plot.preload();
   }, []);
-  useEffect(() => new ChartFeed(specs).start(), [specs]);
+  useEffect(() => feedCharts(specs), [specs]);
   if (specs.length === 0) return <p className={styles.none}>This lab has no charts.</p>;
   return specs.map((spec, index) => <ChartPanel key={spec.id} spec={spec} first={index === 0} />);
 }

@@ -10,44 +10,31 @@ import { ChartLegend } from './chart-legend';
 import { ChartMenu } from './chart-menu';
 import styles from './charts.module.css';
 import { Plot } from './lazy-plot';
-import { Surface, type PlotGeometry } from './surface';
+import { Surface } from './surface';
 import { BESIDE_DASH, hasValues, latestOf, lineKey, type ChartShot } from './shot';
 import { shownUnit } from '../units';
 import { formatReading } from './ticks';
 import { useSize } from '../../../ui/use-size';
 import { resetZoom, useChartView, useShots } from './view';
 
+const VALUE_AXIS_WIDTH = 42;
+
 /** One chart with its title, the values of its lines, and the plot. */
 export const ChartPanel = memo(function ChartPanel({ spec, first }: { spec: ChartSpec; first: boolean }) {
   const box = useRef<HTMLDivElement>(null);
-  const geometry = useRef<PlotGeometry | null>(null);
   const size = useSize(box);
   const shot = useShots((shots) => shots[spec.id]);
   const hidden = usePrefs((prefs) => prefs.hiddenLines);
   const id = useId();
   const shown = shot?.lines.filter(({ label }) => !hidden.includes(lineKey(spec.id, label))) ?? [];
+  const width = shot && size && hasValues(shot.lines) ? size.width - VALUE_AXIS_WIDTH : null;
   return (
     <figure className={styles.chart} aria-labelledby={id}>
       <ChartHead id={id} spec={spec} shot={shot} first={first} plot={box} />
       <ChartLegend spec={spec} shot={shot} hidden={hidden} />
-      <Surface
-        box={box}
-        spec={spec}
-        shot={shot}
-        shown={shown}
-        geometry={geometry}
-        describedBy={`${id}values`}
-      >
-        {shot && size && hasValues(shot.lines) ? (
-          <Plot
-            shot={shot}
-            lines={shown}
-            width={size.width}
-            height={size.height}
-            onGeometry={(next) => {
-              geometry.current = next;
-            }}
-          />
+      <Surface box={box} spec={spec} shot={shot} shown={shown} width={width} describedBy={`${id}values`}>
+        {shot && size && width !== null ? (
+          <Plot shot={shot} lines={shown} size={size} width={width} />
         ) : (
           <p className={styles.nothing}>Nothing yet</p>
         )}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pathOf, stairsOf } from './path';
+import { pathOf } from './path';
 
 const at = (x: number, y: number | null) => ({ x, y });
 
@@ -23,9 +23,4 @@ describe('the path of a line', () => {
     expect(pathOf([])).toBe('');
     expect(pathOf([at(1, null)])).toBe('');
   });
-});
-
-it('a line that stands still between its changes has corners, and no slopes', () => {
-  const places = [at(0, 1), at(2, 1), at(4, 3), at(6, null), at(8, 5)];
-  expect(pathOf(stairsOf(places))).toBe('M0.0 1.0L2.0 1.0L2.0 3.0L4.0 3.0M7.0 5.0h2');
 });

@@ -31,15 +31,6 @@ export function pathOf(places: readonly Place[]): string {
   return path;
 }
 
-/** The corners of a line with steps: each value holds from the previous point up to its own. */
-export function stairsOf(places: readonly Place[]): Place[] {
-  return places.flatMap((place, i) => {
-    const before = places[i - 1];
-    const turns = before && before.y !== null && place.y !== null && before.y !== place.y;
-    return turns ? [{ x: before.x, y: place.y }, place] : [place];
-  });
-}
-
 /** The area between two lines, such as the quantiles of a value over time. */
 export function bandPath(
   points: readonly (readonly [x: number, low: number, high: number])[],

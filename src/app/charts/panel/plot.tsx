@@ -1,50 +1,43 @@
-/** The drawing of a chart. Only this file uses the chart library. It is loaded when the first chart is drawn. */
-import { useEffect } from 'react';
+/** The drawing of a chart by Recharts. It is loaded when the first chart is drawn. */
 import {
+  Area,
   CartesianGrid,
+  ComposedChart,
+  Curve,
   Line,
-  LineChart,
-  usePlotArea,
-  useXAxisInverseScale,
-  useXAxisScale,
   XAxis,
   YAxis,
-  ZIndexLayer,
   type LineDrawShapeProps,
 } from 'recharts';
-import styles from './charts.module.css';
-import { Above, Below } from './overlay';
-import { pathOf, stairsOf } from './path';
-import { ENOUGH_SAMPLES, type ChartShot, type ShownLine } from './shot';
-import type { PlotGeometry } from './surface';
-import { formatValueTick } from './ticks';
+import type { Size } from '../../../ui/use-size';
 import { formatTimeTick, timeTicks } from '../time-axis';
+import styles from './charts.module.css';
+import { Cursor, Marks } from './overlay';
+import { ENOUGH_SAMPLES, type ChartShot, type ShownLine } from './shot';
+import { formatValueTick } from './ticks';
 
 export interface PlotProps {
   shot: ChartShot;
   lines: readonly ShownLine[];
+  size: Size;
+  /** The length of the time axis in pixels. The value axis takes the rest. */
   width: number;
-  height: number;
-  onGeometry: (geometry: PlotGeometry) => void;
 }
 
 const MARGIN = { top: 6, right: 0, bottom: 0, left: 0 };
 const TIME_AXIS_HEIGHT = 18;
-const VALUE_AXIS_WIDTH = 42;
 const TIME_TICK_WIDTH = 40;
 /** If a tick is nearer to an edge of the plot than this, its text is aligned to the tick and stays inside. */
 const EDGE = 12;
-const GRID_Z = -100;
-/** Above the lines. */
-const ABOVE_Z = 1100;
+const STILL = { dot: false, activeDot: false, isAnimationActive: false };
 
-/** Lines over time with axes, and our own layers above and below them. */
-export function Plot({ shot, lines, width, height, onGeometry }: PlotProps) {
+/** Lines over time with axes, and the spread over other seeds behind them. */
+export function Plot({ shot, lines, size, width }: PlotProps) {
   const { range, scale, unit } = shot;
-  const most = Math.max(2, Math.floor((width - VALUE_AXIS_WIDTH) / TIME_TICK_WIDTH));
+  const most = Math.max(2, Math.floor(width / TIME_TICK_WIDTH));
   return (
-    <LineChart width={width} height={height} margin={MARGIN} accessibilityLayer={false}>
-      <CartesianGrid vertical={false} stroke="var(--line)" zIndex={GRID_Z} />
+    <ComposedChart {...size} margin={MARGIN} accessibilityLayer={false}>
+      <CartesianGrid vertical={false} stroke="var(--line)" />
       <XAxis
         dataKey="t"
         type="number"
@@ -53,7 +46,7 @@ export function Plot({ shot, lines, width, height, onGeometry }: PlotProps) {
         ticks={timeTicks(range, most)}
         interval={0}
         height={TIME_AXIS_HEIGHT}
-        tick={(props: TickContent) => <TimeTick {...props} right={width - VALUE_AXIS_WIDTH} />}
+        tick={(props: TickContent) => <TimeTick {...props} right={width} />}
         tickSize={3}
         tickMargin={2}
         tickLine={{ stroke: 'var(--line2)' }}
@@ -67,7 +60,7 @@ export function Plot({ shot, lines, width, height, onGeometry }: PlotProps) {
         allowDataOverflow
         ticks={scale.ticks}
         interval={0}
-        width={VALUE_AXIS_WIDTH}
+        width={size.width - width}
         tick={({ x, y, payload }: TickContent) => (
           <text x={x} y={y} dx={6} dy={3.5} className={styles.tick}>
             {formatValueTick(Number(payload.value), unit)}
@@ -78,49 +71,56 @@ export function Plot({ shot, lines, width, height, onGeometry }: PlotProps) {
         tickLine={false}
         axisLine={false}
       />
-      <Overlay shot={shot} lines={lines} onGeometry={onGeometry} />
+      <Marks shot={shot} />
+      {shot.spreads.map(({ label, token, points }) => (
+        <Area
+          key={label}
+          data={points
+            .filter(([t]) => t * 1e6 >= range.fromUs && t * 1e6 <= range.toUs)
+            .map(([t, ...ends]) => ({ t, v: ends.map((end) => Math.max(scale.low, end)) }))}
+          dataKey="v"
+          fill={`var(${token})`}
+          className={styles.spread}
+          fillOpacity={1}
+          stroke="none"
+          {...STILL}
+        />
+      ))}
       {lines.map((line) => (
         <Line
           key={line.id}
           id={`${line.id} line`}
           data={line.points}
           dataKey="v"
-          type="linear"
+          type={line.steps ? 'stepBefore' : 'linear'}
           stroke={`var(${line.token})`}
           strokeWidth={line.strong ? 2 : 1.5}
           strokeDasharray={line.dash === '' ? undefined : line.dash}
           strokeOpacity={line.samples >= 0 && line.samples < ENOUGH_SAMPLES ? 0.45 : line.beside ? 0.8 : 1}
-          shape={line.steps ? Stairs : Stroke}
-          dot={false}
-          activeDot={false}
-          isAnimationActive={false}
-          legendType="none"
-          tooltipType="none"
+          shape={Stroke}
+          {...STILL}
         />
       ))}
-    </LineChart>
+      <Cursor shot={shot} lines={lines} />
+    </ComposedChart>
   );
 }
 
 /**
- * Draws a line. The stroke of the library measures its length at every render, for an animation that this page does
- * not use.
+ * A line. Without a ref, the library does not measure its length at every render. A point between two gaps becomes a
+ * short dash, because the library would not show it.
  */
-function Stroke({
-  points = [],
-  stroke,
-  strokeWidth,
-  strokeDasharray,
-  strokeOpacity,
-  clipPath,
-}: LineDrawShapeProps) {
-  const looks = { stroke, strokeWidth, strokeDasharray, strokeOpacity, clipPath };
-  return <path d={pathOf(points)} fill="none" strokeLinejoin="round" {...looks} />;
-}
-
-/** A line with steps. */
-function Stairs({ points = [], ...looks }: LineDrawShapeProps) {
-  return <Stroke points={stairsOf(points)} {...looks} />;
+function Stroke({ points = [], ...looks }: LineDrawShapeProps) {
+  const isGap = (index: number): boolean => (points[index]?.y ?? null) === null;
+  const shown = points.flatMap(({ x, y }, i) =>
+    isGap(i - 1) && isGap(i + 1) && x !== null
+      ? [
+          { x: x - 1, y },
+          { x: x + 1, y },
+        ]
+      : { x, y },
+  );
+  return <Curve {...looks} points={shown} pathRef={undefined} strokeLinejoin="round" />;
 }
 
 interface TickContent {
@@ -136,31 +136,5 @@ function TimeTick({ x, y, payload, right }: TickContent & { right: number }) {
     <text x={x} y={y} dy={9} className={styles.tick} textAnchor={anchor}>
       {formatTimeTick(Number(payload.value))}
     </text>
-  );
-}
-
-/** Our own layers, at the position that the library reports for the plot. */
-function Overlay({ shot, lines, onGeometry }: Pick<PlotProps, 'shot' | 'lines' | 'onGeometry'>) {
-  const area = usePlotArea();
-  const timeScale = useXAxisScale();
-  const inverse = useXAxisInverseScale();
-  const { range } = shot;
-  useEffect(() => {
-    if (!area || !inverse) return;
-    onGeometry({
-      timeUs: (x) => {
-        const sec = Number(inverse(Math.min(area.x + area.width, Math.max(area.x, x))));
-        return Math.round(Math.min(range.toUs, Math.max(range.fromUs, sec * 1e6)));
-      },
-    });
-  }, [area, inverse, range, onGeometry]);
-  if (!area || !timeScale) return null;
-  return (
-    <>
-      <Below shot={shot} area={area} />
-      <ZIndexLayer zIndex={ABOVE_Z}>
-        <Above shot={shot} lines={lines} area={area} />
-      </ZIndexLayer>
-    </>
   );
 }

@@ -4,23 +4,19 @@ import { formatSince } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import styles from './charts.module.css';
 import { clampTo, rangeBetween, zoomBy } from './ranges';
-import type { Range } from '../time-axis';
+import { timeAt, type Range } from '../time-axis';
 import { valueAt, type ChartShot, type ShownLine } from './shot';
 import { formatReading } from './ticks';
-import { resetZoom, setCursor, useChartView, wantedRange, whereAbouts } from './view';
-
-/** The position of the plot in its box, and the time for each position. The plot reports it when it is drawn. */
-export interface PlotGeometry {
-  /** The time at a distance from the left edge of the box, in pixels. */
-  timeUs: (x: number) => number;
-}
+import { resetZoom, setCursor, useChartView, wantedRange } from './view';
+import { whereAbouts } from '../feed';
 
 interface SurfaceProps {
   box: RefObject<HTMLDivElement | null>;
   spec: ChartSpec;
   shot: ChartShot | undefined;
   shown: readonly ShownLine[];
-  geometry: RefObject<PlotGeometry | null>;
+  /** The length of the time axis in pixels; null while nothing is drawn. */
+  width: number | null;
   describedBy: string;
   children: ReactNode;
 }
@@ -31,12 +27,13 @@ const ZOOM_STEP = 2;
 const KEY_STEPS = 100;
 
 /** Handles pointer and keys over a plot: a cursor along time, and the selection of a range. */
-export function Surface({ box, spec, shot, shown, geometry, describedBy, children }: SurfaceProps) {
+export function Surface({ box, spec, shot, shown, width, describedBy, children }: SurfaceProps) {
   const cursorUs = useChartView((view) => view.cursorUs);
   const drag = useRef<{ x: number; us: number } | null>(null);
   const timeOf = (event: { clientX: number; currentTarget: Element }): number | null => {
-    const left = event.currentTarget.getBoundingClientRect().left;
-    return geometry.current?.timeUs(event.clientX - left) ?? null;
+    if (!shot || width === null) return null;
+    const x = event.clientX - event.currentTarget.getBoundingClientRect().left;
+    return Math.round(clampTo(shot.range, timeAt(shot.range, width, x)));
   };
   const onPointerDown = (event: PointerEvent): void => {
     const us = timeOf(event);

@@ -3,8 +3,8 @@ import { create } from 'zustand';
 import type { Opened } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { usePrefs } from '../../state/storage/prefs';
-import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
+import { whereAbouts } from '../feed';
 import { liveRange } from './ranges';
 import { stepOf, type Range } from '../time-axis';
 import { lineKey, type ChartShot, type SpreadBand } from './shot';
@@ -46,13 +46,6 @@ export function spreadsOf(chart: string, range: Range): readonly SpreadBand[] {
 export function clearCharts(): void {
   useShots.setState({}, true);
   useChartView.setState({ zoom: null, cursorUs: null, drag: null });
-}
-
-/** The newest known playhead and end of the run. */
-export function whereAbouts(): { playheadUs: number; headUs: number } {
-  const { latest } = controller.frames;
-  const { position, headUs } = useLab.getState();
-  return { playheadUs: latest?.position.us ?? position.us, headUs: latest?.headUs ?? headUs };
 }
 
 /** The time range that all charts should show. */

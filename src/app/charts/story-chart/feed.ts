@@ -1,7 +1,7 @@
-/** Asks the worker for the chart: ten times a second at most while the run goes on, and once after each change else. */
+/** What the story chart requests from the worker. */
 import type { Story, StoryAsk } from '../../../protocol/messages';
 import { askFor } from '../time-axis';
-import { whereAbouts } from '../panel/view';
+import { playheadDependencies, startFeed, whereAbouts, type FedChart } from '../feed';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
@@ -11,64 +11,30 @@ import { askedPerSec } from './columns';
 import { nextShot, useStoryChart } from './shot';
 import type { Subject } from './subject';
 
-const EVERY_MS = 100;
-
-/** Keeps the chart up to date. @returns what ends it */
+/**
+ * Keeps the chart up to date.
+ * @returns a function that ends the requests
+ */
 export function feedStory(subject: Subject): () => void {
   const { lanes, counted, staged } = subject;
   const ghostOf = ghostFeed(subject);
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let askedAtMs = -EVERY_MS;
-  let asked: readonly unknown[] = [];
-  let asking = false;
-  let ended = false;
-
-  const ask = async (): Promise<void> => {
-    timer = undefined;
-    asking = true;
-    askedAtMs = performance.now();
-    asked = situation(subject);
-    const { opened, log, position } = useLab.getState();
+  const request: FedChart['request'] = async () => {
+    const { log, position } = useLab.getState();
     const axis = wantedAxis(subject);
     const { columnUs } = axis;
     const clients = shownClients();
     const question = { ...askFor(axis), columnUs, lanes, clients, counted, sinceUs: staged?.now.atUs };
     const [story, ghost] = await Promise.all([controller.look('story', question), ghostOf(question)]);
-    asking = false;
-    if (ended) return;
-    if (story && opened === useLab.getState().opened)
-      useStoryChart.setState(({ shot }) => ({
-        shot: nextShot({ axis, subject, story, ghost, atUs: position.us }, log, shot),
-      }));
-    plan();
+    if (!story) return null;
+    const fresh = { axis, subject, story, ghost, atUs: position.us };
+    return () => {
+      useStoryChart.setState(({ shot }) => ({ shot: nextShot(fresh, log, shot) }));
+    };
   };
-
-  const plan = (): void => {
-    const { life } = useLab.getState();
-    if (life === 'loading' || life === 'failed' || document.hidden) return;
-    if (timer !== undefined || asking || ended || useStoryChart.getState().width === 0) return;
-    const now = situation(subject);
-    if (now.every((part, i) => part === asked[i])) return;
-    timer = setTimeout(() => void ask(), Math.max(0, askedAtMs + EVERY_MS - performance.now()));
-  };
-
-  const ends = [
-    controller.frames.subscribe(plan),
-    useLab.subscribe((state, before) => {
-      if (state.opened !== before.opened) useStoryChart.setState({ shot: null, cursorUs: null });
-      plan();
-    }),
-    useStoryChart.subscribe(plan),
-    useShownCards.subscribe(plan),
-  ];
-  document.addEventListener('visibilitychange', plan);
-  plan();
-  return () => {
-    ended = true;
-    clearTimeout(timer);
-    document.removeEventListener('visibilitychange', plan);
-    for (const end of ends) end();
-  };
+  const chart = { dependencies: () => dependenciesOf(subject), request };
+  return startFeed([chart], [useStoryChart, useShownCards], () => {
+    useStoryChart.setState({ shot: null, cursorUs: null });
+  });
 }
 
 /** Gives the story of the other run of a beat or a mend. It is whole, so it is asked for only when the axis changes. */
@@ -87,16 +53,13 @@ function ghostFeed({ ghost, staged, unmended }: Subject): (ask: StoryAsk) => Pro
   };
 }
 
-/** Everything on which the answer depends: while it is the same, nothing is asked. */
-function situation(subject: Subject): readonly unknown[] {
-  const { latest } = controller.frames;
-  const { position, opened, log, speed } = useLab.getState();
-  const { branch, us, events } = latest?.position ?? position;
+function dependenciesOf(subject: Subject): readonly unknown[] | null {
+  const { width, focus, brought } = useStoryChart.getState();
+  if (width === 0) return null;
   // The right width of columns is known only when the requests of the first ones are known.
   const { columnUs } = wantedAxis(subject);
   const { cards } = useShownCards.getState();
-  const { width, focus, brought } = useStoryChart.getState();
-  return [opened, log, branch, us, events, speed, width, focus, brought, columnUs, cards];
+  return [...playheadDependencies(), useLab.getState().speed, width, focus, brought, columnUs, cards];
 }
 
 /** The clients in the picture, when it is limited to some: chart and cards count the same. */

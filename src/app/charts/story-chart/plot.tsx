@@ -2,10 +2,10 @@ import { useEffect, useRef, type PointerEvent } from 'react';
 import { written } from '../../state/beats/line';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
 import { formatSince } from '../../../ui/format';
-import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useTimeSlider } from '../slider/time-slider';
-import { pixelOf } from '../time-axis';
+import { pixelOf, timeAt } from '../time-axis';
+import { usePlayhead } from '../use-playhead';
 import { paint, readInk, type Ink } from './paint';
 import type { Picture } from './picture';
 import { useStoryChart } from './shot';
@@ -16,17 +16,16 @@ export function Plot({ picture }: { picture: Picture }) {
   const { axis, width, heights } = picture;
   const headUs = useLab((state) => state.headUs);
   // Beyond the left end lies what came before: who drags on goes on.
-  const timeAt = (event: PointerEvent): number => {
-    const share = (event.clientX - event.currentTarget.getBoundingClientRect().left) / width;
-    return Math.max(0, Math.min(headUs, axis.fromUs + share * (axis.toUs - axis.fromUs)));
-  };
-  const slider = useTimeSlider('Timeline', timeAt, (cursorUs) => {
+  const timeOf = ({ clientX, currentTarget }: PointerEvent): number =>
+    Math.max(0, Math.min(headUs, timeAt(axis, width, clientX - currentTarget.getBoundingClientRect().left)));
+  const playhead = usePlayhead<HTMLDivElement>(axis, width);
+  const slider = useTimeSlider('Timeline', timeOf, (cursorUs) => {
     useStoryChart.setState({ cursorUs });
   });
   return (
     <div {...slider} className={styles.plot} style={{ height: heights.all }}>
       <Drawing picture={picture} />
-      <Playhead picture={picture} />
+      <div ref={playhead} className={styles.playhead} style={{ height: heights.foot }} />
       <Cursor picture={picture} />
     </div>
   );
@@ -61,22 +60,6 @@ function draw(canvas: HTMLCanvasElement | null, picture: Picture, ink: Ink): voi
   if (canvas.width !== wide || canvas.height !== tall) Object.assign(canvas, { width: wide, height: tall });
   to.setTransform(ratio, 0, 0, ratio, 0, 0);
   paint(to, picture, ink);
-}
-
-/** Moves with every frame, past React. */
-function Playhead({ picture: { axis, width, heights } }: { picture: Picture }) {
-  const line = useRef<HTMLDivElement>(null);
-  useEffect(
-    () =>
-      controller.frames.subscribe(({ position: { us } }) => {
-        if (!line.current) return;
-        const { style } = line.current;
-        style.visibility = us >= axis.fromUs && us <= axis.toUs ? 'visible' : 'hidden';
-        style.transform = `translateX(${pixelOf(axis, width, us).toFixed(1)}px)`;
-      }),
-    [axis, width],
-  );
-  return <div ref={line} className={styles.playhead} style={{ height: heights.foot }} />;
 }
 
 const WORDS_WIDTH = 280;
