@@ -10,11 +10,11 @@ import { useLab } from '../../state/run/store';
 import { isInLab } from '../../features/share/title';
 import { Notices } from '../shell/notices';
 import { StoryChart } from '../../charts/story-chart/story-chart';
-import { BarePicture } from '../../views/bare-picture';
 import { WhySection } from '../../features/why/why-section';
 import { Caption, End } from './caption';
 import { NextButton, Progress } from './progress';
 import { listenToRemote } from './remote';
+import { ScaledPicture } from './scaled-picture';
 import { SpeakerNotes } from './speaker-notes';
 import styles from './stage.module.css';
 import { leaveStage, useOnStage } from '../../state/stage';
@@ -49,7 +49,7 @@ export function Stage() {
         <End />
       ) : (
         <>
-          <BarePicture
+          <ScaledPicture
             stop={stop}
             below={<StoryChart isBare />}
             instead={

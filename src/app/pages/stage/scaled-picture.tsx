@@ -1,19 +1,19 @@
 import { useMemo, useRef, type ReactNode } from 'react';
-import type { Stop } from '../../scenario/guide';
-import { OWN_LAB, type Scenario, type Opening } from '../../scenario/types';
-import { ActionMenu } from '../diagram/canvas/action-menu';
-import { Canvas } from '../diagram/canvas/canvas';
-import { ChosenMessage } from '../diagram/canvas/letter';
-import { useSize, type Size } from '../../ui/use-size';
-import { useOpenedCards } from '../diagram/inside/open-cards';
-import { Missing } from '../state/loading/missing';
-import { NONE, useLab } from '../state/run/store';
-import styles from './bare-picture.module.css';
-import { TOPOLOGY } from '../state/view-choice';
+import type { Stop } from '../../../scenario/guide';
+import { OWN_LAB, type Scenario, type Opening } from '../../../scenario/types';
+import { ActionMenu } from '../../diagram/canvas/action-menu';
+import { Canvas } from '../../diagram/canvas/canvas';
+import { ChosenMessage } from '../../diagram/canvas/letter';
+import { useSize, type Size } from '../../../ui/use-size';
+import { useOpenedCards } from '../../diagram/inside/open-cards';
+import { Missing } from '../../state/loading/missing';
+import { NONE, useLab } from '../../state/run/store';
+import styles from './scaled-picture.module.css';
+import { TOPOLOGY } from '../../state/view-choice';
 import { namedBy, onlyCards, rowOf, withCards } from './named';
-import { shareOf, useOpeningCards } from './opening';
-import { useShownViews } from './use-shown-views';
-import { VIEWS } from './views';
+import { shareOf, useOpeningCards } from '../../views/opening';
+import { useShownViews } from '../../views/use-shown-views';
+import { VIEWS } from '../../views/views';
 
 /** So few cards stand in one row, and leave room below them. */
 const FEW = 3;
@@ -34,7 +34,7 @@ function roomOfOwn({ nodes }: Scenario): Size {
   return { width: 150 * lanes.length, height: 90 * Math.max(...lanes) };
 }
 
-interface BarePictureProps {
+interface ScaledPictureProps {
   /** It stands below a picture of few cards. */
   below?: ReactNode;
   /** It takes the place of the picture, as large as one of few cards. */
@@ -60,7 +60,7 @@ function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
 }
 
 /** The open views without any control around them, scaled to their room. */
-export function BarePicture({ below, instead, stop }: BarePictureProps) {
+export function ScaledPicture({ below, instead, stop }: ScaledPictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { open, opening, row } = usePictureOf(stop, Boolean(instead));

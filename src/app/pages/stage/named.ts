@@ -1,7 +1,7 @@
 /** The picture for a stop of a guide where it stands alone: it has the cards that the stop names. Pure. */
-import type { OpenedNode } from '../../protocol/messages';
-import type { Stop } from '../../scenario/guide';
-import type { Opening } from '../../scenario/types';
+import type { OpenedNode } from '../../../protocol/messages';
+import type { Stop } from '../../../scenario/guide';
+import type { Opening } from '../../../scenario/types';
 
 type Nodes = readonly Pick<OpenedNode, 'id' | 'group' | 'isSource'>[];
 
