@@ -38,18 +38,16 @@ interface PanelProps {
   id: string;
   /** A CSS length, which stays when the window changes. Panels without one share the remaining space. */
   defaultSize?: string;
-  /** The part of the remaining space that a panel without a size gets: all get the same when left out. */
-  share?: number;
   minSize?: string;
   maxSize?: string;
   children: ReactNode;
 }
 
-export function Panel({ id, defaultSize, share: own = 1, minSize, maxSize, children }: PanelProps) {
+export function Panel({ id, defaultSize, minSize, maxSize, children }: PanelProps) {
   const { orientation, defaultLayout } = useContext(GroupContext);
   const share = defaultLayout?.[id];
   const basis = share === undefined ? defaultSize : `${share}%`;
-  const flex = defaultSize === undefined ? `${share ?? own} 1 0px` : `0 1 ${String(basis)}`;
+  const flex = defaultSize === undefined ? `${share ?? 1} 1 0px` : `0 1 ${String(basis)}`;
   const limits =
     orientation === 'vertical'
       ? { minHeight: minSize, maxHeight: maxSize }

@@ -30,9 +30,3 @@ export function useOpeningCards(opening: Opening | null): readonly string[] | nu
   }, [shown]);
   return shown;
 }
-
-/** The part of the width that a view has in the first picture. */
-export function shareOf(id: string, opening: Opening | null): number | undefined {
-  if (!opening?.view) return undefined;
-  return id === opening.view.id ? opening.view.share : 1 - opening.view.share;
-}

@@ -69,8 +69,6 @@ interface CanvasProps {
   cards?: readonly string[] | null;
   /** The cards can be opened. `opening` is the first picture of the lab, when that is shown. */
   opens?: { opening: Opening | null };
-  /** Is told how high the picture is. */
-  onHeight?: (height: number) => void;
   /** Is told the picture, with the room that it was placed in. */
   onPlaced?: (picture: Picture, room: Size) => void;
 }
@@ -89,7 +87,7 @@ export function Canvas({ side = 'own', ...props }: CanvasProps) {
 }
 
 function Topology(props: Omit<CanvasProps, 'side'>) {
-  const { caption, corner = null, cards = null, opens, onHeight, onPlaced } = props;
+  const { caption, corner = null, cards = null, opens, onPlaced } = props;
   const own = useSide() === 'own';
   const labId = useLab((state) => state.labId);
   const room = useRef<HTMLDivElement>(null);
@@ -98,9 +96,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
   const { picture: placed, dragged, drag, drop } = usePicture(labId, size, corner, wish);
   const picture = useOverlay(({ instead }) => (instead?.of === placed ? instead.picture : placed));
   const boxes = useMemo(() => boxesOf(picture), [picture]);
-  useEffect(() => {
-    onHeight?.(picture.height);
-  }, [onHeight, picture.height]);
   useEffect(() => {
     if (size) onPlaced?.(picture, size);
   }, [onPlaced, picture, size]);

@@ -4,7 +4,7 @@ import { typedAmount } from '../../../scenario/typed';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
-import type { Shown } from '../../views/fitted-picture';
+import type { Shown } from '../../views/picture';
 import { useOpenedCards, useShownPicture } from '../../diagram/inside/open-cards';
 import { useLab } from '../../state/run/store';
 import { COMPARING, TOPOLOGY } from '../../state/view-choice';

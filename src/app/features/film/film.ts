@@ -1,7 +1,7 @@
 /** Makes a film in an unseen frame with a run of its own. The run on screen stays where it is. */
 import { fileStem } from '../../../scenario/file-names';
 import { beatTold, invitationOf } from '../../state/beats/store';
-import type { Shown } from '../../views/fitted-picture';
+import type { Shown } from '../../views/picture';
 import { fileName } from '../export/names';
 import { saveBlob } from '../../../ui/save-file';
 import { themeInForce } from '../../state/storage/prefs';

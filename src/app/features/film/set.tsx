@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useSize } from '../../../ui/use-size';
-import { FittedPicture } from '../../views/fitted-picture';
+import { Picture } from '../../views/picture';
 import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
@@ -30,7 +30,7 @@ export function FilmSet() {
         className={styles.picture}
         style={{ width: ROOM.width, minHeight: ROOM.height, scale: Math.min(1, ROOM.height / height) }}
       >
-        {shot && <FittedPicture width={ROOM.width} {...shot.shown} />}
+        {shot && <Picture width={ROOM.width} {...shot.shown} />}
       </div>
       <div className={styles.line}>
         <p>

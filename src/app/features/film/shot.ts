@@ -1,7 +1,7 @@
 /** What the page and the frame that draws its film tell each other. Types only. */
 import type { RunSpec, Told } from '../../../protocol/messages';
 import type { Lab } from '../../../scenario/types';
-import type { Shown } from '../../views/fitted-picture';
+import type { Shown } from '../../views/picture';
 import type { Theme } from '../../state/storage/prefs';
 import type { Selection } from '../../state/run/store';
 

@@ -11,7 +11,7 @@ import { useShare } from '../../state/share';
 import { useOpeningCards } from '../../views/opening';
 import { useShownViews } from '../../views/use-shown-views';
 import styles from './embed.module.css';
-import { FittedPicture } from '../../views/fitted-picture';
+import { Picture } from '../../views/picture';
 import { GOOD_HEIGHT, need } from '../../state/embed-height';
 
 /** The picture of an embedded lab. It tells how high the frame must be, so that nothing scrolls. */
@@ -59,7 +59,7 @@ export function Room({ isLocked }: { isLocked: boolean }) {
         {missing && <Missing {...missing} />}
         {size && size.width > 0 && isShown && (
           <Guard what="The picture">
-            <FittedPicture width={size.width} open={open} opening={opening} cards={cards} />
+            <Picture width={size.width} open={open} opening={opening} cards={cards} />
           </Guard>
         )}
       </div>
@@ -85,6 +85,6 @@ function tellNeed(room: HTMLElement, picture: HTMLElement): void {
   picture.style.flexGrow = '0';
   const least = picture.offsetHeight;
   picture.style.flexGrow = '';
-  const fills = picture.querySelector('[data-fills]') !== null;
+  const fills = picture.querySelector('[data-fit="fills"]') !== null;
   need(window.innerWidth, Math.max(least, fills ? GOOD_HEIGHT : 0) + below + 1);
 }

@@ -6,7 +6,6 @@ import type { Told } from '../../../protocol/messages';
 import type { Opening } from '../../../scenario/types';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { Canvas } from '../../diagram/canvas/canvas';
 import { BreakButton } from '../../features/narration/break-button';
 import { followLine, useHeldLine } from '../../features/narration/held-line';
 import { Missing } from '../../state/loading/missing';
@@ -16,7 +15,8 @@ import { useLab } from '../../state/run/store';
 import { LiveRegion } from '../shell/live-region';
 import { WIDE } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
-import { VIEWS } from '../../views/views';
+import { TOPOLOGY } from '../../state/view-choice';
+import { Picture } from '../../views/picture';
 import styles from './gallery.module.css';
 import { play } from './play';
 import { Still } from './still';
@@ -30,7 +30,6 @@ export function Playing({ labId }: { labId: string }) {
   const missing = useLab((state) => state.missing);
   const failure = useLab((state) => state.failure);
   const told = useHeldLine(({ held }) => held?.told);
-  const [height, setHeight] = useState(0);
   const [hasRun, setHasRun] = useState(false);
   if (lab && !hasRun) setHasRun(true);
   const entry = labEntries.find(({ id }) => id === labId);
@@ -58,10 +57,10 @@ export function Playing({ labId }: { labId: string }) {
         )}
         <LiveRegion />
       </section>
-      <div className={styles.picture} style={{ ['--picture' as string]: `${Math.ceil(height)}px` }}>
+      <div className={styles.picture}>
         {/* Only to look at: the wheel and the finger scroll the page, and a click opens the lab. */}
         <Link href={`/${labId}`} className={styles.canvas} tabIndex={-1} aria-hidden="true">
-          <div inert>{lab && <Picture opening={lab.opening} onHeight={setHeight} />}</div>
+          <div inert>{lab && <LargerPart opening={lab.opening} />}</div>
         </Link>
         <Caption title={entry?.title} isOpen={lab !== null} />
       </div>
@@ -70,16 +69,14 @@ export function Playing({ labId }: { labId: string }) {
 }
 
 /** The larger part of the lab's first picture. A view needs a wide window; in its place the canvas has all cards. */
-function Picture({
-  opening: { view, cards, beside } = {},
-  onHeight,
-}: {
-  opening?: Opening;
-  onHeight: (height: number) => void;
-}) {
+function LargerPart({ opening: { view, cards, beside } = {} }: { opening?: Opening }) {
   const isWide = useMedia(WIDE);
-  const View = view && (view.share >= 0.5 || beside) ? VIEWS[view.id] : undefined;
-  return View && isWide ? <View /> : <Canvas cards={View ? null : cards} onHeight={onHeight} />;
+  const id = view && (view.share >= 0.5 || beside) ? view.id : null;
+  const shown = {
+    open: [id !== null && isWide ? id : TOPOLOGY],
+    cards: id === null ? (cards ?? null) : null,
+  };
+  return <Picture {...shown} opening={null} canvas={{ opens: undefined }} />;
 }
 
 function Caption({ title, isOpen }: { title?: string; isOpen: boolean }) {

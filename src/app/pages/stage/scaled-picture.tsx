@@ -11,9 +11,9 @@ import { NONE, useLab } from '../../state/run/store';
 import styles from './scaled-picture.module.css';
 import { TOPOLOGY } from '../../state/view-choice';
 import { namedBy, onlyCards, rowOf, withCards } from './named';
-import { shareOf, useOpeningCards } from '../../views/opening';
+import { useOpeningCards } from '../../views/opening';
+import { Picture } from '../../views/picture';
 import { useShownViews } from '../../views/use-shown-views';
-import { VIEWS } from '../../views/views';
 
 /** So few cards stand in one row, and leave room below them. */
 const FEW = 3;
@@ -92,16 +92,7 @@ export function ScaledPicture({ below, instead, stop }: ScaledPictureProps) {
           )}
           {instead ?? (
             <>
-              <div className={styles.views}>
-                {open.map((id) => {
-                  const View = VIEWS[id];
-                  return (
-                    <div key={id} style={{ flexGrow: shareOf(id, opening) ?? 1 }}>
-                      {View ? <View /> : <Canvas cards={cards} opens={{ opening }} />}
-                    </div>
-                  );
-                })}
-              </div>
+              <Picture open={open} opening={opening} cards={cards} />
               {count <= FEW && open.every((id) => id === TOPOLOGY) && below}
             </>
           )}
