@@ -1,5 +1,5 @@
 import type { Leg, Mark, Shape } from '../instruments/marks';
-import { USUAL_SIZE } from '../instruments/type';
+import { USUAL_SIZE } from '../../../ui/text-width';
 import styles from './inside.module.css';
 
 const n = (value: number): string => String(Math.round(value * 10) / 10);

@@ -6,7 +6,8 @@ import type { Size } from '../../../ui/use-size';
 import { drawerOf, instrumentsOf } from './drawers';
 import { box, group, text, type Ink, type Mark, type Type } from './marks';
 import { withStrip } from './strip';
-import { fitted, paragraph, saidMarks, saidWidth, saidWords, widthOf } from './type';
+import { widthOf } from '../../../ui/text-width';
+import { fitted, paragraph, saidMarks, saidWidth, saidWords } from './type';
 
 export interface CardAsk extends Size {
   face: ShownFace;

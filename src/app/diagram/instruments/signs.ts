@@ -2,7 +2,7 @@
 import type { Piece } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
 import { around, box, line, ORIGIN, outline, text, type Ink, type Leg, type Mark, type Paint } from './marks';
-import { widthOf } from './type';
+import { widthOf } from '../../../ui/text-width';
 
 export function tick({ x, y }: Point, stroke: Ink = 'acc'): Mark {
   const legs: Leg[] = [

@@ -2,35 +2,8 @@
 import type { Said, Stress } from '../../../protocol/messages';
 import type { Box, Point } from '../canvas/geometry';
 import { afterNumber, formatNumber } from '../../../ui/format';
+import { USUAL_SIZE, widthOf } from '../../../ui/text-width';
 import { text, type Ink, type Text, type Type } from './marks';
-
-/** A space at which no line breaks. */
-export const NO_BREAK = '\u00a0';
-
-/** Letters of Inter at weight 650 with tabular figures, by their width in hundredths of the size, rounded up. */
-const LETTERS: readonly (readonly [number, string])[] = [
-  [27, `${NO_BREAK} ,.:;ijl`],
-  [36, "I!·’'`t"],
-  [42, '/\\|()[]fr{}'],
-  [57, '_^–"“”?Lsz'],
-  [60, 'FJacekvxy'],
-  [63, 'Ebdghnopqu'],
-  [66, '#$*+-0123456789<=>PRSZ~×−'],
-  [78, '&BT€KACDGHUVXYNOQ'],
-  [93, 'wMm'],
-];
-const WIDTHS = new Map(
-  LETTERS.flatMap(([width, letters]) => letters.split('').map((one) => [one, width] as const)),
-);
-const WIDEST = 105;
-const NOT_BOLD = 0.97;
-export const USUAL_SIZE = 13;
-
-export function widthOf(words: string, { size = USUAL_SIZE, isBold = false }: Type = {}): number {
-  let width = 0;
-  for (const letter of words) width += WIDTHS.get(letter) ?? WIDEST;
-  return (width * size * (isBold ? 1 : NOT_BOLD)) / 100;
-}
 
 export function boxOf(mark: Text): Box {
   const [width, height] = [widthOf(mark.text, mark), mark.size ?? USUAL_SIZE];

@@ -14,7 +14,7 @@ import {
   type Type,
 } from '../instruments/marks';
 import { cross } from '../instruments/signs';
-import { widthOf } from '../instruments/type';
+import { widthOf } from '../../../ui/text-width';
 import { middleOf } from '../layout/curves';
 import type { Picture } from '../layout/types';
 import { Board, directWay, PILL, type Way } from './board';

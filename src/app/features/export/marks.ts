@@ -1,7 +1,7 @@
 /** Draws the marks of instruments into a picture file or a film. */
 import type { Point } from '../../diagram/canvas/geometry';
 import { ORIGIN, type Dots, type Ink, type Mark, type Shape } from '../../diagram/instruments/marks';
-import { USUAL_SIZE } from '../../diagram/instruments/type';
+import { USUAL_SIZE } from '../../../ui/text-width';
 import type { Pen } from '../../../ui/pen';
 
 /** The value of a token of the theme. */

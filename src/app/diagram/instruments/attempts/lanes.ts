@@ -6,7 +6,8 @@ import type { Named } from '../drawers';
 import { around, box, group, outline, text, type Leg, type Mark, type Paint } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
 import { cross, tick } from '../signs';
-import { fitted, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted } from '../type';
 
 export type Lanes = Extract<Named<'attempts'>, { form: 'lanes' }>;
 type Row = Lanes['rows'][number];

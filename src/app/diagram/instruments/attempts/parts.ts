@@ -4,7 +4,8 @@ import { formatNumber, formatSpan } from '../../../../ui/format';
 import type { Named } from '../drawers';
 import { box, group, line, text, type Ink, type Mark, type Type } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
-import { broken, fitted, paragraph, saidMarks, saidWords, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { broken, fitted, paragraph, saidMarks, saidWords } from '../type';
 
 export type Parts = Extract<Named<'attempts'>, { form: 'parts' }>;
 type Row = Parts['rows'][number];

@@ -4,7 +4,8 @@ import { formatPercent } from '../../../../ui/format';
 import type { Named } from '../drawers';
 import { around, box, group, line, text, type Ink, type Leg, type Mark } from '../marks';
 import { noteMarks } from '../note';
-import { STRESS, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { STRESS } from '../type';
 
 export type Shares = Extract<Named<'attempts'>, { form: 'shares' }>;
 type Row = Shares['rows'][number];

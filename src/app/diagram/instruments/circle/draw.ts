@@ -3,7 +3,8 @@ import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';
 import { disc, line, ORIGIN, outline, text, type Ink, type Mark, type Paint, type Type } from '../marks';
-import { fitted, paragraph, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph } from '../type';
 
 type Circle = Named<'circle'>;
 type Tone = Circle['members'][number]['tone'];

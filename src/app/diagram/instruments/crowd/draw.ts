@@ -3,7 +3,8 @@
 import type { Box } from '../../canvas/geometry';
 import type { Drawer, Named, Place } from '../drawers';
 import { around, box, line, type Ink, type Mark } from '../marks';
-import { fitted, paragraph, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph } from '../type';
 import { placesOf, unitOf } from './places';
 
 type Crowd = Named<'crowd'>;

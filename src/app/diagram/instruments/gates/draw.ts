@@ -15,7 +15,8 @@ import {
   type Type,
 } from '../marks';
 import { tick } from '../signs';
-import { fitted, paragraph, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph } from '../type';
 
 type Gates = Named<'gates'>;
 type Lane = Gates['lanes'][number];

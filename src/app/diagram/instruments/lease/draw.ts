@@ -2,7 +2,8 @@
 import { formatSince } from '../../../../ui/format';
 import type { Drawer, Named, Place } from '../drawers';
 import { around, box, group, line, text, type Ink, type Mark, type Type } from '../marks';
-import { fitted, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted } from '../type';
 
 type Lease = Named<'lease'>;
 type Span = Lease['spans'][number];

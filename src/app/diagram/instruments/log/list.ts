@@ -2,7 +2,8 @@
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { disc, group, text, type Mark, type Type } from '../marks';
-import { broken, fitted, paragraph, saidMarks, saidWidth, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { broken, fitted, paragraph, saidMarks, saidWidth } from '../type';
 import { cellOf, offPlace, RING, type Entry, type List } from './cell';
 
 const GAP = 7;

@@ -4,7 +4,8 @@ import { formatNumber } from '../../../../ui/format';
 import type { Place, Named } from '../drawers';
 import { group, line, text, type Ink, type Leg, type Mark, type Type } from '../marks';
 import { cross } from '../signs';
-import { fitted, paragraph, STRESS, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph, STRESS } from '../type';
 import { cellOf, offPlace, RING, type Entry, type Rows } from './cell';
 import { columnsFor, isFold, MOST_COLUMNS, type Column } from './columns';
 

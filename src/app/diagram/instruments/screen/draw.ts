@@ -3,7 +3,8 @@ import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';
 import { around, box, group, line, text, type Mark, type Type } from '../marks';
-import { fitted, paragraph, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph } from '../type';
 import { drawItem, inkOf, type Item } from './items';
 
 type Screen = Named<'screen'>;

@@ -2,7 +2,8 @@
 import type { Named } from '../drawers';
 import { box, disc, line, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../marks';
 import { tick } from '../signs';
-import { fitted, paragraph, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph } from '../type';
 
 export type Item = Named<'screen'>['items'][number];
 export interface Drawn {

@@ -3,7 +3,8 @@ import { formatNumber, formatSince } from '../../../../ui/format';
 import type { Drawer, Named, Place } from '../drawers';
 import type { Mark } from '../marks';
 import { noteMarks } from '../note';
-import { fitted, NO_BREAK, paragraph, saidMarks, saidWidth } from '../type';
+import { NO_BREAK } from '../../../../ui/text-width';
+import { fitted, paragraph, saidMarks, saidWidth } from '../type';
 import { gridOf, NEARLY } from './grid';
 import { heapMarks, queueMarks, queueWords } from './queue';
 

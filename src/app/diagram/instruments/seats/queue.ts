@@ -5,7 +5,8 @@ import { formatNumber } from '../../../../ui/format';
 import type { Named } from '../drawers';
 import { around, box, disc, group, line, ORIGIN, text, type Leg, type Mark } from '../marks';
 import { inkOf, pieceMarks, pieceWidth } from '../signs';
-import { saidMarks, saidWidth, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { saidMarks, saidWidth } from '../type';
 
 type Queue = Named<'seats'>['queue'];
 

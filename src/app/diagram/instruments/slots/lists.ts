@@ -4,7 +4,8 @@ import { formatNumber } from '../../../../ui/format';
 import type { Named } from '../drawers';
 import { group, type Mark, type Type } from '../marks';
 import { pieceMarks, pieceWidth } from '../signs';
-import { fitted, STRESS, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, STRESS } from '../type';
 
 type List = NonNullable<Named<'slots'>['lists']>[number];
 

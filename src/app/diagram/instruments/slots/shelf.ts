@@ -3,7 +3,8 @@ import type { Size } from '../../../../ui/use-size';
 import type { Named } from '../drawers';
 import { group, line, text, type Mark, type Type } from '../marks';
 import { pieceMarks, pieceWidth } from '../signs';
-import { fitted, STRESS, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, STRESS } from '../type';
 import { slotMarks, type Slot } from './slot';
 
 type Shelf = NonNullable<Named<'slots'>['shelf']>;

@@ -5,7 +5,8 @@ import type { Named } from '../drawers';
 import { around, box, disc, group, line, ORIGIN, text } from '../marks';
 import type { Ink, Leg, Mark, Paint, Type } from '../marks';
 import { inkOf } from '../signs';
-import { broken, widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
+import { broken } from '../type';
 
 export type Slot = Named<'slots'>['slots'][number];
 

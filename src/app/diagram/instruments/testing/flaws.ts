@@ -2,7 +2,8 @@
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { ORIGIN, type Mark } from '../marks';
-import { boxOf, USUAL_SIZE } from '../type';
+import { USUAL_SIZE } from '../../../../ui/text-width';
+import { boxOf } from '../type';
 
 /** Rounding, and the room above and below small letters. */
 const TOUCH = 1.5;

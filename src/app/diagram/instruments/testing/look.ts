@@ -22,7 +22,7 @@ import type { Room } from '../../layout/types';
 import { drawInside } from '../card';
 import { loadDrawers } from '../drawers';
 import { box, text } from '../marks';
-import { widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
 import { drawWires } from '../wires';
 import { flawsOfMarks } from './flaws';
 

@@ -1,7 +1,7 @@
 /** Values: simple variables as fields, and below them each collection as a row of chips. All cards share one plan. */
 import type { Drawer, Named, Place } from '../drawers';
 import { box, text, type Mark, type Paint, type Type } from '../marks';
-import { widthOf } from '../type';
+import { widthOf } from '../../../../ui/text-width';
 
 type Values = Named<'values'>;
 type Field = Values['fields'][number];
