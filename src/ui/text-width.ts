@@ -19,15 +19,19 @@ const WIDTHS = new Map(
   LETTERS.flatMap(([width, letters]) => letters.split('').map((one) => [one, width] as const)),
 );
 const WIDEST = 105;
+/** Every letter of the monospaced font has this share of the size. */
+const MONO = 0.6;
 const NOT_BOLD = 0.97;
 export const USUAL_SIZE = 13;
 
 interface Font {
   size?: number;
   isBold?: boolean;
+  isMono?: boolean;
 }
 
-export function widthOf(words: string, { size = USUAL_SIZE, isBold = false }: Font = {}): number {
+export function widthOf(words: string, { size = USUAL_SIZE, isBold, isMono }: Font = {}): number {
+  if (isMono) return words.length * size * MONO;
   let width = 0;
   for (const letter of words) width += WIDTHS.get(letter) ?? WIDEST;
   return (width * size * (isBold ? 1 : NOT_BOLD)) / 100;

@@ -1,6 +1,7 @@
 /** What a card says in the room that it has. Words that do not fit are left out whole, and its tip tells them. Pure. */
 import type { ShownFace, Tone } from '../../../protocol/messages';
 import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
+import { widthOf } from '../../../ui/text-width';
 import { nameWidth } from '../layout/sizes';
 import type { Card } from '../layout/types';
 import { downWord } from '../../state/down-words';
@@ -10,11 +11,11 @@ export type CardRoom = Pick<Card, 'id' | 'level' | 'width'>;
 /** Widths in the style sheet of cards. */
 const PX = { edges: 28, tileEdges: 6, glyph: 24, gap: 8, tally: 108, places: 62 };
 /** Widths of other type beside that of names. */
-const TYPE = { small: 0.72, number: 1.6, large: 1.85 };
+const TYPE = { number: 1.6, large: 1.85 };
 /** A few slow requests are no trouble: overdue ones count from this number on, and from this share of the answered. */
 const MANY = { count: 3, share: 0.05 };
 
-const smallWidth = (text: string): number => nameWidth(text) * TYPE.small;
+const smallWidth = (text: string): number => widthOf(text, { size: 12 });
 /** Short numbers count as three digits, so that words do not come and go with them. */
 const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidth('000'));
 

@@ -1,4 +1,5 @@
 /** Widths and heights of cards at each level of detail. */
+import { widthOf } from '../../../ui/text-width';
 import type { Level, PictureNode } from './types';
 
 /** The looks of cards outside folded teams. `slim` is a narrow plain card. */
@@ -42,20 +43,9 @@ const SOURCE_WIDTHS: typeof WIDTHS = {
   tile: [8, 104, 124, 124],
 };
 
-/** Letters of a name in 15 px, 650, by how wide they are: never less than a browser measures. */
-const LETTERS: readonly (readonly [string, number])[] = [
-  ['ijl.,:· ', 4.6],
-  ['frt/', 7],
-  ['mwMW%', 13.6],
-];
-
-const OTHER_LETTER = 9.7;
-
+/** The width of the name on a card, in whole pixels. */
 export function nameWidth(name: string): number {
-  let width = 0;
-  for (const letter of name)
-    width += LETTERS.find(([letters]) => letters.includes(letter))?.[1] ?? OTHER_LETTER;
-  return Math.ceil(width);
+  return Math.ceil(widthOf(name, { size: 15, isBold: true }));
 }
 
 /** @param sourceHeight taken by a source; 0 when it is as high as all others */

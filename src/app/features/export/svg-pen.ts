@@ -1,8 +1,6 @@
 /** A pen that writes an SVG and draws no pixels. So the same drawing code makes the screen and the file. */
 import type { Pen } from '../../../ui/pen';
-
-/** The estimated width of a letter as a share of the font size, for when texts cannot be measured. */
-const LETTER = 0.54;
+import { widthOf } from '../../../ui/text-width';
 
 /** A number in the file, with at most two decimal places. */
 function n(value: number): string {
@@ -123,7 +121,8 @@ export class SvgPen implements Pen {
   }
 
   measureText(text: string): { width: number } {
-    const width = this.measure?.(this.font, text) ?? text.length * fontOf(this.font).size * LETTER;
+    const width =
+      this.measure?.(this.font, text) ?? widthOf(text, { size: fontOf(this.font).size, isBold: true });
     return { width };
   }
 

@@ -2,6 +2,7 @@
  * The places of cards, ports and links. Lanes are columns, and rows on a phone. So places are found *along* the way of
  * a request and *across* it, and turned into x and y at the end.
  */
+import { widthOf } from '../../../ui/text-width';
 import { cardOf, cardsOf, type DrawnCard } from '../../../builder/cards';
 import { noteOf } from '../../../builder/edits';
 import { specOf, type Kinds } from '../../../builder/kinds';
@@ -99,7 +100,7 @@ function sized(
     Object.keys(card.front.operations ?? {}).join(', '),
     noteOf(card),
   ].filter((text) => text !== '');
-  const labels = own.map(({ title }) => nameWidth(title) * 0.76);
+  const labels = own.map(({ title }) => widthOf(title, { size: 12, isBold: true }));
   const needed = isTurned
     ? (Math.max(0, ...labels) + 4) * own.length
     : Math.max(0, (labels[0] ?? 0) + (takes && !isSlim ? 56 : 0), ...labels) + 40;

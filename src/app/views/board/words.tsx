@@ -1,6 +1,7 @@
 /** The words around the marks of a board. */
 import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { widthOf } from '../../../ui/text-width';
 import type { BoardRow } from '../../../nodes/serving/shown';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { downWord } from '../../state/down-words';
@@ -20,7 +21,7 @@ import {
   type Table,
 } from './layout';
 
-const LETTER_PX = 7.5;
+const SMALL = { size: 12 };
 
 export function Words({ table, layout }: { table: Table; layout: Layout }) {
   const { frame, rows } = table;
@@ -30,7 +31,7 @@ export function Words({ table, layout }: { table: Table; layout: Layout }) {
   const counts = frame.counts ? countsOf(table, frame.counts.letters) : [];
   const counted = counts.flatMap((count, i) => (count > 0 ? [i] : []));
   counted.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
-  const nameWidth = LETTER_PX * Math.max(...columns.map((id) => id.length)) + (isDense ? 10 : 0);
+  const nameWidth = Math.max(...columns.map((id) => widthOf(id, SMALL))) + (isDense ? 10 : 0);
   const heads = spaced(columns.length, cellW, nameWidth, [
     ...noted.map((id) => columns.indexOf(id)),
     ...counted,
@@ -65,7 +66,7 @@ export function Words({ table, layout }: { table: Table; layout: Layout }) {
       {frame.counts && (
         <p className={styles.counts} style={{ top: foot }}>
           {frame.counts.title}
-          {spaced(0, cellW, 2 * LETTER_PX + 2, counted).map((i) => (
+          {spaced(0, cellW, widthOf('00', SMALL) + 2, counted).map((i) => (
             <b key={i} style={{ left: left + (i + 0.5) * cellW }} title={columns[i]}>
               {counts[i]}
             </b>

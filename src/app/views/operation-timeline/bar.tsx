@@ -1,10 +1,10 @@
+import { widthOf } from '../../../ui/text-width';
 import type { ShownOperation } from '../../../protocol/messages';
 import type { Window } from '../role-timeline/window';
 import { shareOf } from './placing';
 import styles from './operation-timeline.module.css';
 import { shortOf } from './words';
 
-const LETTER_PX = 7;
 /** The bar of an operation with an unknown outcome has no end. It fades out over this distance. */
 const FADES_PX = 26;
 
@@ -56,7 +56,7 @@ export function Bar({
         onChoose(one, true);
       }}
     >
-      {left >= 0 && text.length * LETTER_PX + 8 <= wide && <span>{text}</span>}
+      {left >= 0 && widthOf(text, { size: 12, isMono: true }) + 8 <= wide && <span>{text}</span>}
       {effectUs !== null && <i style={{ left: Math.min(wide - 2, Math.max(0, pixels(effectUs) - left)) }} />}
     </button>
   );

@@ -1,4 +1,5 @@
 import type { CSSProperties } from 'react';
+import { widthOf } from '../../../ui/text-width';
 import { placeOfMenu } from '../../diagram/canvas/hit';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { select, useLab } from '../../state/run/store';
@@ -8,7 +9,6 @@ import styles from './role-timeline.module.css';
 import { laneName, type Lane, type Span } from './spans';
 import type { Window } from './window';
 
-const LETTER_PX = 6.6;
 /** One machine over time. */
 export function LaneRow({
   lane,
@@ -79,5 +79,8 @@ function spanStyle(
 function labelOf(span: Span, width: number, family: Family | null): string {
   const epoch = epochOf(span, family);
   const short = span.paused ? 'paused' : epoch === null ? '' : `${family?.epoch.charAt(0) ?? 't'}${epoch}`;
-  return [saySpan(span, family), short].find((text) => text.length * LETTER_PX + 8 <= width) ?? '';
+  return (
+    [saySpan(span, family), short].find((text) => widthOf(text, { size: 12, isBold: true }) + 8 <= width) ??
+    ''
+  );
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { widthOf } from '../../../ui/text-width';
 import type { Measure } from './labels';
 
 /** The font weight of highlighted labels, which are the widest. */
@@ -13,7 +14,7 @@ function createMeasure(): Measure {
     let width = known.get(key);
     if (width === undefined) {
       if (context) context.font = `${WEIGHT} ${sizePx}px ${fontFamily}`;
-      width = context?.measureText(text).width ?? text.length * sizePx * 0.6;
+      width = context?.measureText(text).width ?? widthOf(text, { size: sizePx, isBold: true });
       known.set(key, width);
     }
     return width;

@@ -1,4 +1,5 @@
 /** The columns that the logs of a group share, and their width. Pure. */
+import { widthOf } from '../../../../ui/text-width';
 
 /** The positions from `from` to `to`. More than one are a fold. */
 export interface Column {
@@ -62,12 +63,6 @@ export const SHORT_TEXT = 4;
 
 /** The width of cells that hold all these texts, in pixels. It grows in steps, so that it seldom changes. */
 export function cellWidthFor(texts: readonly string[]): number {
-  const widest = Math.max(0, ...texts.map(smallWidthOf)) + 3;
+  const widest = Math.max(0, ...texts.map((text) => widthOf(text, { size: 12, isBold: true }))) + 1;
   return LEAST_CELL + CELL_STEP * Math.max(0, Math.ceil((widest - LEAST_CELL) / CELL_STEP));
-}
-
-/** An upper estimate for bold letters of 12 px. */
-function smallWidthOf(text: string): number {
-  const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
-  return 7.4 * text.length - 3 * count(/[ .:,ilrtf-]/g) + 3.5 * count(/[mw←⇐]/g);
 }

@@ -22,7 +22,6 @@ import type { Room } from '../../layout/types';
 import { drawInside } from '../card';
 import { loadDrawers } from '../drawers';
 import { box, text } from '../marks';
-import { widthOf } from '../../../../ui/text-width';
 import { drawWires } from '../wires';
 import { flawsOfMarks } from './flaws';
 
@@ -77,9 +76,7 @@ export async function lookAt(lab: Lab, session: Session) {
       ...onWires,
     ];
     const svg = (): string => {
-      const pen = new SvgPen((font, text) =>
-        widthOf(text, { size: parseFloat(font.split(' ')[1]), isBold: true }),
-      );
+      const pen = new SvgPen();
       const frame = { x: -10, y: 0, width: picture.width + 20, height: picture.height };
       const position = { branch: '', us: playheadUs, events: 0 };
       const traffic = { position, links: packLinks(sim), ...packMessages(sim, playheadUs, 0) };

@@ -1,14 +1,15 @@
 import { useRef } from 'react';
 import type { Bar, Replay } from '../../../../protocol/messages';
 import { classes } from '../../../../ui/classes';
+import { widthOf } from '../../../../ui/text-width';
 import { useSize } from '../../../../ui/use-size';
 import { formatMoment, formatSince } from '../../../../ui/format';
 import { goTo, usePlayer } from '../../../state/why/player';
 import styles from '../../../diagram/replay/replay.module.css';
 
-/** About the width of a letter, and of a mark without its label. */
-const LETTER_PX = 7.2;
+/** About the width of a mark without its label. */
 const MARK_PX = 40;
+const BOLD = { isBold: true };
 
 /** Moves marks apart that would cover each other, and keeps all of them on the axis. */
 function spread(wanted: readonly number[], widths: readonly number[], room: number): number[] {
@@ -30,7 +31,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
   const xOf = (us: number): number => width * Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
   const places = spread(
     captions.map((caption) => xOf(caption.atUs) - 12),
-    captions.map(({ label }) => MARK_PX + label.length * LETTER_PX),
+    captions.map(({ label }) => MARK_PX + widthOf(label, BOLD)),
     width + 12,
   );
   const bar = (one: Bar, i: number) => {
@@ -39,12 +40,12 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
     const style = { left, width: Math.max(3, right - left - 2), ['--done' as string]: `${done}px` };
     return (
       <span key={i} className={styles.bar} style={style}>
-        {right - left > one.says.length * LETTER_PX + 20 && one.says}
+        {right - left > widthOf(one.says, BOLD) + 20 && one.says}
       </span>
     );
   };
-  const isBefore = act !== null && xOf(act.toUs) - xOf(act.fromUs) < (act.says.length + 12) * LETTER_PX + 20;
   const deed = act && `${act.says} at ${formatSince(act.fromUs)}`;
+  const isBefore = act && deed && xOf(act.toUs) - xOf(act.fromUs) < widthOf(deed, BOLD) + 20;
   return (
     <div ref={axis} className={styles.rows}>
       <div className={styles.marks}>
