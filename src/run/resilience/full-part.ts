@@ -27,11 +27,15 @@ const deepestOf = (parts: readonly Part[]): Part | undefined =>
 export const isPressed = ({ strains }: Tried): boolean =>
   strains.some(({ queued, refused }) => queued >= 0.5 || refused > TOO_MUCH / 2);
 
+/** In a short run, the time until the workers are all held is more than `ALWAYS` leaves. */
+const neverDrains = ({ queued, queuedAtEnd }: Strain): boolean =>
+  queued > ALWAYS || (queued > 0 && queuedAtEnd > 0.5);
+
 /** A part that few requests need, such as the primary for writes, can be full while nearly all are answered. */
 export const fullNodes = ({ tried, calm }: Compared): Strain[] =>
-  tried.strains.filter(({ queued, refused }, index) => {
+  tried.strains.filter((one, index) => {
     const usual = calm.strains[index];
-    return refused - usual.refused > TOO_MUCH || (queued > ALWAYS && usual.queued <= ALWAYS);
+    return one.refused - usual.refused > TOO_MUCH || (neverDrains(one) && !neverDrains(usual));
   });
 
 export function fullPartOf(compared: Compared, parts: readonly Part[]): Full | null {

@@ -88,6 +88,8 @@ export interface Strain {
   /** The share of the time in which requests waited in its queue, and of the requests that it turned away. */
   queued: number;
   refused: number;
+  /** The share of the time since its queue was last empty. */
+  queuedAtEnd: number;
   /** The mean time of a request there. */
   stayUs: number;
   /** The mean share of its workers, cores or disks that were in use; 0 for a kind without them. */

@@ -11,6 +11,7 @@ export const QUEUE = 'queueLength';
 const FIRST_READS = 30;
 /** With so many messages, chance changes the share that is left over by about 3 %. */
 const ENOUGH = 2_000;
+const NEARLY_FULL = 0.8;
 /** Workers fall behind when they leave this share of the messages, and messages wait nearly all the time. */
 const BEHIND = { share: 0.02, waits: 0.8 };
 /** The messages that wait or had no room to wait, and those that a worker has failed at. */
@@ -23,6 +24,7 @@ class NodeGauge {
   readonly node: SimNode;
   open = 0;
   queued = 0;
+  private lastEmpty = 0;
   private workers = 0;
   private cores = 0;
   private disk = 0;
@@ -51,6 +53,7 @@ class NodeGauge {
     const writes = valueOf(sim, gauges[3]);
     if (writes > 0) this.disk++;
     if (valueOf(sim, gauges[0]) > 0 || writes > 1) this.queued++;
+    else this.lastEmpty = reads;
     this.workers += valueOf(sim, gauges[1]);
     this.cores += valueOf(sim, gauges[2]);
     if (reads === FIRST_READS) this.atFirst = this.strain(reads).busy;
@@ -64,6 +67,7 @@ class NodeGauge {
       node: this.node.id,
       queued: this.queued / reads,
       refused: (this.count('rejected') + this.count('dropped')) / arrived,
+      queuedAtEnd: 1 - this.lastEmpty / reads,
       // Little's law.
       stayUs: (this.open * STEP_US) / arrived,
       busy: Math.max(used(this.workers, 'workers'), used(this.cores, 'cores'), this.disk / reads),
@@ -149,10 +153,11 @@ export class Gauges {
     for (const one of this.feeds) one.read();
   }
 
-  /** Requests or messages wait often, and too few were done to tell whether that lasts. */
+  /** A part is nearly full or messages wait often, and too few were done to tell whether that lasts. */
   isUnsure(): boolean {
     const isRare = (one: NodeGauge): boolean =>
-      one.queued > this.reads / 2 && one.count('arrived') < ENOUGH / 4;
+      (one.queued > this.reads / 2 || one.strain(this.reads).busy > NEARLY_FULL) &&
+      one.count('arrived') < ENOUGH / 4;
     return (
       this.nodes.some(isRare) ||
       this.feeds.some((one) => one.waits + one.retries > this.reads / 2 && one.done() < ENOUGH)

@@ -11,7 +11,7 @@ import { scalingInputs } from './scaling';
 import { Gauges, QUEUE, STEP_US } from './strain';
 import { membersOf } from './survey';
 
-/** A backlog is watched for at most so long, and with so many times the events of another run. */
+/** A run that cannot yet tell whether a part is full goes on for at most so long, and with so many times the events of another run. */
 const WATCH = { us: 600 * US_PER_S, events: 3 };
 
 export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
@@ -35,16 +35,16 @@ export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
   const gauges = fault && 'part' in fault ? null : new Gauges(sim);
   const tailUs = Math.ceil(limitUs / STEP_US) * STEP_US;
   let us = fromUs;
-  const goesOn = (): boolean => {
-    if (us < trial.toUs + tailUs) return true;
-    if (!isLoad || us >= fromUs + WATCH.us || !gauges?.isUnsure()) return false;
-    ledger.mostEvents = WATCH.events * mostEvents;
-    return true;
-  };
-  while (goesOn() && (yield* ledger.runTo(us + STEP_US))) {
-    us += STEP_US;
-    gauges?.read();
+  const isUnsure = (): boolean => isLoad && us < fromUs + WATCH.us && gauges?.isUnsure() === true;
+  function* runWhile(goesOn: () => boolean): Sliced<void> {
+    while (goesOn() && (yield* ledger.runTo(us + STEP_US))) {
+      us += STEP_US;
+      gauges?.read();
+    }
   }
+  yield* runWhile(() => us < trial.toUs + tailUs);
+  ledger.mostEvents = WATCH.events * mostEvents;
+  yield* runWhile(isUnsure);
   const toUs = Math.max(fromUs, us - tailUs);
   return {
     ...tally(ledger, toUs, limitUs),
