@@ -21,6 +21,7 @@ export class Ledger {
   /** Sees each entry of the trace, by its place in the ring. */
   onEntry: ((recorder: Recorder, at: number) => void) | null = null;
   mostEvents: number;
+  private hasStopped = false;
   private readonly sim: Simulation;
   private readonly recorder = createRecorder(16 * SLICE_EVENTS);
   private readonly first: number;
@@ -73,7 +74,7 @@ export class Ledger {
   *runTo(us: number): Sliced<boolean> {
     const { sim } = this;
     try {
-      while (sim.world.events < this.firstEvent + this.mostEvents) {
+      while (!this.hasStopped && sim.world.events < this.firstEvent + this.mostEvents) {
         const handled = sim.advance(us, SLICE_EVENTS);
         this.read();
         if (handled < SLICE_EVENTS) return true;
@@ -81,6 +82,7 @@ export class Ledger {
       }
     } catch (error) {
       if (!(error instanceof RunStopped)) throw error;
+      this.hasStopped = true;
     }
     return false;
   }

@@ -87,12 +87,18 @@ export function perSecOf({ asked, fromUs, toUs }: Tried): number {
   return (asked * US_PER_S) / (toUs - fromUs);
 }
 
-/** The load of a run, without the part that was too much: what piled up, or the first requests that were refused. */
-function limitOf({ tried, calm, added, heldPerSec = 0 }: Loaded): number {
-  const refused = Math.max(
-    0,
-    ...tried.strains.map((one, index) => one.refused - calm.strains[index].refused),
+/** The share that a part refuses because of the load. One of several equal members may refuse more by chance. */
+function refusedBy({ nodes, hasPrimary }: Part, { tried, calm }: Compared): number {
+  const shares = tried.strains.flatMap(({ node, refused, stayUs }, index) =>
+    nodes.includes(node) && (refused > 0 || stayUs > 0) ? refused - calm.strains[index].refused : [],
   );
+  return hasPrimary ? Math.max(0, ...shares) : shares.reduce((sum, one) => sum + one / shares.length, 0);
+}
+
+/** The load of a run, without the part that was too much: what piled up, or the first requests that were refused. */
+function limitIn(loaded: Loaded, parts: readonly Part[]): number {
+  const { tried, added, heldPerSec = 0 } = loaded;
+  const refused = Math.max(0, ...parts.map((part) => refusedBy(part, loaded)));
   const limit =
     perSecOf(tried) *
     (1 - (tried.backlog?.share ?? Math.min(refused, Math.max(added, TOO_MUCH), 2 * TOO_MUCH)));
@@ -100,6 +106,7 @@ function limitOf({ tried, calm, added, heldPerSec = 0 }: Loaded): number {
 }
 
 function loadOf(edges: readonly Edge[], parts: readonly Part[]): Load | null {
+  const limitOf = (one: Loaded): number => limitIn(one, parts);
   const tips = edges.some(({ tipped }) => tipped !== null);
   const runs = edges
     .flatMap(

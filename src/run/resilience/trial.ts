@@ -11,7 +11,7 @@ import { scalingInputs } from './scaling';
 import { Gauges, QUEUE, STEP_US } from './strain';
 import { membersOf } from './survey';
 
-/** A run that cannot yet tell whether a part is full goes on for at most so long, and with so many times the events of another run. */
+/** A run goes on until it can tell whether a part is full: at most so long, and with so many times the events. */
 const WATCH = { us: 600 * US_PER_S, events: 3 };
 
 export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
