@@ -58,7 +58,7 @@ test('on a node, by its menu', async ({ page }) => {
 test('on a link, by its menu', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const cable = link(page, 'clients', 'lb');
-  await cable.focus();
+  const element = await cable.elementHandle();
   const rows: [title: string, words: string][] = [
     ['Add 200 ms', 'clients ↔ lb latency +200 ms'],
     ['Lose 20 %', 'clients ↔ lb loss 20 %'],
@@ -76,6 +76,8 @@ test('on a link, by its menu', async ({ page }) => {
     await press(page, 'n');
     await expect(cable).toHaveAttribute('aria-label', 'Link between clients and lb');
   }
+  // A link that is drawn anew would lose the focus.
+  expect(await element.evaluate((one) => one.isConnected)).toBe(true);
 });
 
 test('on a message in flight, by a click on it', async ({ page }) => {

@@ -272,7 +272,9 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
       const selected = selection?.kind === 'node' && members.includes(selection.id);
       const position = dragged?.id === id ? { x: dragged.x, y: dragged.y } : { x, y };
       const data = { glyph, title, level, members, hasInside };
-      const card = { id, type: 'card', position, width, height, selected, data } as const;
+      // Without `measured`, React Flow removes all links until it has measured the cards again: they lose the focus.
+      const size = { width, height, measured: { width, height } };
+      const card = { id, type: 'card', position, ...size, selected, data } as const;
       return members.length > 1
         ? [{ ...card, draggable: false, ariaLabel: `Group ${id} of ${members.length}` }]
         : [{ ...card, ariaLabel: `${title} ${id}` }];
