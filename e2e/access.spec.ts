@@ -75,6 +75,15 @@ test('a phone keeps the effect in sight: over a high picture, the action bar and
   await page.close();
 });
 
+test('the further tools are accessible in both themes', async ({ page }) => {
+  await openAt(page, 'raft', 2);
+  const more = await openTool(page, 'More');
+  for (const theme of ['Dark theme', 'Light theme']) {
+    await button(more, theme).click();
+    expect(await barriers(page), theme).toEqual([]);
+  }
+});
+
 test('three keys lead to an action bar, Esc leads back, and digits select by name', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);

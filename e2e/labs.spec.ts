@@ -1,6 +1,7 @@
 /** Every lab there is: alive, the same as in Node, accessible, and an experiment that reaches its verdict. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Page } from '@playwright/test';
 import {
   barriers,
   command,
@@ -19,6 +20,10 @@ import {
 /** The trace hash of a lab after half a minute to which nobody does anything, as the unit tests hold Node to it. */
 function goldenHash(id: string): string {
   return readFileSync(join(LABS, id, 'golden', 'hash.txt'), 'utf8').slice(0, 16);
+}
+
+async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
+  await page.evaluate((name) => (document.documentElement.dataset.theme = name), theme);
 }
 
 // From one lab to the next as users go there, without loading the page anew.
@@ -43,12 +48,10 @@ for (const id of testedLabs) {
     expect(await spoiltWords(page)).toEqual([]);
 
     await openTool(page, 'Knobs');
+    await setTheme(page, 'dark');
     expect(await barriers(page)).toEqual([]);
-    const more = await openTool(page, 'More');
-    await more.getByRole('button', { name: 'Dark theme' }).click();
-    expect(await barriers(page)).toEqual([]);
-    await more.getByRole('button', { name: 'Light theme' }).click();
     // Of a second theme only the colours are new.
+    await setTheme(page, 'light');
     expect(await barriers(page, undefined, ['color-contrast'])).toEqual([]);
     // The bare address has the opening knobs, and a link those that were released.
     await page.goto(
