@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { availableParallelism, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
 import { buildProblem, newestMs, root } from './build.mjs';
@@ -10,6 +10,10 @@ import { checkWritable, Failure } from './failure.mjs';
 
 /** The port of `playwright.config.ts`. */
 const PORT = 4173;
+
+/** `.ci/run --shard 2/3` runs a third of the tests. The first shard also has lint, types and format. */
+const shard = process.env.FAULTLINE_SHARD ? [`--shard=${process.env.FAULTLINE_SHARD}`] : [];
+export const isFirstShard = shard.every((word) => word.startsWith('--shard=1/'));
 
 checkWritable();
 const reports = temporaryFolder();
@@ -85,8 +89,8 @@ function count(ok, read) {
 
 /** @param {string[]} files */
 export function lint(files) {
-  const threads = files.includes('.') ? ['--concurrency', String(availableParallelism())] : [];
-  return check('Lint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored', ...threads]);
+  // One thread: each would load the types of the whole project again.
+  return check('Lint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored']);
 }
 
 /** @param {string[]} files */
@@ -126,7 +130,14 @@ export async function unitTests(files, env = {}) {
   writeFileSync(list, JSON.stringify(files));
   // A test over all labs is empty when the changes reach no lab.
   const empty = 'FAULTLINE_LABS' in env ? ['--passWithNoTests'] : [];
-  const words = ['run', ...empty, '--reporter=dot', '--reporter=json', `--outputFile.json=${report}`];
+  const words = [
+    'run',
+    ...empty,
+    ...shard,
+    '--reporter=dot',
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+  ];
   count(
     await run('Unit tests', 'vitest/vitest.mjs', words, { env: { ...env, FAULTLINE_FILES: list } }),
     () => {
@@ -168,9 +179,14 @@ export async function browserTests(words, env = {}) {
   const report = join(reports, 'browser.json');
   const port = await freePort(Number(env.PORT ?? process.env.PORT) || PORT);
   count(
-    await run('Browser tests', '@playwright/test/cli.js', ['test', '--reporter=dot,json', ...words], {
-      env: { ...env, PORT: String(port), PLAYWRIGHT_JSON_OUTPUT_NAME: report, FAULTLINE_BUILT: '1' },
-    }),
+    await run(
+      'Browser tests',
+      '@playwright/test/cli.js',
+      ['test', '--reporter=dot,json', ...shard, ...words],
+      {
+        env: { ...env, PORT: String(port), PLAYWRIGHT_JSON_OUTPUT_NAME: report, FAULTLINE_BUILT: '1' },
+      },
+    ),
     () => {
       const { stats } = JSON.parse(readFileSync(report, 'utf8'));
       return { passed: stats.expected + stats.flaky, failed: stats.unexpected };

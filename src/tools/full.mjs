@@ -2,15 +2,21 @@
 import { prepare } from './prepare.mjs';
 
 prepare();
-const { browserTests, build, close, deadCode, format, lint, types, unitTests } = await import('./checks.mjs');
+const { browserTests, build, close, deadCode, format, isFirstShard, lint, types, unitTests } =
+  await import('./checks.mjs');
 const { ensureEngines } = await import('./engines.mjs');
 const { isQuick, MAIN_JOURNEY, unitFiles } = await import('./suites.mjs');
 
-await types();
-await lint(['.']);
-// Each of these uses one core: two at a time.
-await Promise.all([format(['.']), deadCode().then(build)]);
-await unitTests(unitFiles().filter((file) => !isQuick(file)));
+const others = async () => {
+  await format(['.']);
+  await deadCode();
+};
+if (isFirstShard) {
+  await types();
+  // Each of these uses one core: two at a time.
+  await Promise.all([lint(['.']), others()]);
+}
+await Promise.all([build(), unitTests(unitFiles().filter((file) => !isQuick(file)))]);
 await ensureEngines();
 await browserTests(['--grep-invert', MAIN_JOURNEY]);
 close();
