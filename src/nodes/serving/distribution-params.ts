@@ -42,3 +42,15 @@ export function cvParam(title: string, shapeName: string) {
 export function timeUs(meanMs: number, name: DistributionName, cv: number): Distribution {
   return { name, mean: meanMs * US_PER_MS, cv };
 }
+
+/** The mean rate of arrivals. */
+export const rateParam = real({
+  title: 'Arrival rate',
+  help: 'Number of requests per second.',
+  unit: '/s',
+  min: 0,
+  max: 1_000_000,
+  default: 40,
+  high: 'a run cannot show more than a million requests per second.',
+  logScale: true,
+});

@@ -1,6 +1,6 @@
 /** A request that has passed the checks: the cache, the call to its service, and retries. */
 import { isGood, type CallEnd } from '../../../kernel/index';
-import { entriesOf, lookup, remove, store } from '../../../patterns/cache/index';
+import { entriesOf, lookup, remove, store } from '../../../patterns/cache/cache';
 import {
   isIdempotent,
   isPassing,
@@ -15,7 +15,7 @@ import {
   type Cause,
   type HttpResponse,
 } from '../../../patterns/edge/index';
-import { answerFromCopy } from '../../../patterns/http-api/index';
+import { answerFromCopy } from '../../../patterns/http-api/conditions';
 import { earn, judgeRetry, type RetrySettings } from '../../../patterns/retrying/index';
 import { httpRequestIn, httpResponseIn } from '../../serving/http';
 import { retrySettings } from '../../serving/policies/retry/params';

@@ -6,7 +6,7 @@
  */
 import { defineNode, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Ended, Picture, Timer } from '../../../kernel/index';
-import { createCache } from '../../../patterns/cache/index';
+import { createCache } from '../../../patterns/cache/cache';
 import { ORDERS } from '../../../patterns/edge/index';
 import { createLimiters, useSettings, type LimiterSettings } from '../../../patterns/rate-limiting/index';
 import { createBudget, fitBudget } from '../../../patterns/retrying/index';

@@ -1,6 +1,6 @@
 /** The way of a request through the stages, and what the answers of helpers mean for it. */
 import { isAnswered, type Ended, type Message } from '../../../kernel/index';
-import { lookup, store } from '../../../patterns/cache/index';
+import { lookup, store } from '../../../patterns/cache/cache';
 import { ORDERS, routeOf } from '../../../patterns/edge/index';
 import { clientFields } from '../../serving/client-fields';
 import { httpRequestIn, type HttpQuestion } from '../../serving/http';

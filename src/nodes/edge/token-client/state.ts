@@ -1,8 +1,8 @@
 import { choice, int, real, ref, type Context, type Shared } from '../../../kernel/index';
 import type { HttpRequest } from '../../../patterns/edge/index';
+import { rateParam } from '../../serving/distribution-params';
 import type { ExchangeLog } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';
-import { sourceParams } from '../../serving/traffic-source/params';
 import type { Arrivals } from '../../serving/traits/arrivals';
 
 const shop = { param: 'site', is: ['shop'] };
@@ -19,7 +19,7 @@ export const clientParams = {
     default: 'shop',
     restarts: true,
   }),
-  ratePerSec: { ...sourceParams.ratePerSec, default: 10, when: undefined },
+  ratePerSec: { ...rateParam, default: 10 },
   users: int({
     title: 'Users',
     help: 'Number of users. Each has an address and a token.',

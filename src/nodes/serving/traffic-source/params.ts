@@ -1,7 +1,7 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { sizeParam } from '../sizes';
 import { callingParams, cancelsParam, WITHIN_DEADLINE } from '../calling';
-import { shapeParam } from '../distribution-params';
+import { rateParam, shapeParam } from '../distribution-params';
 
 const open = { param: 'mode', is: ['open'] };
 const closed = { param: 'mode', is: ['closed'] };
@@ -52,17 +52,7 @@ export const sourceParams = {
     default: 'open',
     restarts: true,
   }),
-  ratePerSec: real({
-    title: 'Arrival rate',
-    help: 'Number of requests per second.',
-    unit: '/s',
-    min: 0,
-    max: 1_000_000,
-    default: 40,
-    high: 'a run cannot show more than a million requests per second.',
-    logScale: true,
-    when: open,
-  }),
+  ratePerSec: { ...rateParam, when: open },
   startSec: real({
     title: 'Start of traffic',
     help: 'No request is sent before this time of the run. Until then a cache can be warmed up.',
