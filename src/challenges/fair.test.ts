@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { draw } from '../builder/testing/draw';
 import { finish } from '../run/grading/walk';
 import { builtIn } from '../scenario/parts';
-import { parseInput } from '../scenario/words';
+import { parseInput } from '../scenario/read-input';
 import { CHALLENGES } from './list/index';
 import { closingWords } from './means';
 import { trierOf } from './seed';

@@ -7,7 +7,7 @@ import { lab } from '../labs/load-balancing/lab';
 import { gather } from '../run/grading/class-results';
 import { builtIn } from '../scenario/parts';
 import type { Scenario, ScenarioNode } from '../scenario/types';
-import { parseInput } from '../scenario/words';
+import { parseInput } from '../scenario/read-input';
 import { admit, challengeProblem } from './admit';
 import { challengeTables } from './class';
 import { checkChallenge, readChallenge, writeChallenge } from './file';

@@ -8,7 +8,7 @@ import type { Catalogue } from '../scenario/catalogue';
 import { lacksOf } from '../scenario/lacks';
 import { MOMENT_LIMITS } from '../scenario/moment';
 import type { Subject } from './subject';
-import { parseInput } from '../scenario/words';
+import { parseInput } from '../scenario/read-input';
 
 /** The parts of a plan that have no effect. @param typed the knobs in the command, and its inputs */
 export function notesOn(

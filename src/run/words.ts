@@ -7,7 +7,7 @@ import type { LifeEntry } from '../kernel/lifecycle';
 import type { LossReason, LostMessage, Message, Named } from '../kernel/message';
 import type { Model } from '../kernel/model';
 import type { Note, TraceEntry } from '../kernel/trace';
-import { withArticle } from '../scenario/wording';
+import { moveWords, spell, withArticle } from '../scenario/wording';
 import { inputWords } from '../scenario/words';
 
 /** The name of a message as in inputs: `lb->s1#17`. */
@@ -161,14 +161,4 @@ function describeMode(
   }
   const why = [change.event, change.guard].filter((name) => name !== '').map((name) => spell(name));
   return { text: `${who}: ${moveWords(change)} (${why.join(', ')})`, tone: 'warn', node };
-}
-
-/** A change of mode in words for users: `open → half-open`. */
-export function moveWords({ from, to }: { from: string; to: string }): string {
-  return `${spell(from, '-')} → ${spell(to, '-')}`;
-}
-
-/** The words in a name of the code: `callArrives` is `call arrives`. */
-export function spell(name: string, between = ' '): string {
-  return name.replace(/[A-Z]/g, (letter) => `${between}${letter.toLowerCase()}`);
 }

@@ -4,7 +4,7 @@
  */
 import type { ParamValue } from '../kernel/params';
 import type { Checked } from '../patterns/reading/checked';
-import { parseValue } from './words';
+import { parseValue } from './read-input';
 
 /** A knob and the values that it takes one after the other. */
 export interface Axis {

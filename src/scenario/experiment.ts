@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/input';
 import type { KnobValues } from './build';
 import type { Experiment, Lab, Scenario } from './types';
-import { parseInput } from './words';
+import { parseInput } from './read-input';
 
 export interface ExperimentSetup {
   scenario: Scenario;

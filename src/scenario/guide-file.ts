@@ -16,7 +16,7 @@ import { stopUs, type Guide, type Stop } from './guide';
 import { migrate } from './migrate';
 import { knobs, MOMENT_LIMITS, revisionText, type Moment } from './moment';
 import { checkScenario } from './schema';
-import { parseInput } from './words';
+import { parseInput } from './read-input';
 
 export const GUIDE_VERSION = 1;
 

@@ -4,7 +4,7 @@ import { US_PER_S } from '../kernel/time';
 import { experimentSetup, type ExperimentSetup } from './experiment';
 import type { Measure } from './measure';
 import type { Experiment, Lab } from './types';
-import { parseInput } from './words';
+import { parseInput } from './read-input';
 
 interface Bounds {
   atLeast?: number;

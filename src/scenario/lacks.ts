@@ -3,10 +3,9 @@ import { parseParamTarget, type Input } from '../kernel/input';
 import type { Model, ModelNode } from '../kernel/model';
 import { conditionsOf, isRelevant, namesIn } from '../kernel/params';
 import { companionLacks } from './companions';
-import { idleDrain, idleSettings } from './idle-settings';
+import { idleDrain, idleSettings, idleTables } from './idle-settings';
 import { NEEDS, ROUTERS, TAKE_NO_REQUESTS } from './needs';
 import { isCall, names, wiresOf, type Wire } from './wiring';
-import { idleTables } from './table-checks';
 
 /**
  * One sentence for each lack. Members of a group that all have it get one sentence together.

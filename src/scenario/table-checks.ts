@@ -1,6 +1,5 @@
 /** Checks the names in zones, settings of calls and operations. */
-import type { ModelNode } from '../kernel/model';
-import { callsOf, entryOf, type ServiceTables } from '../nodes/serving/operations';
+import { callsOf } from '../nodes/serving/operations';
 import type { Path } from '../patterns/reading/json';
 import type { Catalogue } from './catalogue';
 import type { ScenarioNode } from './types';
@@ -43,47 +42,5 @@ export function tableMistakes(
         says: `${id}.${path[0]} names ${to}, which is no node or group: name one of this system.`,
         path,
       })),
-  ];
-}
-
-/** Settings and operations that are valid and have no effect. `{me}` stands for the node. */
-export function idleTables(
-  node: ModelNode,
-  called: readonly string[],
-  nodes: readonly ModelNode[],
-): string[] {
-  const tablesOf = (one: ModelNode): ServiceTables => one.tables ?? {};
-  const askedBy = (one: ModelNode) => [
-    one.params.operation,
-    ...callsOf(tablesOf(one)).map(({ call }) => call.operation),
-  ];
-  const routedBy = (one: ModelNode) =>
-    Object.values(tablesOf(one).routing ?? {}).flatMap(({ only = [] }) => only);
-  const isOwnName = (name: unknown): name is string =>
-    typeof name === 'string' && !['', 'read', 'write'].includes(name);
-  const { callSettings = {}, operations = {} } = tablesOf(node);
-  return [
-    ...Object.keys(callSettings)
-      .filter((to) => !called.includes(to))
-      .map(
-        (to) =>
-          `{me}.callSettings names ${to}, which {me} does not call by this name. Name it in a reference too.`,
-      ),
-    ...askedBy(node)
-      .filter(isOwnName)
-      .filter(
-        (name) =>
-          !nodes.some((one) => entryOf(tablesOf(one).operations, name) ?? routedBy(one).includes(name)),
-      )
-      .map(
-        (name) =>
-          `{me} asks for the operation ${name}, which no service has. Add it to the operations of one.`,
-      ),
-    ...[...Object.keys(operations), ...new Set(routedBy(node))]
-      .filter((name) => isOwnName(name) && !nodes.some((one) => askedBy(one).includes(name)))
-      .map(
-        (name) =>
-          `Nobody asks for the operation ${name} of {me}. Name it in operation of clients or of a call.`,
-      ),
   ];
 }

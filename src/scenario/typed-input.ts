@@ -7,7 +7,7 @@ import type { Checked } from '../patterns/reading/checked';
 import type { ValueOf } from './axis';
 import { LATENCY_KNOB, LOSS_KNOB } from './build';
 import { typedValue } from './typed';
-import { parseInput, parseValue } from './words';
+import { parseInput, parseValue } from './read-input';
 import { onNodes } from './targets';
 
 /** Of the latency of all links only the unit is needed here: the scenario checks its range. */

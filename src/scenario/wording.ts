@@ -1,4 +1,4 @@
-/** Functions for numbers and nouns in sentences. */
+/** Functions for numbers, nouns and names in sentences. */
 
 /** A number with its noun: `1 run`, `1,204 runs`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
@@ -10,4 +10,14 @@ export function counted(count: number, one: string, many = `${one}s`): string {
 export function withArticle(words: string): string {
   if (/^\w+[^su]s\b/.test(words)) return words;
   return `${/^([aeiou]|HTTP)/i.test(words) ? 'an' : 'a'} ${words}`;
+}
+
+/** A change of mode in words for users: `open → half-open`. */
+export function moveWords({ from, to }: { from: string; to: string }): string {
+  return `${spell(from, '-')} → ${spell(to, '-')}`;
+}
+
+/** The words in a name of the code: `callArrives` is `call arrives`. */
+export function spell(name: string, between = ' '): string {
+  return name.replace(/[A-Z]/g, (letter) => `${between}${letter.toLowerCase()}`);
 }

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ACTIONS, type ActionSpec, type Input } from '../kernel/input';
-import { formatInput, inputWords, parseInput, parseValue } from './words';
+import { parseInput, parseValue } from './read-input';
+import { formatInput, inputWords } from './words';
 
 const id = fc.stringMatching(/^[a-z][a-z0-9-]{0,6}$/);
 const us = fc.oneof(

@@ -15,7 +15,7 @@ import { messageName } from '../../run/words';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Experiment, Lab } from '../../scenario/types';
-import { parseInput } from '../../scenario/words';
+import { parseInput } from '../../scenario/read-input';
 import type { Usage } from './user-actions';
 
 /** Inputs in the words of the command line. @throws Error when one is invalid */

@@ -8,7 +8,7 @@ import { entryAt, entryCount } from '../../kernel/trace';
 import { rowOf } from '../../run/trace/rows';
 import type { KnobValues } from '../../scenario/build';
 import type { Lab } from '../../scenario/types';
-import { parseValue } from '../../scenario/words';
+import { parseValue } from '../../scenario/read-input';
 import { traced } from './traces';
 
 const DASHES = '----';

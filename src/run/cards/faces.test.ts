@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Face } from '../../kernel/contract';
 import { at, during, MS, nodeIn, plannedKind, SEC, tinyRun, type Moment } from '../../kernel/testing/tiny';
-import { parseInput } from '../../scenario/words';
+import { parseInput } from '../../scenario/read-input';
 import { machinesOf, showFace } from './faces';
 import { inspectNode } from './inspecting';
 import { chain, logOf, openSession } from '../testing/sessions';

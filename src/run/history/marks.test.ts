@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createRecorder, ENTRY, writeEntry, type Recorder } from '../../kernel/trace';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import { parseInput } from '../../scenario/words';
+import { parseInput } from '../../scenario/read-input';
 import { collectMarks, createMarks, fewerMarks, forkMarks, type Mark } from './marks';
 import { chain, logOf, openSession } from '../testing/sessions';
 

@@ -3,7 +3,7 @@ import type { ModeChange } from '../../kernel/contract';
 import type { LifeChange, LifeEntry } from '../../kernel/lifecycle';
 import { ENTRY, type Note, type Recorder } from '../../kernel/trace';
 import type { Model } from '../../kernel/model';
-import { moveWords } from '../words';
+import { moveWords } from '../../scenario/wording';
 
 /** The meaning of a mark for code that asks whether a node runs. */
 export type LifeTurn = 'begins' | 'ends' | 'pauses' | 'resumes';

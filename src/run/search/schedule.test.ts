@@ -3,7 +3,8 @@ import { unaffectedBy } from '../../kernel/contract';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
-import { formatInput, parseInput } from '../../scenario/words';
+import { parseInput } from '../../scenario/read-input';
+import { formatInput } from '../../scenario/words';
 import { drawSchedule, faultMenu, gridUs, healedAtUs, valuesOf } from './schedule';
 import { balancing, chain } from '../testing/sessions';
 

@@ -5,7 +5,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import type { Input } from '../../kernel/input';
-import { parseInput } from '../../scenario/words';
+import { parseInput } from '../../scenario/read-input';
 import { compareRuns, type Divergence } from './divergence';
 import type { Session } from '../session';
 import { chain, logOf, openSession } from '../testing/sessions';

@@ -8,7 +8,8 @@ import type { Model } from '../../kernel/model';
 import { unlinked } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
 import { done, undone } from '../narration/deed-words';
-import { describe, DROP_WORDS, ownEventWords, spell } from '../words';
+import { spell } from '../../scenario/wording';
+import { describe, DROP_WORDS, ownEventWords } from '../words';
 import { arrivalWords, letterOf } from './letters';
 import type { Heard } from './scout';
 

@@ -3,8 +3,7 @@ import { CANCEL, type Message, type Status } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { Letter } from '../../kernel/steps';
 import { MESSAGE_NAMES } from '../../nodes/serving/step-words';
-import { withArticle } from '../../scenario/wording';
-import { spell } from '../words';
+import { withArticle, spell } from '../../scenario/wording';
 
 const MOST_FIELDS = 4;
 /** A longer text has no room on a wire. The bar of the message has it. */

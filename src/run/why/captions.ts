@@ -1,9 +1,8 @@
 /** Tells one request: what it wanted, where it waited or turned, the cause, and how it ended. */
 import type { Model } from '../../kernel/model';
-import { withArticle } from '../../scenario/wording';
+import { withArticle, spell } from '../../scenario/wording';
 import type { Hop } from '../trace/hop';
 import { countWords } from '../narration/quantities';
-import { spell } from '../words';
 import { nodeOf } from './acts';
 import type { Case } from './case';
 import { blameCaption, type Blamed } from './blame';

@@ -4,7 +4,7 @@ import type { Model } from '../../kernel/model';
 import type { Clip } from '../history/log';
 import type { Mark } from '../history/marks';
 import { countWords } from '../narration/quantities';
-import { spell } from '../words';
+import { spell } from '../../scenario/wording';
 import { actWords } from './acts';
 import type { Scan } from './scan';
 import type { Caption, ReplayAsk } from './story';

@@ -89,6 +89,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/index',
     'scenario/types',
     'scenario/words',
+    'scenario/read-input',
     'scenario/wording',
     'scenario/typed',
     'scenario/schema',

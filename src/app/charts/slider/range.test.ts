@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clipsOf } from '../../../run/history/log';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import type { Mark } from '../../../protocol/messages';
 import { rangeOf, rowsOf, stepOf, thinMarks } from './range';
 

@@ -5,7 +5,7 @@ import type { Sample } from '../../../run/resilience/findings';
 import { createLog } from '../../../run/history/log';
 import { labAround } from '../../../run/history/made-with';
 import { OWN_LAB } from '../../../scenario/types';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import { prefersStillness } from '../../diagram/canvas/stillness';
 import { runSystem, useOwn } from '../../state/own-system';
 import { controller } from '../../state/run/controller';

@@ -7,7 +7,7 @@ import { SEEDS, type TrialRun } from '../../../challenges/types';
 import { costOf } from '../../../builder/cost';
 import { US_PER_S } from '../../../kernel/time';
 import type { Scenario } from '../../../scenario/types';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import { Button } from '../../../ui/button';
 import { askToKeep } from '../../state/storage/persistence';
 import { Builder } from '../builder/builder';

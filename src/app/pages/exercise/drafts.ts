@@ -2,7 +2,8 @@
 import { starterOf, type Exercise } from '../../../exercises/list';
 import type { Trial } from '../../../exercises/types';
 import type { Program } from '../../../scenario/types';
-import { formatInput, parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
+import { formatInput } from '../../../scenario/words';
 import { otherNames } from '../../features/backup/others';
 import { fieldsOf, isUnstored, recall, remember, type Fields, type Form } from '../../state/storage/storage';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ShownFace } from '../../../protocol/messages';
 import { clipsOf } from '../../../run/history/log';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import { healRefusal, openClips, openFaults } from './open-clips';
 import { NOWHERE } from './store';
 

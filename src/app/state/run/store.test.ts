@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { InputLog, Opened } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import type { Lab } from '../../../scenario/types';
 import { dismissNotice, EMPTY_RUN, knobsNow, knobValue, notify, useLab, type LabState } from './store';
 

@@ -1,7 +1,7 @@
 import { Zap } from 'lucide-react';
 import { useId } from 'react';
 import type { Lab, LabMatrix } from '../../../scenario/types';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import { Switch } from '../../../ui/switch';
 import { knobSpec, turnKnob } from '../../state/run/knob-spec';
 import { controller } from '../../state/run/controller';

@@ -14,7 +14,7 @@ import { glanceAt, showFace } from '../../../run/cards/faces';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import { defaultParams } from '../../../kernel/params';
 import type { HashRing, RingPicture } from '../shown';
 import type { HashRouterState } from './index';

@@ -8,7 +8,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 import type { Scenario } from '../../../scenario/types';
 import type { BatchJobState } from './state';
 

@@ -7,7 +7,7 @@ import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
-import { parseInput } from '../../../scenario/words';
+import { parseInput } from '../../../scenario/read-input';
 
 const source = { to: 'front', arrivals: 'even', timeoutMs: 0 };
 const steady = { serviceShape: 'constant' };

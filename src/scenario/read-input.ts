@@ -1,0 +1,135 @@
+/** Reads inputs in the words that `words.ts` writes. */
+import { actionSpec, ACTIONS, argProblem, type ActionSpec, type Input } from '../kernel/input';
+import type { ParamValue } from '../kernel/params';
+import { parseDurationUs } from '../kernel/time';
+import type { Checked } from '../patterns/reading/checked';
+
+const actionNames = Object.keys(ACTIONS).join(', ');
+
+/** The times at the start of an input, typed with spaces: `10 s`, `2 s .. 5 s`. */
+const SPACED_TIMES = /^[\d.,]+ ?(?:[mu]?s|sec|min|h)(?: ?\.\. ?[\d.,]+ ?(?:[mu]?s|sec|min|h))?(?=\s)/i;
+
+function withoutSpace(text: string): string {
+  return text.replaceAll(' ', '');
+}
+
+/** Reads one input. @param id the id of the clip, which must be unique in its log */
+export function parseInput(text: string, id: string): Checked<Input> {
+  const words = text.trim().replace(SPACED_TIMES, withoutSpace).split(/\s+/);
+  const times = parseTimes(words[0]);
+  if (!times) return problem(text, `starts with "${words[0]}", which is no time such as 10s or 2s..5s`);
+  const action = words.at(1)?.toLowerCase() ?? '';
+  const spec = actionSpec(action);
+  if (!spec) return problem(text, `has no known action: "${words.at(1) ?? ''}" is not one of ${actionNames}`);
+  if (!spec.lasts && times.untilUs !== null)
+    return problem(text, `says until when, but ${action} is over at once`);
+  const rest = spec.target === 'sides' || spec.target === 'any' ? joinSides(words.slice(2)) : words.slice(2);
+  const input = { id, ...times, action, muted: false };
+  const target = rest[0] ?? '';
+  if (spec.target === 'any') return { ok: true, value: { ...input, target, args: [] } };
+  if (target === '') return problem(text, `says nothing of what to ${action}`);
+  const lasts = action === 'spike' && times.untilUs === null ? rest[2] : undefined;
+  const args = parseArgs(spec, lasts === undefined ? rest.slice(1) : [rest[1], ...rest.slice(3)]);
+  if (typeof args === 'string') return problem(text, args);
+  const wrong = argProblem(action, args);
+  if (wrong !== null) return { ok: false, problem: wrong };
+  const value = { ...input, target, args };
+  return lasts === undefined ? { ok: true, value } : lastingFor(text, value, lasts);
+}
+
+function problem(text: string, what: string): Checked<never> {
+  return { ok: false, problem: `The input "${text.slice(0, 80)}" ${what}.` };
+}
+
+function parseTimes(text: string): { atUs: number; untilUs: number | null } | null {
+  const parts = text.split('..');
+  const atUs = parseDurationUs(parts[0]);
+  if (atUs === null || atUs < 0 || parts.length > 2) return null;
+  if (parts.length === 1) return { atUs, untilUs: null };
+  const untilUs = parseDurationUs(parts[1]);
+  return untilUs === null || untilUs <= atUs ? null : { atUs, untilUs };
+}
+
+/** The words of a partition may be written with or without spaces around commas and the bar. */
+function joinSides(words: readonly string[]): string[] {
+  return [
+    words
+      .join(' ')
+      .replace(/\s*,\s*/g, ',')
+      .replace(/\s*\|\s*/g, ' | '),
+  ];
+}
+
+function parseArgs(spec: ActionSpec, words: readonly string[]): ParamValue[] | string {
+  const { arg } = spec;
+  if (!arg) return words.length > 0 ? `has "${words[0]}" too much at its end` : [];
+  if (arg.unit === 'word') {
+    if (words.length === 0) return 'does not say which action to do';
+    // All that follows the name of an action is its one text.
+    return words.length === 1 ? [words[0]] : [words[0], words.slice(1).join(' ')];
+  }
+  if (words.length === 0) return arg.unit === 'value' ? 'does not say which value to set' : [arg.default];
+  // The unit of a number may be a word of its own: `20 %`, `50 ms`.
+  const isSpaced =
+    words.length === 2 && /\d$/.test(words[0]) && /^(%|x|×|\/s|[mu]?s|sec|min)$/i.test(words[1]);
+  if (words.length > 1 && !isSpaced) return `has "${words[1]}" too much at its end`;
+  const word = words.join('');
+  const value = parseArg(arg.unit, word);
+  return value === null ? `has "${word}" where a ${ARG_WORDS[arg.unit]} belongs` : [value];
+}
+
+type ArgUnit = NonNullable<ActionSpec['arg']>['unit'];
+
+const ARG_WORDS: Record<ArgUnit, string> = {
+  factor: 'factor such as 5 or 10x',
+  duration: 'duration such as +50ms',
+  ratio: 'share such as 20% or 0.2',
+  bytes: 'number of bytes',
+  value: 'value',
+  word: 'word',
+};
+
+function parseArg(unit: ArgUnit, word: string): ParamValue | null {
+  switch (unit) {
+    case 'factor':
+      return finite(word.replace(/^[x×]|[x×]$/i, ''));
+    case 'duration':
+      return parseDurationUs(word);
+    case 'ratio': {
+      const value = word.endsWith('%') ? scaled(word.slice(0, -1), 0.01) : finite(word);
+      return value !== null && value >= 0 && value <= 1 ? value : null;
+    }
+    case 'bytes':
+      return finite(word);
+    case 'value':
+      return parseValue(word);
+    case 'word':
+      return word;
+  }
+}
+
+function finite(word: string): number | null {
+  // A comma before three digits could group thousands, so it is no decimal sign.
+  const value = Number(word.replace(/,(?!\d{3}$)/, '.'));
+  return word !== '' && Number.isFinite(value) && value >= 0 ? value : null;
+}
+
+function scaled(word: string, by: number): number | null {
+  const value = finite(word);
+  return value === null ? null : value * by;
+}
+
+/** The value of a knob: true, false, a number, or a word. */
+export function parseValue(word: string): ParamValue {
+  if (word === 'true' || word === 'false') return word === 'true';
+  const value = Number(word);
+  return word.trim() !== '' && Number.isFinite(value) ? value : word;
+}
+
+/** A spike can have a duration: `spike clients 10x 5s`. */
+function lastingFor(text: string, input: Input, lasts: string): Checked<Input> {
+  const lastsUs = parseDurationUs(lasts);
+  if (lastsUs === null || lastsUs <= 0)
+    return problem(text, `has "${lasts}" where a duration such as 5s belongs`);
+  return { ok: true, value: { ...input, untilUs: input.atUs + lastsUs } };
+}
