@@ -85,22 +85,29 @@ async function namedByLabs(): Promise<string[][]> {
 const LABS = 'labs';
 /** The name of the worker's first file after its entry. */
 const FIRST = 'simulator';
-/** Small modules that the largest labs need. In files of their own they are compressed badly. */
-const IN_FIRST_FILE = [
-  'nodes/serving/database/index.ts',
-  'nodes/serving/traits/worker-pool.ts',
-  'patterns/consistent-hashing/ring.ts',
-  'patterns/consistent-hashing/capacity.ts',
-].map(src);
-/** For the same reason, these modules bring another one along. */
-const BRINGS = new Map([
-  [src('nodes/balancing/balancer/index.ts'), src('nodes/balancing/promises/no-request-to-removed.ts')],
-]);
+/** What this share of all labs needs is in the first file. */
+const COMMON = 0.7;
+/** Modules of the room `serving`, from their names. */
+const serving = (names: string): string[] => names.split(' ').map((name) => src(`nodes/serving/${name}.ts`));
+/**
+ * Files that many labs share, each with these modules and what they import. Divided by labs they would be many small
+ * files, which are compressed badly.
+ */
+const SHARED_FILES = {
+  [FIRST]: [
+    ...serving('acknowledged evenly http late-params load-answer overload-params routes senders subscribing'),
+    ...['bulkhead/index.ts', 'machine/index.ts', 'machine/stand-in.ts'].map((one) => src(`patterns/${one}`)),
+  ],
+  cards: [
+    src('worker/insides.ts'),
+    ...serving('insides/contract insides/log insides/notes insides/own-entries insides/seats insides/times'),
+  ],
+};
 
 /**
  * Divides the worker into files by the labs that need a module to run: what the same labs need is one file, and what
- * half of all labs need is in the first. So a lab asks for few files, with little in them that it has no use for. What
- * no lab needs to run is divided as usual.
+ * most labs need is in the first. So a lab asks for few files, with little in them that it has no use for. What no lab
+ * needs to run is divided as usual.
  */
 function filesByLab(): Plugin {
   const fileOf = new Map<string, string>();
@@ -111,25 +118,27 @@ function filesByLab(): Plugin {
       const entries = [...this.getModuleIds()].filter((id) => this.getModuleInfo(id)?.isEntry);
       // Other workers, such as that of SQLite, run no lab.
       if (!entries.includes(src('worker/main.ts'))) return;
-      // The entry stays a file of its own: see `worker/main.ts`.
-      for (const id of reach([...entries.flatMap(importsOf), ...IN_FIRST_FILE], importsOf))
-        fileOf.set(id, FIRST);
+      const place = (file: string, roots: readonly string[]): void => {
+        for (const id of reach(roots, importsOf)) if (!fileOf.has(id)) fileOf.set(id, file);
+      };
       const labs = await namedByLabs();
       const users = new Map<string, number[]>();
-      for (const [lab, named] of labs.entries()) {
-        const brought = named.flatMap((id) => BRINGS.get(id) ?? []);
-        for (const id of reach([...named, ...brought], importsOf))
-          users.set(id, [...(users.get(id) ?? []), lab]);
-      }
-      for (const [id, by] of users) {
-        if (!fileOf.has(id)) fileOf.set(id, by.length * 2 < labs.length ? `${LABS} ${by.join()}` : FIRST);
-      }
+      for (const [lab, named] of labs.entries())
+        for (const id of reach(named, importsOf)) users.set(id, [...(users.get(id) ?? []), lab]);
+      const common = [...users].filter(([, by]) => by.length >= COMMON * labs.length).map(([id]) => id);
+      // The entry stays a file of its own: see `worker/main.ts`.
+      place(FIRST, [...entries.flatMap(importsOf), ...common]);
+      for (const [file, roots] of Object.entries(SHARED_FILES)) place(file, roots);
+      for (const [id, by] of users) if (!fileOf.has(id)) fileOf.set(id, `${LABS} ${by.join()}`);
     },
     outputOptions: (options) => ({
       ...options,
       comments: false,
-      // The first file lists them all, so their names are short.
-      chunkFileNames: ({ name }) => (name.startsWith(LABS) ? 'assets/[hash].js' : 'assets/[name]-[hash].js'),
+      // The first file lists all files of labs and of rooms, so their names are short.
+      chunkFileNames: ({ name, moduleIds }) =>
+        name.startsWith(LABS) || moduleIds.every((id) => id.startsWith(src('nodes')))
+          ? 'assets/[hash].js'
+          : 'assets/[name]-[hash].js',
       codeSplitting: {
         includeDependenciesRecursively: false,
         groups: [{ name: (id) => fileOf.get(id) ?? null, debugName: 'by lab' }],
