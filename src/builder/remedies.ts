@@ -6,7 +6,7 @@ import { convert, setParam } from './edits';
 import { repeatedTopic } from './growth';
 import { valuesOf, type Kinds } from './kinds';
 import { callFacts, setCall } from './link-settings';
-import { drawnLinks, type DrawnLink } from './links';
+import { drawnLinks, reached, type DrawnLink } from './links';
 import { setCount } from './members';
 import { andThen, type Edit } from './settle';
 import type { ParamValue, ParamValues } from '../kernel/params';
@@ -264,6 +264,14 @@ function routing({ kinds, card: { name, part, count }, p99Ms }: Case): Idea[] {
   ];
 }
 
+/** Without such a call, the caller would answer with no data at all. */
+function isOnlyWayToData({ kinds, scenario }: Case, { from, to }: DrawnLink): boolean {
+  const links = drawnLinks(kinds, scenario).filter(({ type }) => type === 'requests' || type === 'data');
+  const hasData = (ways: readonly DrawnLink[]): boolean =>
+    [...reached(ways, [from])].some((name) => cardOf(scenario, name)?.part?.family === 'Data');
+  return hasData(links) && !hasData(links.filter((link) => link.from !== from || link.to !== to));
+}
+
 /** All services that call the card get the same settings. */
 function calling(one: Case, calls: readonly DrawnLink[]): Idea[] {
   if (calls.length === 0) return [];
@@ -282,7 +290,8 @@ function calling(one: Case, calls: readonly DrawnLink[]): Idea[] {
   const off = calls.filter(({ from }) => valuesAt(one, from).breaker === false);
   const breaker = off.map(({ from }) => set(kinds, from, 'breaker', true));
   const connections = Math.max(1, Math.floor(Number(workers) / 2));
-  const doesWithout = facts.every(({ optional }) => optional === 'any');
+  const doesWithout =
+    facts.every(({ optional }) => optional === 'any') && !calls.some((link) => isOnlyWayToData(one, link));
   const lacks =
     facts[0].carries === 'writes' ? `writes are confirmed that ${name} never got` : 'answers are incomplete';
   const loses = calls[0].type === 'events' ? 'new messages are lost' : lacks;

@@ -1,9 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import { cardOf } from '../../builder/cards';
+import { candidatesFor } from '../../builder/remedies';
 import { draw } from '../../builder/testing/draw';
 import { part, systemOf } from '../../labs/testing/own-system';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
+import type { Failure } from '../resilience/findings';
 import type { BreakingPlan } from '../resilience/jobs';
 import { makeReport } from '../resilience/report';
 import { askOf, drawn, planOf, resultOf } from '../testing/breaking';
@@ -87,6 +89,35 @@ it('says what it tried when nothing helps', async () => {
   expect(mendsText(mending)).toMatch(
     /Nothing helps much when db crashes silently\. Tried: a shorter timeout/,
   );
+});
+
+it('never does without the only way to the data', () => {
+  const means = (steps: string): string[] => {
+    const scenario = draw(`clients service service database clients>api api>api-b ${steps}`);
+    const card = resultOf(cardOf(scenario, 'api-b') ?? 'There is no second service.');
+    const one = { kinds: builtIn, scenario, card, isLost: true, needs: null, p99Ms: 100 };
+    return candidatesFor(one).map((candidate) => candidate.means);
+  };
+  expect(means('api>db')).toContain('doing without it');
+  expect(means('api-b>db')).not.toContain('doing without it');
+});
+
+it('mends a slow part that does much harm before a crash that does little', async () => {
+  const plan = planOf(drawn('clients service database clients>api api>db', { 'clients.ratePerSec': 15 }));
+  const ask = askOf(plan);
+  const report = resultOf(await makeReport(plan, ask, { budgetEvents: 300_000 }));
+  const leftWith = async (crash: number): Promise<string | undefined> => {
+    const failures = report.failures
+      .filter((one) => one.part === 'api')
+      .map((one): Failure => ({
+        ...one,
+        harms: true,
+        harmed: one.fault === 'slow' ? [0.8, 0.8] : [crash, crash],
+      }));
+    return (await makeMends(builtIn, { ...report, failures }, ask, { budgetEvents: 1 })).unmended.at(-1);
+  };
+  expect(await leftWith(0.1)).toMatch(/nothing was tried for these: api (crashes|refuses)/);
+  expect(await leftWith(0.5)).toMatch(/nothing was tried for these: api is 5 times slower/);
 });
 
 it('keeps the budget of a challenge', async () => {

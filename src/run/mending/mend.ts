@@ -21,6 +21,8 @@ export const MEND_EVENTS = 3_000_000;
 const LEAST_GAIN = 0.3;
 /** A later candidate comes first only when it leaves this much less harm. */
 const CLEARLY_LESS = 0.04;
+/** A slow part is mended before a lost one only when it does four times the harm. */
+const SLOW_WEIGHT = 1 / 4;
 /** So many mends are shown for the loss of a part, and for other failures. */
 const SHOWN = { lost: 2, other: 1 };
 
@@ -76,16 +78,17 @@ export async function makeMends(
   return found;
 }
 
-/** An overload first. Then the loss of each part in its worse form, and then slow parts. */
+/** An overload first. Then the loss of each part in its worse form, and slow parts, by their harm. */
 function targetsOf({ failures, calm, load }: Report): Target[] {
   const isSlow = ({ fault }: Failure): number => Number(fault === 'slow');
+  const weight = (one: Failure): number => mean(one.harmed) * (isSlow(one) ? SLOW_WEIGHT : 1);
   const rows = failures
     .filter(({ harms, harmed }) => harms && mean(harmed) > mean(calm.harmed) + TOO_MUCH)
     .filter(
       (one, i, all) =>
         all.findIndex((other) => other.part === one.part && isSlow(other) === isSlow(one)) === i,
     )
-    .sort((a, b) => isSlow(a) - isSlow(b))
+    .sort((a, b) => weight(b) - weight(a))
     .map((row): Target => ({ part: row.part, title: row.title, fault: faultOf(row), row, needs: null }));
   const part = load?.full.at(0);
   if (!load || part === undefined || load.times[1] >= 1) return rows;
