@@ -75,7 +75,9 @@ export function ReportRows({
       {children}
       {slowness.length > 0 && (
         <section>
-          <h3 className={styles.heading}>{SLOWNESS_HEADING}</h3>
+          <h3 className={styles.heading}>
+            {SLOWNESS_HEADING} <span>harmed in the worst run</span>
+          </h3>
           {slowness.slice(0, isWhole ? undefined : 1).map(({ title, run }) => (
             <Row key={title} title={title} harmed={[run.share, run.share]} onClick={opens(title, run)} />
           ))}
