@@ -42,8 +42,8 @@ export interface BeatWords {
   atSec?: number;
   /** Ids of the nodes and groups that the beat is about, where several systems are drawn. They are outlined. */
   about?: readonly string[];
-  /** What this beat shows in place of the lab's first picture, or of its own lane in the chart. */
-  picture?: Pick<Lab, 'opening' | 'figure'>;
+  /** What this beat shows in place of the lab's first picture. */
+  picture?: Pick<Lab, 'opening'>;
   /** The names of the two runs, as they stand behind a number: `with LRU`. */
   before?: string;
   now?: string;

@@ -152,6 +152,8 @@ export interface ChartSeries {
   over?: string;
   /** The trailing window of a histogram or a ratio, 5 s when left out. */
   overSec?: number;
+  /** The counters of its events. While they stand still, the line has a gap. */
+  endsWith?: readonly string[];
   colour?: 'calm' | 'good' | 'warn' | 'bad' | 'muted';
 }
 

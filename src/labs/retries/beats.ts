@@ -2,8 +2,6 @@ import type { CureBeats } from '../../scenario/beats';
 
 const FAILED = 'clients.requests.{failed,rejected,timedOut,dropped}';
 
-const TOKENS = { figure: { chart: 'queue', series: 'retry tokens', title: 'Retry tokens' } };
-
 export const beats: CureBeats = {
   opening: {
     'clients.retryBackoff': 'immediate',
@@ -44,7 +42,6 @@ export const beats: CureBeats = {
         'Same stall, but each retry costs a token. Requests failed: {#total.before without a budget}, {#total with it}.',
       outcome:
         'With no tokens, retries stopped. {api} has caught up, and tokens refill. Failed: {#total.before and rising without a budget}, {#total with it}.',
-      picture: TOKENS,
     },
   },
   price: {
@@ -53,7 +50,6 @@ export const beats: CureBeats = {
     figure: { says: 'requests failed', metric: FAILED, stat: 'count' },
     words: {
       trouble: 'three tries in ten fail',
-      picture: TOKENS,
       during:
         'Now {api} only fails three tries in ten. Requests failed so far: {#total.before without a budget}, {#total with it}.',
       outcome:

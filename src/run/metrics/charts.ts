@@ -1,18 +1,12 @@
 /** The lines of a chart, read from the metrics of a run. */
-import {
-  addClosed,
-  addHistogram,
-  createHistogram,
-  meanOf,
-  quantile,
-  type Histogram,
-} from '../../kernel/histogram';
+import { addClosed, addHistogram, createHistogram, meanOf, quantile } from '../../kernel/histogram';
 import type { FastWindow, MetricPlace, Metrics } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
 import { firstWindowAfter, meanOver, windowsBetween } from '../../kernel/readings';
 import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/types';
+import { withGaps } from './gaps';
 import { DERIVED, placeOf } from './metrics-of';
 
 /** Length of the trailing window for percentiles, means of samples and ratios. */
@@ -47,9 +41,15 @@ export function chartData(
     const names = metricNames(model, series);
     return names.map(({ label, metrics: parts, id }) => {
       const colour = series.colour ?? '';
-      if (placeOfFirst(model, parts)?.type === 'histogram')
-        return sampleLine(model, metrics, label, colour, parts[0], series, fromUs, toUs);
-      return windowLine(model, metrics, { label, colour, parts, id, series }, fromUs, toUs, stepUs);
+      const line =
+        placeOfFirst(model, parts)?.type === 'histogram'
+          ? sampleLine(model, metrics, label, colour, parts, series, fromUs, toUs)
+          : windowLine(model, metrics, { label, colour, parts, id, series }, fromUs, toUs, stepUs);
+      if (!series.endsWith) return line;
+      const counters = series.endsWith.map(
+        (name) => placeOf(model, id === '' ? name : `${id}.${name}`).index,
+      );
+      return { ...line, points: withGaps(line.points, metrics, counters, toUs) };
     });
   });
   return { id: spec.id, lines };
@@ -183,34 +183,37 @@ function shareBase(model: Model, series: ChartSeries): string[] {
 const QUANTILES: Partial<Record<ChartSeries['stat'], number>> = { p50: 0.5, p95: 0.95, p99: 0.99 };
 
 /**
- * A percentile, or the mean, over a trailing window. There is one point per second of simulated time and one for now.
+ * A percentile, or the mean, of some histograms together over a trailing window.
+ * There is one point per second of simulated time and one for now.
  */
 function sampleLine(
   model: Model,
   m: Metrics,
   label: string,
   colour: string,
-  metric: string,
+  parts: readonly string[],
   series: ChartSeries,
   fromUs: number,
   toUs: number,
 ): ChartLine {
-  const { index } = placeOf(model, metric);
+  const indices = parts.map((part) => placeOf(model, part).index);
   const q = QUANTILES[series.stat];
   const backUs = trailingUs(series);
   const points: number[] = [];
   let samples = 0;
-  const at = (us: number, upTo: number, open: Histogram | null): void => {
+  const at = (us: number, upTo: number, isNow: boolean): void => {
     const all = createHistogram();
-    for (let i = firstWindowAfter(m.slow, us - backUs); i < upTo; i++)
-      addClosed(all, m.slow[i].histograms, index);
-    if (open) addHistogram(all, open);
+    for (const index of indices) {
+      for (let i = firstWindowAfter(m.slow, us - backUs); i < upTo; i++)
+        addClosed(all, m.slow[i].histograms, index);
+      if (isNow) addHistogram(all, m.histograms[index]);
+    }
     points.push(us / US_PER_S, q === undefined ? meanOf(all) : quantile(all, q));
     samples = all.count;
   };
   for (let i = firstWindowAfter(m.slow, fromUs); i < m.slow.length && m.slow[i].toUs <= toUs; i++) {
-    at(m.slow[i].toUs, i + 1, null);
+    at(m.slow[i].toUs, i + 1, false);
   }
-  if (toUs > m.slowFromUs) at(toUs, m.slow.length, m.histograms[index]);
+  if (toUs > m.slowFromUs) at(toUs, m.slow.length, true);
   return { label, colour, points: Float64Array.from(points), samples };
 }

@@ -5,11 +5,12 @@ import {
   figureLane,
   figureOf,
   hurts,
+  inLargerUnit,
   laneAt,
   RESPONSE_TIME,
   steadyAt,
   timeLane,
-  whileAnswered,
+  topOf,
 } from './lanes';
 
 const line = (label: string, ...points: number[]) => ({
@@ -86,13 +87,9 @@ it('a rate is not that of a last step that has only begun', () => {
   expect(steadyAt(points, 3.01)?.value).toBeCloseTo(29.85);
 });
 
-it('the response time has a gap where nobody was answered', () => {
-  const lane = timeLane({ id: '', lines: [line('p50', 1, 90, 2, 90, 3, 80)] });
-  const columns = [5, 0, 1].map((answered, sec) => ({
-    atUs: sec * 1e6,
-    answered,
-    givenUp: 5 - answered,
-    undecided: 0,
-  }));
-  expect(whileAnswered(lane, columns).line.map(({ value }) => value)).toEqual([90, NaN, 80]);
+it('a lane has a round top, and a flat line stays below it', () => {
+  const top = (...values: number[]) =>
+    topOf(timeLane({ id: '', lines: [line('p50', ...values.flatMap((value, i) => [i, value]))] }));
+  expect([top(10, 130), top(90, 95), top(0, 0), top(5, 2100)]).toEqual([150, 200, 0, 3000]);
+  expect(inLargerUnit(13_400, 'ms')).toEqual({ value: 13.4, unit: 's' });
 });

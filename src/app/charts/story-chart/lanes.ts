@@ -1,22 +1,28 @@
 /** The lanes below the requests: response time, the hit ratio of a cache, and the lab's own figure. */
 import type { ChartData } from '../../../protocol/messages';
 import type { Opened } from '../../../protocol/opened';
-import { isLevel, type ChartSpec, type Lab } from '../../../scenario/types';
+import { isLevel, type ChartSeries, type ChartSpec, type Lab } from '../../../scenario/types';
 import { isShare, shownUnit } from '../units';
-import type { Column } from './columns';
 
 /** Cards read their numbers over this time, so the lab's figure does too. */
 const CARD_SEC = 2.5;
+
+/** A refusal comes at once, and would make a broken system look fast. So only timeouts count beside the answers. */
+const WAITED = {
+  metric: ['responseTimeMs', 'timeoutTimeMs'],
+  overSec: 2,
+  endsWith: ['requests.completed', 'requests.timedOut'],
+};
 
 /** The median as the line, and the slowest of a hundred as the edge above it. */
 export const RESPONSE_TIME: ChartSpec = {
   id: 'response-time',
   title: 'Response time',
   unit: 'ms',
-  help: 'Time from a request to its answer, in the last 2 s: half of the requests take less than p50, one in a hundred takes more than p99.',
+  help: 'Time until a request has its good answer, or its client gives up, in the last 2 s. Half of the requests take less than p50, one in a hundred takes more than p99.',
   series: [
-    { label: 'p50', metric: 'responseTimeMs', stat: 'p50', overSec: 2 },
-    { label: 'p99', metric: 'responseTimeMs', stat: 'p99', overSec: 2 },
+    { label: 'p50', stat: 'p50', ...WAITED },
+    { label: 'p99', stat: 'p99', ...WAITED },
   ],
 };
 
@@ -66,7 +72,7 @@ function hitRatioOf({ charts }: Pick<Lab, 'charts'>, caches: readonly string[]):
   const metric = caches.map((id) => `${id}.hits`);
   // Several caches are levels: a read hits at one of them, or at none.
   const over = second && charts.flatMap(({ series }) => series).find((one) => one.over === 'reads')?.over;
-  const series = own ?? {
+  const series: ChartSeries = own ?? {
     label: '',
     stat: 'ratio',
     ...(over ? { metric, over } : { metric: `${first}.hits`, over: `${first}.lookups` }),
@@ -78,7 +84,9 @@ function hitRatioOf({ charts }: Pick<Lab, 'charts'>, caches: readonly string[]):
     unit: '',
     top: 1,
     help,
-    series: [{ ...series, overSec: CARD_SEC }],
+    series: [
+      { ...series, overSec: CARD_SEC, endsWith: series.over === undefined ? undefined : [series.over] },
+    ],
   };
 }
 
@@ -142,25 +150,6 @@ export function failedLane(
   return { line, edge: [], top: highest(line), steps: false, unit: FAILED.unit };
 }
 
-/** When no request of so long a time was answered, those that are still undecided give no hope. */
-const LATELY_SEC = 4;
-
-/** Percentiles look some seconds back. Their lines have a gap where all of the newest requests have failed. */
-export function whileAnswered(lane: Lane, columns: readonly Column[]): Lane {
-  const gapped = (point: LanePoint): LanePoint => {
-    const newest = columns.filter(({ atUs }) => atUs < point.sec * 1e6 && atUs >= (point.sec - 1) * 1e6);
-    const lately = columns.filter(
-      ({ atUs }) => atUs < point.sec * 1e6 && atUs >= (point.sec - LATELY_SEC) * 1e6,
-    );
-    const isFailing = (some: readonly Column[]): boolean =>
-      some.some(({ givenUp }) => givenUp > 0) && some.every(({ answered }) => answered === 0);
-    const isSilent =
-      isFailing(lately) || (isFailing(newest) && newest.every(({ undecided }) => undecided === 0));
-    return isSilent ? { sec: point.sec, value: NaN } : point;
-  };
-  return { ...lane, line: lane.line.map(gapped), edge: lane.edge.map(gapped) };
-}
-
 /** A lane of the lab's figure. Of several nodes it shows the one with the most, or the least where the chart is of that. */
 export function figureLane(spec: ChartSpec, { lines }: ChartData): Lane {
   const stat = spec.series[0]?.stat ?? 'mean';
@@ -189,6 +178,21 @@ function pointsOf(lines: ChartData['lines'], least = false): LanePoint[] {
 
 function highest(points: readonly LanePoint[]): number {
   return points.reduce((most, { value }) => (value > most ? value : most), 0);
+}
+
+/** The value at the top of some lanes that share a place: round, and so high that a flat line stays in the middle. */
+export function topOf(lane: Lane, ...others: readonly (Lane | null)[]): number {
+  const most = Math.max(lane.top, ...others.map((other) => other?.top ?? 0));
+  if (lane.unit === '%' || most === 0) return most;
+  const wanted = Math.max(most, 2 * Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity)));
+  const power = 10 ** Math.floor(Math.log10(wanted));
+  const step = [1, 1.5, 2, 3, 5].find((one) => one * power >= wanted) ?? 10;
+  return Number((step * power).toPrecision(2));
+}
+
+/** From a second on, milliseconds are written as seconds. */
+export function inLargerUnit(value: number, unit: string): { value: number; unit: string } {
+  return unit === 'ms' && value >= 1000 ? { value: value / 1000, unit: 's' } : { value, unit };
 }
 
 /** The last value of a line until a time; null when there was none. */

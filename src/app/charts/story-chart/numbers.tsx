@@ -2,7 +2,7 @@ import type { ChartSpec } from '../../../scenario/types';
 import { numberAt, written } from '../../state/beats/line';
 import { afterNumber, formatNumber } from '../../../ui/format';
 import { answeredPerSec } from './columns';
-import { hurts, laneAt, RESPONSE_TIME, type Lane, type LanePoint } from './lanes';
+import { hurts, inLargerUnit, laneAt, RESPONSE_TIME, type Lane, type LanePoint } from './lanes';
 import { laneBox } from './layout';
 import type { Picture } from './picture';
 import type { StoryShot } from './shot';
@@ -43,7 +43,7 @@ export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
         return i > 0 ? (
           <FigureNumber key={spec.id} lane={lane} spec={spec} atUs={atUs} foot={foot} />
         ) : (
-          <TimeNumbers key={i} lane={lane} atUs={atUs} foot={foot} faults={faults} isSilent={rate === 0} />
+          <TimeNumbers key={i} lane={lane} atUs={atUs} foot={foot} faults={faults} />
         );
       })}
       <Key picture={picture} />
@@ -115,8 +115,6 @@ interface LaneProps {
 }
 
 const TEXT_ABOVE_FOOT = 19;
-/** From so many milliseconds on, times are written in seconds. */
-const MANY_MS = 1000;
 
 /** Short, so that it does not tremble: two digits for small numbers. */
 function short(value: number): string {
@@ -124,33 +122,23 @@ function short(value: number): string {
   return formatNumber(size < 1 ? Number(value.toPrecision(2)) : Number(value.toFixed(size < 100 ? 1 : 0)));
 }
 
-function TimeNumbers({
-  lane,
-  atUs,
-  foot,
-  faults,
-  isSilent,
-}: LaneProps & { faults: readonly number[]; isSilent: boolean }) {
+function TimeNumbers({ lane, atUs, foot, faults }: LaneProps & { faults: readonly number[] }) {
   const [half, most] = [lane.line, lane.edge].map((points) => laneAt(points, atUs / 1e6));
-  const inSec = ((most ?? half)?.value ?? 0) >= MANY_MS;
+  const { unit } = inLargerUnit(most?.value ?? 0, 'ms');
   const time = (point: LanePoint | null | undefined): string =>
-    point ? (inSec ? short(point.value / 1000) : formatNumber(Math.round(point.value))) : '–';
+    point ? (unit === 's' ? short(point.value / 1000) : formatNumber(Math.round(point.value))) : '–';
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={RESPONSE_TIME.help}>
       <span className={styles.title}>{RESPONSE_TIME.title}</span>
-      {isSilent || !(half ?? most) ? (
+      {!most ? (
         <span>no good answer</span>
-      ) : lane.edge.length === 0 ? (
-        <span data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
-          median <b>{time(half)}</b> {inSec ? 's' : 'ms'}
-        </span>
       ) : (
         <>
           <span className={styles.second} data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
             p50 <b>{time(half)}</b>
           </span>
           <span data-hurts={hurts(lane.edge, atUs / 1e6, faults)}>
-            p99 <b>{time(most)}</b> {inSec ? 's' : 'ms'}
+            p99 <b>{time(most)}</b> {unit}
           </span>
         </>
       )}
@@ -160,15 +148,16 @@ function TimeNumbers({
 
 function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec }) {
   const point = laneAt(lane.line, atUs / 1e6);
-  const reading = point && formatNumber(Number(point.value.toFixed(point.value < 10 ? 1 : 0)));
+  const { value, unit } = inLargerUnit(point?.value ?? 0, lane.unit);
+  const reading = point && formatNumber(Number(value.toFixed(value < 10 ? 1 : 0)));
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>
       {reading ? (
         <>
           <b>{reading}</b>
-          <span className={styles.unit} data-long={lane.unit.length > 2}>
-            {afterNumber(reading, lane.unit)}
+          <span className={styles.unit} data-long={unit.length > 2}>
+            {afterNumber(reading, unit)}
           </span>
         </>
       ) : (

@@ -1,8 +1,9 @@
 /** Draws the chart on its canvas. */
 import { readPalette, type Palette } from '../../../ui/colours';
+import { formatNumber } from '../../../ui/format';
 import { bandsFor, layoutBands } from '../bands';
 import { formatTimeTick, pixelOf, timeTicks } from '../time-axis';
-import { FAILED, type Lane, type LanePoint } from './lanes';
+import { FAILED, inLargerUnit, topOf, type Lane, type LanePoint } from './lanes';
 import { laneBox, SLIM } from './layout';
 import { DASHES, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
 import type { Picture } from './picture';
@@ -51,10 +52,8 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   paintAnswer(to, picture, ink);
   for (const [i, { spec, now: lane, ahead: later, ghost: other }] of lanes.entries()) {
     const box = laneBox(i, lanes.length, heights);
-    // A line that hardly moves stays beside its name.
-    const least =
-      lane.unit === '%' ? 0 : Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity));
-    const top = Math.max(lane.top, later?.top ?? 0, other?.top ?? 0, 2 * least);
+    const top = topOf(lane, later, other);
+    if (top > 0) paintScale(to, { ...lane, top }, box, width, ink);
     if (other) dashed(to, linePath(other.line, placeIn(box, top, picture), other.steps), ink.ink2);
     const colour = spec === FAILED ? ink.bad : ink.acc;
     paintLane(to, { ...lane, top }, box, picture, colour, 1);
@@ -157,6 +156,25 @@ function placeIn({ foot, rise }: Box, top: number, { axis, width }: Picture) {
     pixelOf(axis, width, sec * 1e6),
     foot - 1 - (Math.min(value, top) / (top || 1)) * (rise - 2),
   ];
+}
+
+/** A dotted line at the top of a lane, with its value at the right end. */
+function paintScale(
+  to: CanvasRenderingContext2D,
+  lane: Lane,
+  { foot, rise }: Box,
+  width: number,
+  ink: Ink,
+): void {
+  const { value, unit } = inLargerUnit(lane.top, lane.unit);
+  const text = `${formatNumber(value)} ${unit.length > 2 ? '' : unit}`.trim();
+  const y = foot - rise + 1;
+  to.font = `450 12px ${ink.sans}`;
+  const left = width - to.measureText(text).width;
+  to.fillStyle = ink.line;
+  for (let x = 0; x < left - 6; x += 6) to.fillRect(x, y, 2, 1);
+  to.fillStyle = ink.ink3;
+  to.fillText(text, left, y + 5);
 }
 
 function paintLane(

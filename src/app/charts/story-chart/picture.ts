@@ -4,7 +4,7 @@ import type { ChartSpec } from '../../../scenario/types';
 import type { Range } from '../time-axis';
 import type { Axis } from './axis';
 import { columnsOf } from './columns';
-import { FAILED, failedLane, figureLane, MOST_LANES, timeLane, whileAnswered, type Lane } from './lanes';
+import { FAILED, failedLane, figureLane, MOST_LANES, timeLane, type Lane } from './lanes';
 import { stackFor, type Heights, type Stack } from './layout';
 import { endOf, type StoryShot } from './shot';
 import type { Subject } from './subject';
@@ -59,11 +59,9 @@ interface Around extends Pick<
   'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses' | 'shownUs' | 'flag'
 > {
   shot: StoryShot;
-  /** The beats lead the visitor: the response time is its median alone. */
-  isGuided: boolean;
 }
 
-export function pictureOf({ shot, isGuided, ...around }: Around): Picture {
+export function pictureOf({ shot, ...around }: Around): Picture {
   const { axis, story, subject, ahead: later } = shot;
   const isOwn = countsOwn(story, subject);
   // The lanes begin before the axis, so that their lines come in from its edge; and with them the columns.
@@ -104,7 +102,7 @@ export function pictureOf({ shot, isGuided, ...around }: Around): Picture {
     ghost,
     playheadUs: shot.atUs,
     endUs,
-    lanes: shownLanes(shot, { future, ghostSpan, isGuided, isOwn }),
+    lanes: shownLanes(shot, { future, ghostSpan, isOwn }),
   };
 }
 
@@ -120,20 +118,18 @@ function levelOf(calm: readonly Bar[], highest: number, isTroubled: boolean): Pi
   return { top: isTroubled ? Math.max(highest, 2 * usual) : 6 * highest, usual };
 }
 
-interface LaneNeeds extends Pick<Around, 'isGuided'>, Pick<Picture, 'isOwn'> {
+interface LaneNeeds extends Pick<Picture, 'isOwn'> {
   future: Story | null | undefined;
   ghostSpan: Range | null;
 }
 
-function shownLanes(shot: StoryShot, { future, ghostSpan, isGuided, isOwn }: LaneNeeds): Picture['lanes'] {
+function shownLanes(shot: StoryShot, { future, ghostSpan, isOwn }: LaneNeeds): Picture['lanes'] {
   const { story, subject, axis } = shot;
   const lanesOf = (of: Story | null | undefined): Lane[] => {
     if (!of) return [];
     const lanes = of.lanes.map((data, i) => {
       const spec = subject.lanes[i];
-      if (spec && i > 0) return figureLane(spec, data);
-      const lines = isGuided ? data.lines.slice(0, 1) : data.lines;
-      return whileAnswered(timeLane({ ...data, lines }), columnsOf(of.columns));
+      return spec && i > 0 ? figureLane(spec, data) : timeLane(data);
     });
     return [...lanes, failedLane(barsOf(of, isOwn), of.columns.columnUs)];
   };
@@ -147,7 +143,9 @@ function shownLanes(shot: StoryShot, { future, ghostSpan, isGuided, isOwn }: Lan
     const ghost = ghostSpan && until(after(ghosts[i], ghostSpan.fromUs), ghostSpan.toUs);
     return now ? [{ spec, now, ahead, ghost }] : [];
   });
-  const hasFailed = barsOf(story, isOwn).some(({ atUs, failed }) => failed > 0 && atUs >= axis.fromUs);
+  // The steps of a lab are compared, so they keep their lanes.
+  const hasFailed =
+    !subject.staged && barsOf(story, isOwn).some(({ atUs, failed }) => failed > 0 && atUs >= axis.fromUs);
   const isRepeated = ({ spec }: (typeof lanes)[number]): boolean =>
     hasFailed && spec.series[0]?.metric === 'errorsPerSec';
   const [others, failed] = [lanes.slice(0, -1).filter((lane) => !isRepeated(lane)), lanes.slice(-1)];
@@ -179,8 +177,8 @@ function after(lane: Lane | undefined, us: number): Lane | null {
   return { ...lane, line: cut(lane.line), edge: cut(lane.edge) };
 }
 
-/** The line of a lane up to a time, without its band. */
+/** A lane up to a time, as one line. Of a band that is its upper edge, where two runs differ most. */
 function until(lane: Lane | null, us: number): Lane | null {
-  const line = lane?.line.filter(({ sec }) => sec * 1e6 <= us) ?? [];
+  const line = (lane?.edge.length ? lane.edge : (lane?.line ?? [])).filter(({ sec }) => sec * 1e6 <= us);
   return lane && { ...lane, line, edge: [], top: Math.max(0, ...line.map(({ value }) => value || 0)) };
 }

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
-import { beatNumber, beatOn, isCalm, useBeats } from '../../state/beats/store';
+import { beatNumber, beatOn, useBeats } from '../../state/beats/store';
 import { mendOnScreen } from '../../state/resilience/on-screen';
 import { useOpenedRun } from '../../state/resilience/opened';
 import { useSize } from '../../../ui/use-size';
@@ -63,7 +63,6 @@ export function StoryChart({ children, isBare = false, isSlim = false, Flags }: 
     }),
     [lab, opened, beats, staged, left, isSlim, unmended],
   );
-  const isGuided = useLab((state) => staged !== null || (isCalm(state) && useBeats.getState().isOffered));
   const heights = isSlim ? SLIM : isLow ? LOW : TALL;
   useEffect(() => {
     useStoryChart.setState({ width, isWhole: isBare });
@@ -72,9 +71,9 @@ export function StoryChart({ children, isBare = false, isSlim = false, Flags }: 
   const picture = useMemo(
     () =>
       shot && width > 0
-        ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses, isGuided, shownUs, flag })
+        ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses, shownUs, flag })
         : null,
-    [shot, width, heights, clips, headUs, told, showsLosses, isGuided, shownUs, flag],
+    [shot, width, heights, clips, headUs, told, showsLosses, shownUs, flag],
   );
   if (isBare) {
     return (

@@ -1,10 +1,13 @@
 /** Laws of the story chart, in every lab. */
 import { expect, it } from 'vitest';
+import type { Input } from '../../../kernel/input';
+import { countBetween } from '../../../kernel/readings';
 import { isLong } from '../../../kernel/testing/effort';
 import { loadBeats } from '../../../labs/beats';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { runsOf, stageBeat } from '../../../run/beats/stage';
 import { createLog } from '../../../run/history/log';
+import { placeOf } from '../../../run/metrics/metrics-of';
 import { Session } from '../../../run/session';
 import { builtIn } from '../../../scenario/parts';
 import { storyOf } from '../../../worker/glances';
@@ -39,7 +42,9 @@ it.each(labs)(
     expect(ids[0]).toBe('response-time');
     // The answers stand above the axis, with their rate, or else have a lane.
     const isAbove = (counted?.opposite?.says ?? 'answered') === 'answered';
-    expect(lanes.some(({ title }) => title === 'Answered')).toBe(!isAbove);
+    expect(isAbove || lanes.some(({ title }) => title === 'Answered')).toBe(true);
+    for (const step of [1, 2])
+      expect(subjectOf(lab, cachesOf(openedOf(shown.model, [])), beats, null, step).lanes).toEqual(lanes);
     expect(ids.includes('hit-ratio')).toBe(hasCache);
     const stretch = { fromUs: 0, toUs: 24e6, stepUs: 5e5, columnUs: 2e5 };
     expect(storyOf(shown, { ...stretch, lanes, clients: null, counted }).lanes).toHaveLength(lanes.length);
@@ -60,6 +65,37 @@ it.each(labs)(
     expect(sum(harm.failed.slice(0, 16))).toBe(sum(before.columns.givenUp));
   },
 );
+
+it.each(labs)('the lanes of $id end when nothing comes, and count those who gave up', ({ lab }) => {
+  const { scenario, invariants } = lab;
+  const open = (inputs: Input[]): Session => {
+    const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog(inputs) };
+    return new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
+  };
+  const crash = { atUs: 3e6, untilUs: null, action: 'crash', args: [], muted: false };
+  const others = open([]).model.nodes.filter(({ kind, present }) => present && !kind.isSource);
+  const session = open(others.map(({ id }) => ({ ...crash, id, target: id })));
+  const { model, sim } = session;
+  const { lanes } = subjectOf(lab, cachesOf(openedOf(model, [])), null, null);
+  const lastOf = (id: string, toUs: number): number[] => {
+    const ask = { fromUs: toUs - 1e6, toUs, stepUs: 1e5, columnUs: 2e5, lanes, clients: null, counted: null };
+    const lines = storyOf(session, ask).lanes.find((lane) => lane.id === id)?.lines ?? [];
+    return lines.map(({ points }) => points.at(-1) ?? NaN);
+  };
+  const count = (metric: string, fromUs: number, toUs: number): number =>
+    countBetween(sim.world.metrics, placeOf(model, metric).index, fromUs, toUs, toUs);
+  for (const us of [4.1e6, 4.5e6, 6.5e6]) {
+    session.advance(us);
+    const [median, slowest] = lastOf('response-time', us);
+    const ended = (fromUs: number, toUs: number): number =>
+      count('requests.completed', fromUs, toUs) + count('requests.timedOut', fromUs, toUs);
+    // At this rate, half a second without an end is no chance.
+    if (ended(us - 0.5e6, us) === 0 && ended(0, us) >= 20 * (us / 1e6)) expect(median).toBeNaN();
+    if (ended(us - 3e6, us) === 0) expect(median).toBeNaN();
+    if (count('requests.timedOut', us - 1e5, us) > 0) expect(slowest).toBeGreaterThan(0);
+    expect(lastOf('hit-ratio', us).filter((ratio) => !Number.isNaN(ratio))).toEqual([]);
+  }
+});
 
 it('the axis holds the whole window of a beat and the name of its ghost, on a phone too', async () => {
   const [{ lab }, beats] = [await openLab('retries'), await loadBeats('retries')];

@@ -25,6 +25,12 @@ export interface Subject {
   unmended?: WatchedMend['ghost'];
 }
 
+/** In one of the steps, the columns above the axis are not the answers. All steps have the same lanes. */
+const lacksAnswers = (beats: Beats): boolean =>
+  beatsOf(beats).some(
+    ({ id, now }) => (countedOf(beats, id, now.figure)?.opposite?.says ?? 'answered') !== 'answered',
+  );
+
 /** @param left the beat that an act has left. Its picture stays, so a rival or a broken rule stays what is counted. */
 export function subjectOf(
   lab: Lab | null,
@@ -36,14 +42,7 @@ export function subjectOf(
   const stays = beats !== null && (!('harm' in beats) || beats.cure.rival !== undefined);
   const beat = beats && beatsOf(beats)[staged?.index ?? (stays ? left : 0)];
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
-  const lacksAnswers = (counted?.opposite?.says ?? 'answered') !== 'answered';
-  const lanes = lab
-    ? lanesOf(
-        { ...lab, ...((staged !== null || (stays && left > 0)) && beat?.words?.picture) },
-        caches,
-        lacksAnswers,
-      )
-    : [];
+  const lanes = lab ? lanesOf(lab, caches, beats !== null && lacksAnswers(beats)) : [];
   if (!beat || !staged) return { counted, lanes, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
   const ghost = {
