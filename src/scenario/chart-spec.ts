@@ -1,0 +1,44 @@
+/** What a chart shows, as data. */
+
+/**
+ * Ways to show a gauge that has a present value, such as a term or a number of servers. Its mean over time would be a
+ * value that it never had.
+ */
+export type Level = 'last' | 'highest' | 'lowest';
+
+/** Tells whether a line shows actual values of its gauge. */
+export function isLevel(stat: ChartSeries['stat']): stat is Level {
+  return stat === 'last' || stat === 'highest' || stat === 'lowest';
+}
+
+/** One or more lines of a chart. */
+export interface ChartSeries {
+  label: string;
+  /** Name of a metric, or several metrics to add. With `of`, the short name of a metric of each member. */
+  metric: string | readonly string[];
+  of?: string;
+  /**
+   * For counters: `rate` per second, `count`, `share` of a member among all members of `of`, `ratio` to `over`. For
+   * histograms: `mean`, `p50`, `p95`, `p99`. For gauges: `mean` for loads and queue lengths; `last` for values that
+   * stay until they change, such as a term; `highest` or `lowest` for short changes that must be visible, such as
+   * servers out of service. Over a whole run the last two are means.
+   */
+  stat: 'rate' | 'count' | 'share' | 'ratio' | 'mean' | 'p50' | 'p95' | 'p99' | Level;
+  over?: string;
+  /** The trailing window of a histogram or a ratio, 5 s when left out. */
+  overSec?: number;
+  /** The counters of its events. While they stand still, the line has a gap. */
+  endsWith?: readonly string[];
+  colour?: 'calm' | 'good' | 'warn' | 'bad' | 'muted';
+}
+
+export interface ChartSpec {
+  id: string;
+  title: string;
+  unit: string;
+  help: string;
+  scale?: 'linear' | 'log';
+  /** Upper end of the axis, such as 1 for a ratio, unless a value is higher. */
+  top?: number;
+  series: readonly ChartSeries[];
+}
