@@ -8,6 +8,7 @@ import { notify, useLab } from '../../state/run/store';
 import { useAimed } from './aimed';
 import styles from './canvas.module.css';
 import { sideOfLine, type Box, type Point } from './geometry';
+import { withHidden } from './partition-sides';
 import { disarmPartition, offerPicture, usePartitionTool } from './partition-tool';
 
 function middleOf(box: Box): Point {
@@ -42,7 +43,10 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
     const [left, right] = split(boxes, a, b);
     if (Math.hypot(b.x - a.x, b.y - a.y) < 20 || left.length === 0 || right.length === 0) {
       notify('A partition needs nodes on both sides of its line.', 'warn');
-    } else partition(left, right);
+      return;
+    }
+    const { opened } = useLab.getState();
+    partition(...withHidden([left, right], opened?.nodes ?? [], opened?.links ?? []));
   };
   return (
     <div

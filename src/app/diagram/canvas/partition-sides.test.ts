@@ -1,0 +1,62 @@
+/** A partition that is drawn in the first picture of a lab works as it looks. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { loadLab } from '../../../labs/index';
+import { testedLabs } from '../../../labs/testing/open-lab';
+import { buildModel } from '../../../scenario/build';
+import { builtIn, loadAllParts } from '../../../scenario/parts';
+import { openedOf } from '../../../worker/opened';
+import { pictureNodes } from '../layout/first';
+import { withHidden } from './partition-sides';
+
+async function firstPicture(id: string) {
+  const lab = await loadLab(id);
+  if (!lab) throw new Error(`There is no lab ${id}.`);
+  const { nodes, links } = openedOf(buildModel(builtIn, lab.scenario), []);
+  const absent = nodes.filter(({ present }) => !present).map((node) => node.id);
+  const wish = { cards: lab.opening?.cards ?? null, opening: null, opened: [], absent };
+  const drawn = pictureNodes(lab, nodes, wish).filter(({ present }) => present);
+  const ids = drawn.map((node) => node.id);
+  const cut = (left: readonly string[]) => {
+    const right = ids.filter((one) => !left.includes(one));
+    const [a, b] = withHidden([left, right], nodes, links);
+    const crosses = (from: string, to: string): boolean => a.includes(from) && b.includes(to);
+    const open = links.filter(({ from, to }) => !crosses(from, to) && !crosses(to, from));
+    const reached = new Set(left);
+    for (const one of reached) for (const { from, to } of open) if (from === one) reached.add(to);
+    return { a, b, right, reached: [...reached] };
+  };
+  return { nodes, drawn, ids, cut };
+}
+
+beforeAll(loadAllParts, 120_000);
+
+describe.each(testedLabs.map(({ id }) => id))('in the first picture of %s', (id) => {
+  it('no way leads across a drawn line, and clients alone reach no server', async () => {
+    const { nodes, drawn, ids, cut } = await firstPicture(id);
+    const idsOf = (some: readonly { id: string }[]): string[] => some.map((node) => node.id);
+    const clients = idsOf(nodes.filter(({ isSource }) => isSource));
+    const lefts = drawn.flatMap((node, i) => [
+      [node.id],
+      idsOf(drawn.filter(({ group }) => group === node.group)),
+      ids.slice(0, i + 1),
+      ids.slice(i),
+    ]);
+    for (const left of lefts.filter(({ length }) => length < ids.length)) {
+      const { a, b, right, reached } = cut(left);
+      expect([a, b].map((side) => side.filter((one) => ids.includes(one)))).toEqual([left, right]);
+      expect(reached.filter((one) => right.includes(one))).toEqual([]);
+      if (left.every((one) => clients.includes(one)) && right.some((one) => !clients.includes(one)))
+        expect(reached.filter((one) => !clients.includes(one))).toEqual([]);
+    }
+  });
+});
+
+it.each([
+  ['quorum-store', ['c1'], ['c1']],
+  ['quorum-store', ['c1', 's1'], ['c1', 's1']],
+  ['cache-patterns', ['app'], ['clients', 'app']],
+  ['cache-invalidation', ['clients', 'app1'], ['lb', 'clients', 'app1']],
+  ['job-scheduler', ['s1'], ['s1']],
+])('in %s the side of %j is %j', async (id, left, side) => {
+  expect((await firstPicture(id)).cut(left).a).toEqual(side);
+});

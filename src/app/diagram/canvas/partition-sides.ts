@@ -1,0 +1,51 @@
+/** The sides of a drawn partition. A node on neither side would reach both, so hidden nodes get a side too. */
+import type { Opened } from '../../../protocol/messages';
+
+type Node = Pick<Opened['nodes'][number], 'id' | 'group' | 'isSource'>;
+type Side = 0 | 1;
+type Weights = [number, number];
+type Sides = readonly [readonly string[], readonly string[]];
+
+/** @param drawn the visible nodes on each side of the line */
+export function withHidden(drawn: Sides, nodes: readonly Node[], links: Opened['links']): Sides {
+  const sideOf = new Map<string, Side>();
+  for (const side of [0, 1] as const) for (const id of drawn[side]) sideOf.set(id, side);
+  const hidden = nodes.filter(({ id }) => !sideOf.has(id));
+  const neighbours = new Map(nodes.map(({ id }) => [id, new Set<string>()]));
+  for (const { from, to } of links) {
+    neighbours.get(from)?.add(to);
+    neighbours.get(to)?.add(from);
+  }
+  const count = (isMeant: (node: Node) => boolean): Weights => {
+    const on = (side: Side): number =>
+      nodes.filter((one) => isMeant(one) && drawn[side].includes(one.id)).length;
+    return [on(0), on(1)];
+  };
+  const servers = count(({ isSource }) => !isSource);
+  // A tie goes to the side with more servers.
+  const heavier = ([a, b]: Weights): Side => ((b - a || servers[1] - servers[0]) > 0 ? 1 : 0);
+  /** The side of its visible group, else of the neighbours that depend on it most; null while none has a side. */
+  const choose = ({ id, group, isSource }: Node): Side | null => {
+    // Clients that are cut off from every visible server keep no hidden one.
+    if (!isSource && servers.includes(0)) return heavier(servers);
+    const peers = count((one) => one.group === group);
+    if (peers[0] + peers[1] > 0) return heavier(peers);
+    const pull: Weights = [0, 0];
+    for (const other of neighbours.get(id) ?? []) {
+      const side = sideOf.get(other);
+      if (side !== undefined) pull[side] += 1 / (neighbours.get(other)?.size ?? 1);
+    }
+    return pull[0] + pull[1] > 0 ? heavier(pull) : null;
+  };
+  // The sides spread from the visible nodes, one link a round.
+  for (let known = 0; known < sideOf.size;) {
+    known = sideOf.size;
+    const round = hidden.filter(({ id }) => !sideOf.has(id)).map((one) => [one.id, choose(one)] as const);
+    for (const [id, side] of round) if (side !== null) sideOf.set(id, side);
+  }
+  const along = (side: Side): string[] => hidden.map(({ id }) => id).filter((id) => sideOf.get(id) === side);
+  return [
+    [...along(0), ...drawn[0]],
+    [...along(1), ...drawn[1]],
+  ];
+}
