@@ -1,7 +1,9 @@
 /** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
 import { kindName } from '../../kernel/index';
+import type { ConsumerState } from './consumer/index';
 import type { LedgerState } from './ledger/state';
 import type { QueueState } from './queue/state';
 
+export const CONSUMER = kindName<ConsumerState>('consumer');
 export const LEDGER = kindName<LedgerState>('ledger');
 export const QUEUE = kindName<QueueState>('queue');

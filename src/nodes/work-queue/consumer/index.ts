@@ -20,6 +20,7 @@ import {
 import type { DeliveryBody } from '../../serving/messages';
 import { serviceUs } from '../../serving/traits/worker-pool';
 import { timeout } from '../../serving/traits/timeout';
+import { noteJobDone } from '../jobs';
 import type { DeliveryRequest, Entry, QueueMessages } from '../messages';
 import { consumerParams } from './params';
 
@@ -149,6 +150,7 @@ function finish(ctx: ConsumerContext, state: ConsumerState, worker: number, stat
   state.doing[worker] = { work: NO_EVENT, call: 0 };
   ctx.span('handling', job.startedAtUs, job.message);
   ctx.count(status === 'completed' ? 'handled' : 'refused');
+  if (status === 'completed') noteJobDone(ctx, job.message.from, job.message.body.position);
   ctx.reply(job.message, status);
   goOn(ctx, state);
   ask(ctx, state);

@@ -1,14 +1,14 @@
 /** The inside of a consumer: its workers and the messages that it has fetched ahead, or what it took with it when it crashed. */
-import { kindName, stateOf, type Message } from '../../../kernel/index';
+import { stateOf, type Message } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { seatsOf } from '../../serving/insides/seats';
 import type { List, Slots } from '../../serving/insides/slots';
 import type { DeliveryBody } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
-import { QUEUE } from '../kinds';
+import { CONSUMER, QUEUE } from '../kinds';
 import { deliveryPiece, messageName } from '../pieces';
-import { booksOf } from '../queue/state';
+import { booksOf, lostJobs } from '../queue/state';
 import type { ConsumerContext, ConsumerState } from './index';
 
 type Params = ConsumerContext['params'];
@@ -19,7 +19,7 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
     .flatMap((one) => stateOf(one, QUEUE) ?? [])
     .at(0);
   if (node.up || !queue) return null;
-  const { lost, leases } = booksOf(queue);
+  const [{ leases }, lost] = [booksOf(queue), lostJobs(queue)];
   const [own, again] = [new Set<number>(), new Set<number>()];
   for (const { kind, subject } of recent()) {
     const { type, role, to, body } = subject as Message;
@@ -30,7 +30,7 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
   }
   const held = [...leases.values()].filter(({ holders }) => holders.includes(node.id));
   const kept = held.map(({ entry }) => entry.message.id).filter((id) => !again.has(id));
-  const gone = [...own].filter((id) => lost.has(id));
+  const gone = [...own].filter((id) => lost.includes(id));
   const piecesOf = (ids: Iterable<number>, look: List['pieces'][number]['look']): List['pieces'] =>
     [...ids].map((id) => ({ text: messageName(id), look }));
   const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
@@ -53,7 +53,7 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
 }
 
 export const inside = defineInside<ConsumerState, Params>({
-  kind: kindName<ConsumerState>('consumer'),
+  kind: CONSUMER,
   head: () => ({ setting: 'a consumer', said: NO_NUMBER }),
   parts: {
     seats: ({ state, params, nowUs }) => {

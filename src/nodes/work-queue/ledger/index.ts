@@ -9,6 +9,7 @@ import { counted } from '../../serving/phrases';
 import { busyMeter, createStation, queueSlots, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
+import { noteJobDone } from '../jobs';
 import { LEDGER } from '../kinds';
 import type { Entry, QueueMessages } from '../messages';
 import type { LedgerState, Booking } from './state';
@@ -47,6 +48,7 @@ function book(ctx: LedgerContext, state: LedgerState, entry: Entry): Booking {
       ctx.log(`${entry.key} has taken effect ${counted(before + 1, 'time')}`, { detail: true });
     }
   } else ctx.count('repeatsKeptOut');
+  noteJobDone(ctx, entry.queue, entry.position);
   const times = booked ? before + 1 : before;
   state.latest = { $shared: true, entry, times, repeated: before > 0 };
   return state.latest;
@@ -88,6 +90,14 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
     latest: latest === null ? null : { ...latest.entry, times: latest.times },
   }),
   tells: {
+    harm: [
+      {
+        metric: 'duplicateEffects',
+        one: 'job took effect twice',
+        many: 'jobs took effect twice',
+        stays: true,
+      },
+    ],
     explains: ({ me, it, isGone }) =>
       isGone && it === me
         ? 'without {it} every try fails; after its last try a message is set aside as dead'

@@ -66,7 +66,7 @@ export const invariant = definePromise<Memo>({
       sum(({ done, doneBefore }) => done + doneBefore),
       'message is',
       'messages are',
-    )} done, ${sum(({ left }) => left)} are in the queue${lost > 0 ? `, ${lost} lost` : ''}.`;
+    )} done, ${sum(({ left }) => left)} are in the queue${lost > 0 ? `, ${lost} were given up` : ''}.`;
   },
 });
 

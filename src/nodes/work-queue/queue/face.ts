@@ -2,13 +2,14 @@
 import type { Face } from '../../../kernel/index';
 import { tally } from '../../../patterns/work-queue/index';
 import { roleChip, standbyHeadline } from '../../serving/traits/standby';
-import { booksOf, type QueueContext, type QueueState } from './state';
+import { booksOf, lostJobs, type QueueContext, type QueueState } from './state';
 
 /** Places of the queue drawn on its card. */
 const PLACES_DRAWN = 12;
 
 export function face(state: QueueState, params: QueueContext['params']): Face {
-  const { waiting, postponed, out, dead, lost } = tally(booksOf(state));
+  const { waiting, postponed, out, dead } = tally(booksOf(state));
+  const lost = lostJobs(state).length;
   const taken = Math.min(waiting, PLACES_DRAWN);
   const crowded = waiting > PLACES_DRAWN;
   return {

@@ -29,6 +29,7 @@ import {
   standbyNote,
   standsBy,
 } from '../../serving/traits/standby';
+import { noteDelivered } from '../jobs';
 import { QUEUE } from '../kinds';
 import type { QueueMessages } from '../messages';
 import { face } from './face';
@@ -36,6 +37,7 @@ import { queueMetrics } from './metrics';
 import { queueParams } from './params';
 import {
   booksOf,
+  countLosses,
   createState,
   inspectQueue,
   moveBooks,
@@ -120,6 +122,7 @@ function settle(ctx: QueueContext, state: QueueState): void {
   endRetirements(ctx, state);
   if (!standsBy(state) && !hasOverslept(ctx, state)) handOut(ctx, state);
   setDueTimer(ctx, state);
+  countLosses(ctx, state);
   showBooks(ctx, state);
 }
 
@@ -153,7 +156,10 @@ function deliver(ctx: QueueContext, state: QueueState, consumer: string, deliver
   const { sent, request } = message.body as StoredBody;
   const body: DeliveryBody = { id, group, position, attempt, poison: isPoison, request, message: sent };
   const data: DeliveryData = { id, attempt };
-  if (ctx.params.delivery === 'atMostOnce') replicate(ctx, state, { gone: id });
+  if (ctx.params.delivery === 'atMostOnce') {
+    replicate(ctx, state, { gone: id });
+    noteDelivered(ctx, consumer, delivery);
+  }
   ctx.count('deliveries');
   if (attempt > 1) ctx.count('redeliveries');
   const call = ctx.call(consumer, 'delivery', body, { request, data });
@@ -189,6 +195,9 @@ function onOutcome(ctx: QueueContext, state: QueueState, end: CallEnd): void {
 
 function noteDone(ctx: QueueContext, state: QueueState, id: number, message: QueueMessage | null): void {
   ctx.count('done');
+  // A delivery that was still on a very slow link looked lost.
+  const books = booksOf(state);
+  if (message === null && books.neverDone) books.neverDone = books.neverDone.filter((one) => one !== id);
   replicate(ctx, state, { gone: id });
   if (message !== null)
     ctx.observe('timeToDoneMs', Math.max(0, ctx.clockUs() - message.acceptedAtUs) / US_PER_MS);
@@ -221,10 +230,8 @@ function noteSetback(
   else if (became === 'retries') {
     ctx.count('refusals');
     state.note = `${name} was refused and is retried later`;
-  } else if (became === 'lost') {
-    ctx.count('losses');
-    state.note = `${name} is lost: ${why}`;
-  } else {
+  } else if (became === 'lost') state.note = `${name} is given up: ${why}`;
+  else {
     ctx.count('deaths');
     replicate(ctx, state, { dead: id });
     state.note = `${name} is dead after ${counted(attempt, 'attempt')}`;
@@ -325,6 +332,7 @@ export const kind = defineNode({
   inspect: (state: QueueState, { order }, clockUs) => inspectQueue(state, order === 'groups', clockUs),
   tells: {
     harm: [
+      { metric: 'lost', one: 'job was lost', many: 'jobs were lost', stays: true },
       { metric: 'waiting', one: 'message waits', many: 'messages wait' },
       { metric: 'postponed', one: 'message waits for another try', many: 'messages wait for another try' },
       {

@@ -9,7 +9,7 @@ import type { DeliveryBody } from '../../serving/messages';
 import { lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
 import { messageName } from '../pieces';
-import { booksOf, type QueueContext, type QueueState } from './state';
+import { booksOf, lostJobs, type QueueContext, type QueueState } from './state';
 
 type Queue = Seen<QueueState, QueueContext['params']>;
 
@@ -78,12 +78,12 @@ function doneTwice({ recent, node }: Queue): number[] {
 
 /** A consumer that is down shows the jobs that were lost with it. */
 function harm(seen: Queue): Vessel[] {
-  const { lost, dead } = booksOf(seen.state);
+  const [{ dead }, lost] = [booksOf(seen.state), lostJobs(seen.state)];
   const wrong = (id: number): Piece => ({ id, text: messageName(id), look: 'wrong' });
   const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
   const piles = [
     pileOf('given up', dead, (entry) => pieceOf(entry, 'wrong')),
-    ...(isDown ? [] : [pileOf('jobs lost', [...lost], wrong), pileOf('done twice', doneTwice(seen), wrong)]),
+    ...(isDown ? [] : [pileOf('jobs lost', lost, wrong), pileOf('done twice', doneTwice(seen), wrong)]),
   ];
   return piles
     .filter(({ level }) => level > 0)

@@ -9,12 +9,7 @@ export const queueMetrics = {
   postponed: gauge('messages', 'refused messages that wait for a retry', 'less', kept),
   inFlight: gauge('messages', 'messages delivered but not answered yet', 'neither', kept),
   dead: gauge('messages', 'messages in the dead-letter queue', 'less', kept),
-  lost: gauge(
-    'messages',
-    'messages lost with at-most-once delivery, as far as the queue knows',
-    'less',
-    kept,
-  ),
+  lost: gauge('messages', 'all messages that were delivered at most once and never done', 'less', kept),
   accepted: counter('messages', 'messages acknowledged to their producers', 'more'),
   done: counter('messages', 'messages acknowledged by consumers', 'more'),
   deliveries: counter('deliveries', 'messages delivered'),
@@ -25,7 +20,7 @@ export const queueMetrics = {
   deaths: counter('messages', 'messages that became dead after too many attempts', 'less'),
   losses: counter(
     'messages',
-    'messages lost with at-most-once delivery, because they were refused or not answered in time',
+    'messages delivered at most once that the queue has given up and no consumer has done',
     'less',
   ),
   redriven: counter('messages', 'dead messages put back into the queue by hand'),

@@ -9,6 +9,7 @@ import {
   type QueueRules,
   type WorkQueue,
 } from '../../../patterns/work-queue/index';
+import { takeLost } from '../jobs';
 import type { QueueMessages } from '../messages';
 import type { queueParams } from './params';
 import { createStandby, standsBy, type Standby } from '../../serving/traits/standby';
@@ -31,8 +32,12 @@ export type Retirement = {
   untilUs: number;
 };
 
-/** `seen`: with a standby, the number of the last message from each primary. */
-export type Books = WorkQueue & { seen?: Map<string, number> };
+export type Books = WorkQueue & {
+  /** With a standby: the number of the last message from each primary. */
+  seen?: Map<string, number>;
+  /** The jobs that the observer has found to be lost. They are only shown: the queue does not act on them. */
+  neverDone?: number[];
+};
 
 export type QueueState = {
   standby: Standby | null;
@@ -108,14 +113,28 @@ export function setDueTimer(ctx: QueueContext, state: QueueState): void {
   state.timer = dueAtUs < Infinity ? ctx.setTimer('due', dueAtUs - ctx.clockUs()) : NO_EVENT;
 }
 
+/** The jobs that are never done. Others that the queue has given up were done without its knowledge. */
+export function lostJobs(state: QueueState): readonly number[] {
+  return booksOf(state).neverDone ?? [];
+}
+
+/** Counts the jobs that have turned out to be lost. */
+export function countLosses(ctx: QueueContext, state: QueueState): void {
+  const books = booksOf(state);
+  for (const id of takeLost(ctx, books)) {
+    ctx.count('losses');
+    (books.neverDone ??= []).push(id);
+  }
+}
+
 /** Brings the gauges up to date. A message counts only at the primary. */
 export function showBooks(ctx: QueueContext, state: QueueState): void {
-  const { waiting, postponed, out, dead, lost } = tally(standsBy(state) ? createWorkQueue() : booksOf(state));
+  const { waiting, postponed, out, dead } = tally(standsBy(state) ? createWorkQueue() : booksOf(state));
   ctx.gauge('waiting', waiting);
   ctx.gauge('postponed', postponed);
   ctx.gauge('inFlight', out);
   ctx.gauge('dead', dead);
-  ctx.gauge('lost', lost);
+  ctx.gauge('lost', standsBy(state) ? 0 : lostJobs(state).length);
 }
 
 /** Messages of each kind the inspector lists. */
@@ -148,7 +167,8 @@ export function inspectQueue(state: QueueState, ordered: boolean, clockUs: numbe
   return {
     accepted,
     done,
-    lost: lost.size,
+    lost: lostJobs(state).length,
+    ...(lost.size > 0 && { unanswered: lost.size }),
     waiting: listed(waiting, (entry) => line(entry, ordered, `since ${seconds(entry.message.acceptedAtUs)}`)),
     inFlight: listed(leases.values(), ({ entry, holders, dueAtUs }) =>
       line(entry, ordered, holders.join(' and '), `${seconds(dueAtUs - clockUs)} left`, ...again(entry)),
