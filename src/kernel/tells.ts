@@ -7,7 +7,7 @@ export interface Harm {
   metric: string;
   one: string;
   many: string;
-  /** The gauge counts what is lost for good, and not what waits. */
+  /** A lasting loss: no healing undoes it. The line tells it before any good news. */
   stays?: true;
 }
 

@@ -1,4 +1,5 @@
 /** Harm that requests do not show: what piles up, and what is lost, in the words of its kind. */
+import { windowsBetween } from '../../kernel/readings';
 import type { Harm } from '../../kernel/tells';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
@@ -41,6 +42,29 @@ export function harmOf(look: Look, goesOn?: boolean, since = 'since the fault be
   return goesOn && worst.isTotal ? say`${worst.parts} ${since}` : worst.parts;
 }
 
+/** The lasting losses that the kinds of this run declare. */
+function lastingOf(look: Look): { one: SimNode; harm: Harm }[] {
+  return look.world.nodes.flatMap((one) =>
+    (look.kindOf(one).tells?.harm ?? []).filter(({ stays }) => stays).map((harm) => ({ one, harm })),
+  );
+}
+
+/** The worst lasting loss since the deed; null when there is none. */
+export function lossOf(look: Look): ToldPart[] | null {
+  const found = lastingOf(look).flatMap(({ one, harm }) => measure(look, one, harm) ?? []);
+  return found.sort((a, b) => b.score - a.score).at(0)?.parts ?? null;
+}
+
+/** Something was lost for good at any time of the run. */
+export function hasLoss(look: Look): boolean {
+  const { places } = look.session.model.catalog;
+  return lastingOf(look).some(({ one, harm: { metric } }) => {
+    const name = places.has(`${one.id}.${metric}`) ? `${one.id}.${metric}` : metric;
+    const place = places.get(name);
+    return (place?.type === 'gauge' ? look.metrics.gauges[place.index] : look.count(name, 0)) > 0;
+  });
+}
+
 /** The size of the worst harm of each node, by the names of node and metric. */
 export function harmsOf(look: Look): Map<string, number> {
   return new Map(allHarm(look).map(({ name, size }) => [name, size]));
@@ -80,14 +104,16 @@ function measure(look: Look, one: SimNode, harm: Harm): Found | null {
   const { places } = look.session.model.catalog;
   const own = places.get(`${one.id}.${harm.metric}`);
   const place = own ?? places.get(harm.metric);
-  // Of a node that is down only its disk is known.
-  if (!place || (!one.up && place.type !== 'gauge')) return null;
+  // Of a node that is down only its disk is known, and what it has lost.
+  if (!place || (!one.up && place.type !== 'gauge' && !harm.stays)) return null;
   const isGauge = place.type === 'gauge';
   // All nodes of the kind count together.
   const counters = own
     ? look.world.nodes.filter(({ kind }) => kind === one.kind).map(({ id }) => `${id}.${harm.metric}`)
     : [harm.metric];
-  const excess = isGauge ? piledUp(look, place.index, harm) : countedUp(look, counters);
+  const excess = isGauge
+    ? (harm.stays ? grown : piledUp)(look, place.index)
+    : countedUp(look, counters, harm);
   if (!excess) return null;
   const { now, usual, goesOn } = excess;
   const words = countWords(now, harm.one, harm.many);
@@ -106,21 +132,31 @@ function isUnusual(now: number, usual: number): boolean {
   return now >= (usual > 0 ? 2 * usual + 2 : 1);
 }
 
-function piledUp(look: Look, index: number, { stays }: Harm): Excess | null {
+/** A gauge of lasting losses is higher than at the deed. */
+function grown(look: Look, index: number): Excess | null {
+  const now = Math.round(look.metrics.gauges[index]);
+  const usual = look.gauge(index, Math.max(0, look.atUs - US_PER_S), look.atUs);
+  return now - usual >= 1 ? { now, usual, goesOn: false } : null;
+}
+
+function piledUp(look: Look, index: number): Excess | null {
   const now = Math.round(look.metrics.gauges[index]);
   const usual = look.gauge(index, look.usualFromUs, look.atUs);
   // A short peak is no harm.
   const steady = Math.min(now, look.gauge(index, Math.max(look.atUs, look.nowUs - LATELY_US)) + 0.01);
   if (!isUnusual(steady, usual) || (usual > 0 && now < SMALL_PRINT)) return null;
-  return { now, usual, goesOn: !stays };
+  return { now, usual, goesOn: true };
 }
 
-function countedUp(look: Look, metrics: readonly string[]): Excess | null {
-  const { atUs, nowUs, deed } = look;
+function countedUp(look: Look, metrics: readonly string[], { stays }: Harm): Excess | null {
+  const { nowUs, deed, usualFromUs } = look;
+  // A crash loses data at its very instant, so the window that the deed divides counts in full.
+  const divided = stays && windowsBetween(look.metrics, look.atUs, look.atUs + 1, nowUs).at(0);
+  const atUs = divided ? Math.min(look.atUs, divided.fromUs) : look.atUs;
   const count = (fromUs: number, toUs?: number): number =>
     metrics.reduce((sum, metric) => sum + look.count(metric, fromUs, toUs), 0);
   const usualIn = (lengthUs: number): number =>
-    metrics.reduce((sum, metric) => sum + look.usualCount(metric, lengthUs), 0);
+    atUs > usualFromUs ? (count(usualFromUs, atUs) * lengthUs) / (atUs - usualFromUs) : 0;
   // Where some are counted at any time, those after the healing are not the work of the deed.
   const untilUs = usualIn(1) > 0 ? (deed.healedUs ?? nowUs) : nowUs;
   const now = Math.round(count(atUs, untilUs));

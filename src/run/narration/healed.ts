@@ -4,10 +4,10 @@ import { absenceWords, comingBack } from './absence';
 import { answersOf, notBack } from './answers';
 import { alsoWords } from './deed-words';
 import type { Facts, Said } from './facts';
-import { harmOf } from './harm';
+import { harmOf, hasLoss, lossOf } from './harm';
 import type { Look } from './look';
 import { lossWords, requests, soFar, whose } from './losses';
-import { node, say } from './parts';
+import { node, say, textOf } from './parts';
 import { countWords, shareWords } from './quantities';
 import { retryLoad } from './retries';
 import { brokenPromise } from './rules';
@@ -71,16 +71,12 @@ function unproven({ look, fate: { since, silent, wasCalm } }: Facts): ToldPart[]
 
 /** The words about a deed that has been undone, and about its cost. They say nothing more while that is not known. */
 export function afterwards(facts: Facts): Said | null {
-  const { look, fate } = facts;
-  const { since } = fate;
+  const { look } = facts;
   const broken = brokenPromise(facts);
   if (broken) return broken;
   const open = look.deed.alsoOpen.length > 0 ? alsoWords(look.deed.alsoOpen) : null;
   if (look.sinceUs < Math.max(US_PER_S, look.patienceUs))
     return open && { rule: 'healing', tone: 'warn', parts: open };
-  const done = harmOf(look, false);
-  const lost = since.givenUp > 0 ? lossWords(facts) : null;
-  const both = lost && done ? say`${lost}, and ${done}` : (lost ?? done);
   const still = { rule: 'still', tone: 'warn', addition: open } as const;
   const failing = stillFailing(facts);
   if (failing)
@@ -95,14 +91,32 @@ export function afterwards(facts: Facts): Said | null {
     slowness(look) ??
     leftOver(facts) ??
     (open ? null : (diedMeanwhile(look) ?? notBack(look) ?? unproven(facts)));
+  const loss = lossOf(look);
   // Beside an open fault it is not known which of the two this is left from.
-  if (rest) return { ...still, parts: open ? say`but ${rest}` : say`it is not over yet: ${rest}` };
+  const left = rest && (open ? say`but ${rest}` : say`it is not over yet: ${rest}`);
+  if (loss && (rest || open) && !(rest && textOf(rest).includes(textOf(loss))))
+    return { ...still, parts: loss, addition: open ?? left };
+  if (left) return { ...still, parts: left };
   if (open) return { ...still, parts: open, addition: null };
+  return recovered(facts, loss);
+}
+
+/** Requests are answered again. That is not all well where a promise broke, or something was lost for good. */
+function recovered(facts: Facts, loss: ToldPart[] | null): Said {
+  const { look, fate } = facts;
+  const lost = fate.since.givenUp > 0 ? lossWords(facts) : null;
+  const answered = say`requests are answered as before`;
+  if (loss) {
+    const parts = lost ? say`${loss}, and ${lost}` : loss;
+    return { rule: 'well', tone: 'warn', parts, addition: say`now ${answered}` };
+  }
+  const done = harmOf(look, false);
+  const both = lost && done ? say`${lost}, and ${done}` : (lost ?? done);
   const wasBroken = look.world.invariants.some(({ brokenAtUs }) => brokenAtUs >= 0 && brokenAtUs < look.atUs);
   return {
     rule: 'well',
     tone: 'good',
-    parts: wasBroken ? say`requests are answered as before` : say`all is well again`,
+    parts: wasBroken || hasLoss(look) ? answered : say`all is well again`,
     addition: absenceWords(look, 'whenBack') ?? (both && say`before that, ${both}`),
   };
 }

@@ -7,11 +7,13 @@ import { asDrawn } from './as-drawn';
 import { newestDeed } from './deed';
 import { alsoWords, deedWords, done } from './deed-words';
 import { factsOf, type Facts, type Said } from './facts';
+import { lossOf } from './harm';
 import { afterwards } from './healed';
 import { Look } from './look';
-import { capital, say, textOf } from './parts';
+import { capital, node, say, textOf } from './parts';
 import { lastedWords } from './quantities';
 import { RULES } from './rules';
+import { weakSpike } from './spike';
 import type { Told, ToldPart } from './told';
 import { Without } from './without';
 
@@ -27,11 +29,12 @@ export function tell(session: Session, without = new Without()): Told | null {
   const facts = factsOf(new Look(session, deed), () => without.at(session, deed));
   const drawn = (parts: ToldPart[]): ToldPart[] => asDrawn(session, deed, parts);
   const sentence = (parts: ToldPart[]): ToldPart[] => capital(drawn(parts));
-  const head = sentence(healedBySystem(facts) ?? deedWords(session.model, deed));
+  const weak = weakSpike(facts.look);
+  const head = sentence(weak ?? healedBySystem(facts) ?? deedWords(session.model, deed));
   const first = facts.answers.at(0);
   const about = {
     aboutInput: deed.input.id,
-    deed: textOf(sentence(done(session.model, deed.input))),
+    deed: textOf(sentence(weak ? say`Spike at ${node(deed.input.target)}` : done(session.model, deed.input))),
     answer: first ? { atUs: first.atUs, text: textOf(drawn(first.parts)).split(/, which |: /)[0] } : null,
   };
   const said = deed.healedUs === null ? firstOf(facts) : afterwards(facts);
@@ -58,7 +61,15 @@ function healedBySystem({ look: { deed, session }, answers }: Facts): ToldPart[]
 function firstOf(facts: Facts): Said | null {
   for (const rule of RULES) {
     const said = rule(facts);
-    if (said) return said;
+    if (said) return lossFirst(facts, said);
   }
   return null;
+}
+
+/** Good news gives way to a lasting loss. */
+function lossFirst({ look }: Facts, said: Said): Said {
+  const isGood = said.tone === 'good' || ['none', 'early', 'needless', 'answer'].includes(said.rule);
+  const loss = isGood && lossOf(look);
+  if (!loss) return said;
+  return { rule: 'harm', tone: 'warn', parts: loss, addition: said.tone === 'calm' ? null : said.parts };
 }

@@ -212,6 +212,14 @@ export const kind = defineNode({
   face,
   inspect,
   tells: {
+    harm: [
+      {
+        metric: 'writesLost',
+        one: 'acknowledged write was lost',
+        many: 'acknowledged writes were lost',
+        stays: true,
+      },
+    ],
     explains: ({ params, it, isGone }) =>
       isGone && it === params.database ? '{me} can answer only the keys that it still holds' : null,
   },

@@ -217,7 +217,10 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   tells: {
     whileGone: withoutBus,
-    harm: [{ metric: 'waiting', one: 'event waits for its reader', many: 'events wait for their readers' }],
+    harm: [
+      { metric: 'lost', one: 'event was lost', many: 'events were lost', stays: true },
+      { metric: 'waiting', one: 'event waits for its reader', many: 'events wait for their readers' },
+    ],
   },
   unaffectedBy: { skew: 'uses positions, not time', slow: 'does no processing of its own' },
   roots: ['poll'],

@@ -137,7 +137,12 @@ export const kind = defineNode({
     },
     harm: [
       { metric: 'hiddenFailures', one: 'failure counted as an answer', many: 'failures counted as answers' },
-      { metric: 'overwrites', one: 'update overwrote another', many: 'updates overwrote others' },
+      {
+        metric: 'overwrites',
+        one: 'update overwrote another',
+        many: 'updates overwrote others',
+        stays: true,
+      },
       { metric: 'listedTwice', one: 'product was listed twice', many: 'products were listed twice' },
       { metric: 'retries', one: 'request was sent again', many: 'requests were sent again' },
     ],

@@ -149,6 +149,7 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
   }),
   tells: {
     harm: [
+      { metric: 'updatesLost', one: 'write was overwritten', many: 'writes were overwritten', stays: true },
       {
         metric: 'fencedOff',
         one: 'write came with an old token and was refused',

@@ -138,6 +138,16 @@ export const kind = defineNode({
       step: plans[plan][stage].join(' and '),
     })),
   }),
+  tells: {
+    harm: [
+      {
+        metric: 'halfDone',
+        one: 'order was left half done',
+        many: 'orders were left half done',
+        stays: true,
+      },
+    ],
+  },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     events: { store: '{me} is ready to store the order', publish: '{me} is ready to publish the event' },

@@ -214,6 +214,7 @@ export const kind = defineNode({
         metric: 'skipped',
         one: 'record was skipped: committed, but not processed',
         many: 'records were skipped: committed, but not processed',
+        stays: true,
       },
       { metric: 'repeats', one: 'record was read twice', many: 'records were read twice' },
     ],

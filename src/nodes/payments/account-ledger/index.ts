@@ -138,5 +138,10 @@ export const kind = defineNode({
     latest: latest === null ? null : { order: latest.order, charged: latest.cents.map(sayEuros).join(', ') },
   }),
   machines: ({ followed }: AccountLedgerState) => [keyMachine(followed)],
+  tells: {
+    harm: [
+      { metric: 'chargedAgain', one: 'charge was made twice', many: 'charges were made twice', stays: true },
+    ],
+  },
   steps: { events: { transaction: '{me} finishes a transaction' } },
 });

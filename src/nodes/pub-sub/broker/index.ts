@@ -246,7 +246,7 @@ export const kind = defineNode({
   }),
   tells: {
     harm: [
-      { metric: 'lost', one: 'copy was lost', many: 'copies were lost' },
+      { metric: 'lost', one: 'copy was lost', many: 'copies were lost', stays: true },
       { metric: 'waiting', one: 'message waits', many: 'messages wait' },
     ],
   },

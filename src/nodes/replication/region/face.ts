@@ -103,8 +103,13 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
 export const tells: Tells<RegionState, RegionContext['params']> = {
   spare: 'the other region serves the users',
   harm: [
-    { metric: 'lostWrites', one: 'acknowledged write was lost', many: 'acknowledged writes were lost' },
-    { metric: 'droppedWrites', one: 'write was dropped', many: 'writes were dropped' },
+    {
+      metric: 'lostWrites',
+      one: 'acknowledged write was lost',
+      many: 'acknowledged writes were lost',
+      stays: true,
+    },
+    { metric: 'droppedWrites', one: 'write was dropped', many: 'writes were dropped', stays: true },
     { metric: 'deletedRows', one: 'row is deleted', many: 'rows are deleted' },
   ],
   leads: { mode: 'primary', says: 'takes the writes', risks: 'primary-has-acknowledged-writes' },

@@ -61,7 +61,12 @@ export const kind = defineNode({
   tells: {
     spare: 'the other copies do its work',
     harm: [
-      { metric: 'lostWrites', one: 'acknowledged write was lost', many: 'acknowledged writes were lost' },
+      {
+        metric: 'lostWrites',
+        one: 'acknowledged write was lost',
+        many: 'acknowledged writes were lost',
+        stays: true,
+      },
       {
         metric: 'toApply',
         one: 'write cannot be read yet',

@@ -297,7 +297,13 @@ export const kind = defineNode({
     whileGone: withoutOrchestrator,
     whenBack: orchestratorIsBack,
     harm: [
-      { metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' },
+      {
+        metric: 'abandoned',
+        one: 'order was left half done',
+        many: 'orders were left half done',
+        stays: true,
+      },
+      { metric: 'needPerson', one: 'order needs a person', many: 'orders need a person', stays: true },
       { metric: 'underway', one: 'order is open', many: 'orders are open' },
     ],
   },

@@ -208,7 +208,15 @@ export const kind = defineNode({
   steps,
   tells: {
     whileGone: withoutService,
-    harm: [{ metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' }],
+    harm: [
+      {
+        metric: 'abandoned',
+        one: 'order was left half done',
+        many: 'orders were left half done',
+        stays: true,
+      },
+      { metric: 'needPerson', one: 'order needs a person', many: 'orders need a person', stays: true },
+    ],
   },
   unaffectedBy: { skew: 'compares no clocks' },
 });

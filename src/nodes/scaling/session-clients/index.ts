@@ -163,6 +163,11 @@ export const kind = defineNode({
     ratePerSec: rate,
     loggedIn: loggedIn.map(({ size }) => size),
   }),
+  tells: {
+    harm: [
+      { metric: 'sessionsLost', one: 'user was logged out', many: 'users were logged out', stays: true },
+    ],
+  },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival'],
   steps: { events: { arrival: ASKING.arrival } },

@@ -194,7 +194,7 @@ export const kind = defineNode({
   tells: {
     servesOld: ({ readAgeMin }) => readAgeMin >= STALE_MIN,
     harm: [
-      { metric: 'doubles', one: 'run took effect twice', many: 'runs took effect twice' },
+      { metric: 'doubles', one: 'run took effect twice', many: 'runs took effect twice', stays: true },
       {
         metric: 'fencedOff',
         one: 'launch of an old leader was refused',

@@ -203,6 +203,14 @@ export const kind = defineNode({
   inspect: ({ waiting, durable }) => ({ underWay: waiting, halfDoneTransfers: durable.halfDone }),
   pictures: [adviser],
   tells: {
+    harm: [
+      {
+        metric: 'halfTransfers',
+        one: 'transfer was left half done',
+        many: 'transfers were left half done',
+        stays: true,
+      },
+    ],
     explains: ({ count }) =>
       count('halfTransfers') > 0
         ? `${counted(count('halfTransfers'), 'transfer')} without a transaction stopped halfway`

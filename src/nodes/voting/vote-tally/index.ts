@@ -123,11 +123,17 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   tells: {
     harm: [
-      { metric: 'countedTwice', one: 'vote was counted twice', many: 'votes were counted twice' },
+      {
+        metric: 'countedTwice',
+        one: 'vote was counted twice',
+        many: 'votes were counted twice',
+        stays: true,
+      },
       {
         metric: 'leftOut',
         one: 'vote reached its tally too late',
         many: 'votes reached their tally too late',
+        stays: true,
       },
     ],
     explains: ({ state, params, isGone }) =>

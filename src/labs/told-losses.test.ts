@@ -1,0 +1,111 @@
+/** The line agrees with the counters where the visitor would see a contradiction: lasting losses, and spikes. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { US_PER_S } from '../kernel/time';
+import { viewOf } from '../run/metrics/view';
+import { tell } from '../run/narration/index';
+import { textOf } from '../run/narration/parts';
+import type { Session } from '../run/session';
+import { loadAllParts } from '../scenario/parts';
+import { loadBeats } from './beats';
+import { openLab, testedLabs } from './testing/open-lab';
+import { runFor } from './testing/runs';
+
+const ids = testedLabs.map(({ id }) => id);
+
+function lineAt(session: Session, sec: number): string {
+  session.advance(sec * US_PER_S);
+  return textOf(tell(session)?.parts ?? []);
+}
+
+async function opened(id: string, inputs: readonly string[]): Promise<Session> {
+  return runFor((await openLab(id)).lab, 0, { inputs, knobs: { ...(await loadBeats(id))?.opening } });
+}
+
+beforeAll(loadAllParts, 120_000);
+
+/** The words with which a lab counts a harm that no healing undoes. */
+const LASTING = /lost|overwritten|double|skipped|s missed|half done|without an event|stuck|logged out/;
+
+/** A fault that causes such a loss in each of these labs, and the counter of the loss. */
+const LOSSES: Readonly<Partial<Record<string, readonly [metric: string, ...inputs: string[]]>>> = {
+  'cache-patterns': ['cache.writesLost', '3.99s..6s crash cache'],
+  'database-choice': ['app.halfTransfers', '4s..6s crash shard2'],
+  'distributed-lock': ['storage.updatesLost', '4s do c1 stall'],
+  idempotency: ['ledger.chargedAgain', '4s..6s cut pay1->clients'],
+  'job-scheduler': ['job-store.missed', '4s..12s crash s1', '4s..12s crash s2', '4s..12s crash s3'],
+  'leader-lease': ['storage.updatesLost', '4s..12s cut n1<->store'],
+  outbox: ['orders.halfDone', '4s..8s crash broker'],
+  'partitioned-log': ['results.skipped', '4s..12s crash c2'],
+  'pub-sub': ['screen.missed', '4s..8s crash screen'],
+  replication: ['lostWrites', '4s..12s crash db1'],
+  saga: ['orchestrator.abandoned', '4s..8s set shipping.refusalRatio 1'],
+  scaling: ['clients.sessionsLost', '4s..8s crash s1'],
+  'work-queue': ['queue.losses', '4s..12s crash c1'],
+};
+
+describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
+  it('tells a lasting loss first, and never that all is well', async () => {
+    const beats = await loadBeats(id);
+    const says = beats && 'harm' in beats ? beats.harm.says : '';
+    const [metric, ...inputs] = LOSSES[id] ?? [];
+    // A page that a cache has missed is loaded again.
+    expect(metric !== undefined, says).toBe(LASTING.test(says) && id !== 'cache-eviction');
+    if (metric === undefined) return;
+    const [{ id: first }] = (await openLab(id)).lab.scenario.nodes;
+    const session = await opened(id, [...inputs, `25s..26s slow ${first} 1`]);
+    const lost = (): number => Math.round(viewOf(session).count(metric, 0));
+    for (const sec of [5, 7, 9, 11, 13, 16, 20, 24, 32]) {
+      const line = lineAt(session, sec);
+      if (lost() > 0) expect(line).not.toMatch(/all is well|notice nothing|no request was lost/i);
+      if (sec === 24)
+        expect(line.split('. ')[1], line).toMatch(
+          /^\d+ .*(lost|twice|half done|skipped|missed|overwritten|never arrived|logged out)/,
+        );
+    }
+    expect(lost()).toBeGreaterThan(0);
+  });
+
+  it('claims a spike only when it is seen', async () => {
+    const { sim } = await opened(id, []);
+    const source = sim.world.nodes.find((node) => node.present && sim.kindOf(node).isSource === true)?.id;
+    const session = await opened(id, [`2s spike ${source} 10x`]);
+    const line = lineAt(session, 3.5);
+    const { count } = viewOf(session);
+    const [usual, sent] = [
+      0.75 * count(`${source}.requests.arrived`, 0, 2),
+      count(`${source}.requests.arrived`, 2),
+    ];
+    const isWeak = usual >= 2 && sent < 5 * usual;
+    expect(line).toMatch(
+      isWeak ? /^(Only \w+ times|The traffic .* does not rise).*: a client waits/ : /^Ten times/,
+    );
+  });
+});
+
+it('the line says why the traffic of a client does not rise behind a cut', async () => {
+  const session = await opened('quorum-store', [
+    '2s isolate c1',
+    '12s spike c1 10x',
+    '17s crash c1',
+    '18s spike c1 10x',
+  ]);
+  expect(lineAt(session, 16)).toMatch(/^The traffic from c1 does not rise: a client waits for its answer/);
+  expect(lineAt(session, 19)).toMatch(/^The traffic from c1 does not rise: it does not run/);
+});
+
+it.each([
+  [['2s..7s spike producers 10x', '8s..16s crash queue'], false],
+  [['4s..12s cut c1->queue'], false],
+  [['4s..12s pause c1'], false],
+  [['2s..7s spike producers 10x', '6s..9s crash c1', '8s..16s crash queue'], true],
+  [['2s..7s spike producers 10x', '4s slow c1 30', '11s..14s crash c1'], true],
+  [['4s..6s crash ledger'], true],
+])('the work queue counts as lost only the jobs that are never done, after %j', async (inputs, loses) => {
+  const session = await opened('work-queue', [...inputs, '20s spike producers 0x 100s', '20s heal c1']);
+  session.advance(60 * US_PER_S);
+  const { count, mean } = viewOf(session);
+  const undone = count('queue.accepted') - count('ledger.effects');
+  expect(count('queue.timeouts') + undone).toBeGreaterThan(0);
+  expect(undone > 0).toBe(loses);
+  expect([count('queue.losses'), mean('queue.lost', 59, 60)]).toEqual([undone, undone]);
+});

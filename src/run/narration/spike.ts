@@ -1,0 +1,40 @@
+/** A spike that the counters do not show: the line tells its effect, and not the order. */
+import { askedBetween } from '../../kernel/asked';
+import { endsOf } from './group-faults';
+import type { Look } from './look';
+import { node, say } from './parts';
+import { numberWord } from './quantities';
+import { sourcesOf } from './requests';
+import type { ToldPart } from './told';
+
+/** A shortfall among fewer expected requests may be chance. */
+const FEWEST_EXPECTED = 20;
+/** A spike is seen when this share of its requests is sent. */
+const SEEN = 0.5;
+/** Below this factor the traffic has not risen. */
+const RISEN = 1.5;
+
+/** Why an open spike is smaller than ordered; null when it is not, or that is not known yet. */
+export function weakSpike(look: Look): ToldPart[] | null {
+  const { input, healedUs } = look.deed;
+  const factor = Number(input.args[0]);
+  if (input.action !== 'spike' || healedUs !== null || factor <= RISEN) return null;
+  const it = node(input.target);
+  const sources = sourcesOf(look).filter(({ id }) => endsOf(input).includes(id));
+  const flat = say`The traffic from ${it} does not rise`;
+  if (sources.length > 0 && sources.every(({ up, pauses }) => !up || pauses > 0))
+    return say`${flat}: it does not run`;
+  const metrics = sources.map(({ id }) => `${id}.requests.arrived`);
+  const usual = metrics.reduce((sum, metric) => sum + look.usualCount(metric, look.sinceUs), 0);
+  const sent = metrics.reduce((sum, metric) => sum + look.count(metric, look.atUs), 0);
+  if (factor * usual < FEWEST_EXPECTED || sent >= SEEN * factor * usual) return null;
+  const times = numberWord(Math.round(sent / usual));
+  const size =
+    sent < RISEN * usual ? flat : say`Only ${times} times the traffic from ${it}, not ${numberWord(factor)}`;
+  const isWaiting = sources.some(({ index }) => {
+    const { asked, answered, givenUp } = askedBetween(look.metrics, 0, Infinity, index);
+    return asked > answered + givenUp;
+  });
+  // A source that works in rounds may be idle between two of them.
+  return sent > 0 || isWaiting ? say`${size}: a client waits for its answer before it asks again` : size;
+}
