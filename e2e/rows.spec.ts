@@ -15,7 +15,7 @@ test('a service is crashed from the head of its column, and orders get stuck', a
 test('the first break of two-phase commit blocks a trip', async ({ page }) => {
   await openReleased(page, 'two-phase-commit');
   await page.getByRole('button', { name: 'Crash coordinator' }).click();
-  await expect(page.getByRole('table', { name: 'Transactions' })).toContainText(/[3-9]\.\d s blocked/);
+  await expect(page.getByRole('table', { name: 'Transactions' })).toContainText(/[3-9]\.\d s locked/);
   await page.keyboard.press('k');
   expect(await barriers(page, 'main')).toEqual([]);
 });

@@ -119,7 +119,8 @@ function transactionsOf(told: readonly Told[], first: number | null): Transactio
     );
     const isOver = ({ standing }: Cell): boolean => standing === 'committed' || standing === 'aborted';
     const hasVotes = told.some((one) => one.role === 'participant' && one.voted?.includes(id));
-    if (isLeadDown && hasVotes && cells[0] === NONE && cells.slice(1).every(isOver))
+    const isAgreed = cells.slice(1).every((cell) => isOver(cell) && cell.standing === cells[1]?.standing);
+    if (isLeadDown && hasVotes && cells[0] === NONE && isAgreed)
       return { id, row, atUs, isRescued: true, cells: cells.with(0, UNDECIDED) };
     if (!isBlocked) return { id, row, atUs, cells };
     if (isLeadDown && isOver(cells[0] ?? NONE) && !cells.slice(1).some(isOver)) cells[0] = UNTOLD;
@@ -197,6 +198,24 @@ function together(waiting: readonly Claimant[]): Claimant[] {
   return groups;
 }
 
+/**
+ * The locks of a participant as one queue: the blocked ones, or else those of all trips, or else the one for which most
+ * wait. Several owners are counted, because the name of one would deny the locks of the others.
+ */
+export function queueAt({ locks }: Board, participant: number): Claimant[] {
+  const all = locks.map(({ cells }) => cells[participant] ?? []).filter((queue) => queue.length > 0);
+  const shown =
+    [
+      all.filter(([holder]) => holder?.standing === 'blocked'),
+      all.filter(([holder]) => !holder?.isGuest),
+      all.toSorted((a, b) => b.length - a.length).slice(0, 1),
+    ].find((some) => some.length > 0) ?? [];
+  const first = shown.at(0)?.at(0);
+  if (!first || shown.length === 1) return shown.flat();
+  const holder = { ...first, name: `${shown.length} trips`, count: shown.length };
+  return [holder, ...shown.flatMap((queue) => queue.slice(1))];
+}
+
 /** `2 guests wait`: those behind the owner of a lock; empty for none. */
 export function sayWaiting(waiting: readonly Claimant[]): string {
   const count = waiting.reduce((sum, one) => sum + one.count, 0);
@@ -212,9 +231,16 @@ export function sayWaiting(waiting: readonly Claimant[]): string {
 /** The end of a transaction over all nodes. */
 export function endOf({
   cells,
+  isRescued,
 }: TransactionRow): 'all booked' | 'none booked' | 'partly booked' | 'under way' {
-  const standings = new Set(cells.map(({ standing }) => standing));
+  const standings = new Set(cells.slice(isRescued ? 1 : 0).map(({ standing }) => standing));
   standings.delete('none');
   if (standings.has('aborted')) return standings.has('committed') ? 'partly booked' : 'none booked';
   return standings.size === 1 && standings.has('committed') ? 'all booked' : 'under way';
+}
+
+/** The words beside a transaction that is not blocked. */
+export function captionOf(transaction: TransactionRow): string {
+  const end = endOf(transaction);
+  return transaction.isRescued ? `${end}: the databases asked each other` : end;
 }

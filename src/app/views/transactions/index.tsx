@@ -9,7 +9,16 @@ import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed, useFollowedInSight, type Followed } from '../rows/use-followed';
 import { Waited } from '../rows/waited';
-import { boardOf, endOf, sayWaiting, type Board, type Claimant, type TransactionRow } from './board';
+import {
+  boardOf,
+  captionOf,
+  endOf,
+  queueAt,
+  sayWaiting,
+  type Board,
+  type Claimant,
+  type TransactionRow,
+} from './board';
 import styles from './transactions.module.css';
 
 /** The owner of each lock and the transactions that wait for it, and the state of each transaction at each node. */
@@ -63,23 +72,10 @@ function Phases({ board: { nodes, participants, hasPreCommit } }: { board: Board
   );
 }
 
-/** Under each participant the lock that matters most: a blocked one, or else the one with the longest queue. */
-function Locks({
-  board: { nodes, participants, locks },
-  followed,
-}: {
-  board: Board;
-  followed: number | null;
-}) {
-  const weight = (queue: readonly Claimant[]): number =>
-    (queue.at(0)?.standing === 'blocked' ? 100 : 0) + queue.length;
-  const queues = participants.map(
-    (_, i) =>
-      locks
-        .map(({ cells }) => cells[i] ?? [])
-        .toSorted((a, b) => weight(b) - weight(a))
-        .at(0) ?? [],
-  );
+/** Under each participant the locks that matter most. */
+function Locks({ board, followed }: { board: Board; followed: number | null }) {
+  const { nodes, participants } = board;
+  const queues = participants.map((_, i) => queueAt(board, i));
   const isBlocked = queues.some((queue) => queue.at(0)?.standing === 'blocked');
   return (
     <table className={styles.locks} aria-label="Locks">
@@ -87,8 +83,7 @@ function Locks({
         <tr data-bad={isBlocked || undefined}>
           <th scope="row">Locks</th>
           {nodes.map(({ id, up }) => {
-            const claimants = queues[participants.findIndex((one) => one.id === id)] as
-              Claimant[] | undefined;
+            const claimants = queues[participants.findIndex((one) => one.id === id)];
             return (
               <td key={id}>
                 {claimants && <span className="visually-hidden">{id}: </span>}
@@ -202,13 +197,9 @@ function Row({
       ))}
       <td className={styles.end}>
         {blockedSinceUs === undefined ? (
-          isRescued ? (
-            `they asked each other, and ${end === 'all booked' ? 'committed' : 'saw that abort is safe'}`
-          ) : (
-            end
-          )
+          captionOf(transaction)
         ) : (
-          <Waited sinceUs={blockedSinceUs}>blocked, since their votes</Waited>
+          <Waited sinceUs={blockedSinceUs}>locked, since their votes</Waited>
         )}
       </td>
     </tr>
