@@ -5,7 +5,7 @@ export const beats: ProtocolBeats = {
     is: 'The primary r1 numbers the requests. Each needs the signatures of three of the four replicas.',
     try: 'Let r1 lie: it gives one number to two requests.',
   },
-  chart: { says: 'used for two requests', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
+  chart: { says: 'numbers used twice', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
   holds: {
     button: 'Let the primary lie',
     inputs: ['0s do $leader lie'],
@@ -26,7 +26,7 @@ export const beats: ProtocolBeats = {
       trouble: 'two of four are silent',
       during: '{r3} and {r4} are silent. A request needs three of four signatures.',
       outcome:
-        'Two signatures are not three, so no request is carried out. Clients wait, but nobody gets a wrong answer.',
+        'Two replicas are not three, so no more requests are carried out. Clients wait, but nobody gets a wrong answer.',
     },
   },
   rule: {
@@ -39,7 +39,7 @@ export const beats: ProtocolBeats = {
       trouble: 'primary lies to two',
       during: 'There are only three replicas now, and two signatures are enough. {$leader} lies again.',
       outcome:
-        'With three replicas, the liar and one other are enough. Two honest replicas carried out different requests under one number.',
+        'With three replicas, the liar and one other are enough. Two requests got through under one number.',
     },
   },
 };

@@ -5,7 +5,7 @@ import type { Board } from '../../serving/shown';
 import { PBFT_REPLICA } from '../kinds';
 import { requestText } from '../words';
 import { drawBoard } from './support/board';
-import { createCertificates, notePhase, type Certificates } from './support/certificates';
+import { createCertificates, notePhase, noteSilence, type Certificates } from './support/certificates';
 
 type Execution = { readonly $shared: true; seq: number; request: Request; by: string };
 
@@ -64,6 +64,7 @@ export const invariant = definePromise<Memo>({
         firsts: new Map(),
       };
       memo.clusters.set(group, cluster);
+      noteSilence(cluster.certificates, id, settings.behaviour === 'silent');
       for (const news of replica.news) {
         // Nobody gets the signatures of a silent replica.
         if (news.type === 'reached' && settings.behaviour !== 'silent')

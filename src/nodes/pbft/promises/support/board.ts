@@ -1,6 +1,6 @@
 /** The board of certificates by replicas: the newest numbers, and under them the last one with two requests. */
 import { primaryOf, type Phase } from '../../../../patterns/pbft/index';
-import { counted } from '../../../serving/phrases';
+import { counted, listed } from '../../../serving/phrases';
 import type { BoardFrame, BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
 import { caseOf, requestText } from '../../words';
 import type { Certificate, Certificates } from './certificates';
@@ -12,8 +12,8 @@ const OLDER = 16;
 const LETTERS: Readonly<Record<Phase, string>> = { empty: ' ', proposed: 's', prepared: 'p', committed: 'c' };
 const LOOKS: Readonly<Record<string, BoardLook>> = {
   s: { shape: 'ring', says: 'has signed', word: 'signed' },
-  p: { shape: 'dot', says: 'prepared: sees enough signatures', word: 'signed' },
-  c: { shape: 'tick', says: 'committed: sees enough prepared', word: 'committed' },
+  p: { shape: 'dot', says: 'prepared: sees enough signatures, and confirms', word: 'confirmed' },
+  c: { shape: 'tick', says: 'committed: sees enough confirm', word: 'committed' },
 };
 const LIE: BoardLook = { shape: 'bar', tone: 'bad', says: 'lie: signed both', word: 'signed both' };
 
@@ -26,7 +26,7 @@ export function drawBoard(all: Certificates): BoardPicture {
   return {
     frame: {
       title: 'Signatures',
-      note: `A request counts when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it.`,
+      note: `A request counts when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it, and then confirm it.`,
       isUnsafe: 2 * all.quorum - all.members.length <= all.liars,
       verdict: verdictOf(all, shown),
       rowsAre: 'no.',
@@ -44,16 +44,21 @@ export function drawBoard(all: Certificates): BoardPicture {
 function argumentOf({ members, quorum, liars }: Certificates): string {
   const shared = 2 * quorum - members.length;
   if (liars === 0) return 'So few replicas tolerate no faulty one.';
-  const can = shared > liars ? 'cannot' : 'can';
-  return `With ${counted(liars, 'liar')}, two requests ${can} both get ${counted(quorum, 'signature')} for one number.`;
+  const could = shared > liars ? 'could not' : 'could';
+  return `If ${counted(liars, 'replica')} lied, two requests ${could} both get ${counted(quorum, 'signature')} for one number.`;
 }
 
 function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFrame['verdict'] {
-  const { brokenSeq, quorum, members } = all;
+  const { brokenSeq, quorum, members, silent } = all;
   if (brokenSeq > 0)
     return {
       text: `Honest replicas disagree: two requests got through as number ${brokenSeq}.`,
       tone: 'bad',
+    };
+  if (silent.length > 0 && members.length - silent.length < quorum)
+    return {
+      text: `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} silent. Each round needs ${quorum} replicas, and so does a view change to a new primary.`,
+      tone: 'warn',
     };
   const rivals = shown.find((some) => some.length > 1);
   if (rivals?.filter(({ phases }) => phases.size >= quorum).length === 1) {
@@ -114,22 +119,33 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
   };
 }
 
+/** A request passes two rounds, each of which needs a quorum. The edge counts the round that it is in. */
 function edgeOf(
-  { quorum, brokenSeq }: Certificates,
-  own: Certificate,
+  { quorum, brokenSeq, members, silent }: Certificates,
+  { phases, proposal }: Certificate,
   rivals: readonly Certificate[],
 ): BoardRow['edge'] {
-  const signed = own.phases.size;
-  const needs = `needs ${quorum}`;
-  if (signed < quorum)
-    return { text: `${signed} signed`, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
-  const isBroken = own.proposal.seq === brokenSeq;
-  if (![...own.phases.values()].includes('committed'))
-    return {
-      text: `${signed} signed`,
-      detail: 'enough; they now commit',
-      tone: isBroken ? 'bad' : 'calm',
-    };
-  if (isBroken) return { text: 'committed', detail: 'and so is its rival', tone: 'bad' };
-  return { text: 'committed', detail: `${signed} signed`, tone: 'good' };
+  const signers = [...phases.keys()];
+  const confirmers = signers.filter((id) => phases.get(id) !== 'proposed');
+  const isStuck = (done: readonly string[]): boolean =>
+    members.filter((id) => done.includes(id) || !silent.includes(id)).length < quorum;
+  const [signed, confirmed] = [`${signers.length} signed`, `${confirmers.length} confirmed`];
+  const [needs, stuck] = [`needs ${quorum}`, { detail: `stuck: needs ${quorum}`, tone: 'warn' } as const];
+  if (signers.length < quorum)
+    return isStuck(signers)
+      ? { text: signed, ...stuck }
+      : { text: signed, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
+  const isBroken = proposal.seq === brokenSeq;
+  if ([...phases.values()].includes('committed'))
+    return isBroken
+      ? { text: 'committed', detail: 'and so is its rival', tone: 'bad' }
+      : { text: 'committed', detail: signed, tone: 'good' };
+  const tone = isBroken ? 'bad' : 'calm';
+  if (isStuck(confirmers) && !isBroken) return { text: confirmed, ...stuck };
+  if (confirmers.length === 0) return { text: signed, detail: `now ${quorum} must confirm`, tone };
+  return {
+    text: confirmed,
+    detail: confirmers.length < quorum ? needs : `nobody has heard ${quorum} yet`,
+    tone,
+  };
 }

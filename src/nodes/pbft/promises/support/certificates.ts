@@ -9,6 +9,8 @@ export type Certificates = {
   members: string[];
   quorum: number;
   liars: number;
+  /** The replicas that send nothing at present. */
+  silent: string[];
   byNumber: Map<number, Certificate[]>;
   newestSeq: number;
   /** The newest number that has had two requests. It stays on the board. */
@@ -26,11 +28,17 @@ export function createCertificates(replica: Readonly<ReplicaState>): Certificate
     members: [...replica.durable.members],
     quorum: quorumOf(replica),
     liars: liarsOf(replica),
+    silent: [],
     byNumber: new Map(),
     newestSeq: 0,
     contestedSeq: 0,
     brokenSeq: 0,
   };
+}
+
+export function noteSilence(all: Certificates, id: string, isSilent: boolean): void {
+  if (isSilent === all.silent.includes(id)) return;
+  all.silent = all.members.filter((one) => (one === id ? isSilent : all.silent.includes(one)));
 }
 
 export function notePhase(all: Certificates, id: string, phase: Phase, proposal: Proposal): void {
