@@ -6,7 +6,7 @@ import { slotsText, valueText } from '../../words';
 import { askingOf, pinnedSlot, type Asking, type Ballots } from './ballots';
 import { chosenIn, type Poll } from './tally';
 
-/** A contested slot may have one more. */
+/** A contested slot, or the election of a new leader, may have one more. */
 const ROWS = 3;
 /** So many of the newest slots have a row ready for somebody who steps. */
 const OLDER = 16;
@@ -16,7 +16,9 @@ const LOOKS: Readonly<Record<string, BoardLook>> = {
   p: { shape: 'bar', tone: 'muted', says: 'promise: no vote in a lower ballot', word: 'promised' },
   h: { shape: 'hatch', says: 'closed by a higher promise' },
 };
-const FORGOTTEN: Readonly<Record<string, BoardLook>> = {
+/** The key has these only while a row does. */
+const RARE: Readonly<Record<string, BoardLook>> = {
+  r: { shape: 'bar', says: 'promise that reports an old vote', word: 'I had voted' },
   V: { shape: 'cross', tone: 'bad', says: 'forgotten vote', word: 'forgot vote' },
   P: { shape: 'bar', tone: 'bad', says: 'forgotten promise', word: 'forgot it' },
 };
@@ -27,12 +29,16 @@ interface Line {
   ballot: Ballot;
   poll?: Poll;
   asking?: Asking;
+  /** The line is the election of a new leader, which then made this proposal. */
+  won?: Poll;
 }
 
 export function drawBoard(ballots: Ballots): BoardPicture {
-  const lines = linesOf(ballots);
-  const rows = lines.map((line) => rowOf(ballots, line, lines));
-  const forgotten = Object.entries(FORGOTTEN).filter(([letter]) =>
+  const lines = withElection(ballots, linesOf(ballots));
+  const rows = lines.map((line) =>
+    line.won ? electionRow(ballots, line, line.won) : rowOf(ballots, line, lines),
+  );
+  const rare = Object.entries(RARE).filter(([letter]) =>
     rows.some(({ marks }) => marks.join().includes(letter)),
   );
   const { members, tally } = ballots;
@@ -45,7 +51,7 @@ export function drawBoard(ballots: Ballots): BoardPicture {
       rowsAre: 'ballot',
       valuesAre: 'proposes',
       columns: [...members],
-      looks: { ...LOOKS, ...Object.fromEntries(forgotten) },
+      looks: { ...LOOKS, ...Object.fromEntries(rare) },
       leastRows: ROWS,
     },
     rows,
@@ -74,7 +80,15 @@ function verdictOf(
       tone: 'warn',
     };
   const bound = lines.find((line) => line.poll?.boundBy);
-  if (!bound) return undefined;
+  if (!bound) {
+    const { ballot: own, slot } = lines.find(({ won }) => won && !won.boundBy) ?? {};
+    return (
+      own && {
+        text: `The new leader ${own.by} heard of no old vote in slot ${String(slot)}, so it was free to propose.`,
+        tone: 'good',
+      }
+    );
+  }
   const text = `The new leader ${bound.ballot.by} heard of a vote in slot ${bound.slot}, and kept its value.`;
   return { text, tone: 'good' };
 }
@@ -93,8 +107,12 @@ function linesIn(ballots: Ballots, slot: number): Line[] {
     const asking = askingOf(ballots, ballot);
     return { slot, ballot, poll, asking: asking?.slot === slot ? asking : undefined };
   });
+  // An election that a higher ballot has overtaken leaves no trace in the log, unless it was for a value.
+  const isOver = ({ ballot, wanted }: Asking): boolean =>
+    wanted === '' && polls.some(({ proposal }) => isHigher(proposal.ballot, ballot));
   for (const asking of ballots.askings)
-    if (asking.slot === slot && !asking.hasProposed) lines.push({ slot, ballot: asking.ballot, asking });
+    if (asking.slot === slot && !asking.hasProposed && !isOver(asking))
+      lines.push({ slot, ballot: asking.ballot, asking });
   return lines.sort((a, b) => (isHigher(a.ballot, b.ballot) ? -1 : 1));
 }
 
@@ -126,6 +144,53 @@ function linesOf(ballots: Ballots): Line[] {
   );
 }
 
+/** Adds the election of a leader that has followed another, between its proposals and those of lower ballots. */
+function withElection(ballots: Ballots, lines: readonly Line[]): readonly Line[] {
+  const top = linesIn(ballots, pinnedSlot(ballots)).at(0);
+  const asking = top && askingOf(ballots, top.ballot);
+  if (!top?.poll || asking?.wanted !== '' || lines.length > ROWS) return lines;
+  const { slot, ballot, poll: won } = top;
+  if (!ballots.askings.some((one) => one.hasProposed && isHigher(ballot, one.ballot))) return lines;
+  const place = 1 + lines.findLastIndex((line) => isSame(line.ballot, ballot));
+  return lines
+    .map((line) => (line.asking === asking ? { ...line, asking: undefined } : line))
+    .toSpliced(place, 0, { slot, ballot, asking, won });
+}
+
+/** Phase 1 of a new leader: who promised, and who of them reported the vote that binds its proposal. */
+function electionRow(
+  { members, tally, promiseQuorum }: Ballots,
+  { slot, ballot, asking }: Line,
+  won: Poll,
+): BoardRow {
+  const { promisers = [], forgotten = [] } = asking ?? {};
+  const polls = tally.polls.get(slot) ?? [];
+  const old = polls.find(({ proposal }) => won.boundBy && isSame(proposal.ballot, won.boundBy.ballot));
+  const letterOf = (id: string): string => {
+    if (!promisers.includes(id)) return ' ';
+    if (forgotten.includes(id)) return 'P';
+    return old?.voters.includes(id) && !old.forgotten.includes(id) ? 'r' : 'p';
+  };
+  const { value } = won.proposal;
+  const remark = won.boundBy ? `reported to ${ballot.by}` : 'no old vote heard';
+  return {
+    name: String(ballot.round),
+    of: slotsText(slot),
+    by: `by ${ballot.by}`,
+    values: won.boundBy ? [{ text: valueText(value), colour: colourOf(polls, value.name) }] : [],
+    remark,
+    inFull: { name: 'election', by: `ballot ${ballot.round} by ${ballot.by}`, remark },
+    marks: [members.map(letterOf).join('')],
+    framed: [],
+    edge: { text: 'elected', detail: `${promisers.length} promised, ${promiseQuorum} needed`, tone: 'calm' },
+  };
+}
+
+/** Each value of a slot has a colour of its own. */
+function colourOf(polls: readonly Poll[], name: string): number {
+  return 1 + [...new Set(polls.map(({ proposal }) => proposal.value.name))].indexOf(name);
+}
+
 function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
   const { members, promised, tally } = ballots;
   const { slot, ballot, poll, asking } = line;
@@ -133,17 +198,20 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
   const marked = (letter: string, ids: readonly string[] = [], forgotten: readonly string[] = []): string =>
     layer((id) => (forgotten.includes(id) ? letter.toUpperCase() : ids.includes(id) ? letter : ' '));
   const { value } = poll?.proposal ?? {};
-  const names = [...new Set(tally.polls.get(slot)?.map(({ proposal }) => proposal.value.name))];
   const wanted = asking && asking.wanted !== '' && asking.wanted !== value?.name ? asking.wanted : '';
   const { voter = '', ballot: binding } = poll?.boundBy ?? {};
-  const bindingRow = lines.findIndex((one) => binding && one.slot === slot && isSame(one.ballot, binding));
+  const bindingRow = lines.findIndex(
+    (one) => binding && one.poll && one.slot === slot && isSame(one.ballot, binding),
+  );
   const isOld = slot <= ballots.newestSlot - ROWS && wanted === '' && !binding;
   const why = wanted === '' ? (binding ? ', taken over' : '') : `, ${value ? 'wanted' : 'wants'} ${wanted}`;
   return {
     name: String(ballot.round),
     of: slotsText(slot),
     by: `by ${ballot.by}`,
-    values: value ? [{ text: valueText(value), colour: 1 + names.indexOf(value.name) }] : [],
+    values: value
+      ? [{ text: valueText(value), colour: colourOf(tally.polls.get(slot) ?? [], value.name) }]
+      : [],
     remark: `slot ${slot}${why}${isOld ? ', long ago' : ''}`,
     inFull: {
       name: poll || wanted !== '' ? slotsText(slot) : 'election',
@@ -169,7 +237,11 @@ function edgeOf(
   if (!poll) {
     const count = asking?.promisers.length ?? 0;
     const winner = lines.find((one) => one.poll && isHigher(one.ballot, ballot))?.ballot;
-    if (winner) return { text: 'lost', detail: `the ballot of ${winner.by} is higher`, tone: 'muted' };
+    if (winner) {
+      const isTie = winner.round === ballot.round;
+      const detail = isTie ? `a tie: ${winner.by} wins by its name` : `ballot ${winner.round} is higher`;
+      return { text: 'overtaken', detail, tone: 'muted' };
+    }
     const detail = count < promiseQuorum ? `needs ${promiseQuorum}` : 'no votes';
     return { text: `${count} promised`, detail, tone: count < promiseQuorum ? 'warn' : 'muted' };
   }
