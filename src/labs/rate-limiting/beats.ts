@@ -20,7 +20,7 @@ export const beats: CureBeats = {
       during:
         '{bot} sends 48 requests a second, and nothing stops it. Of {clients}, {#total request|requests} failed.',
       outcome:
-        '{bot} fills the queue of {api}, which refuses whoever comes next. {#total requests} of {clients} failed.',
+        '{bot} keeps filling the queue of {api}, and a full queue refuses anybody. {#total requests} of {clients} failed.',
     },
   },
   harm: {

@@ -13,6 +13,15 @@ export type Seat = Piece & {
   waitsFor?: string;
 };
 
+export type Wall = {
+  around: string;
+  seats: number;
+  /** The sender whose requests go there. */
+  sender?: Pick<Piece, 'text' | 'who'>;
+  /** So many calls were refused in the last second. They are drawn as they bounce off. */
+  refused?: number;
+};
+
 export type Seats = {
   is: 'seats';
   /** What one seat is: `worker`, `thread`. */
@@ -23,7 +32,7 @@ export type Seats = {
   /** The first of them; null for a free one. */
   seats: readonly (Seat | null)[];
   /** A bulkhead: at most so many seats wait for this node. `none` is the place of one. */
-  wall?: { around: string; seats: number } | 'none';
+  wall?: Wall | 'none';
   /** What the load means for the callers. */
   note?: Remark;
   queue: {

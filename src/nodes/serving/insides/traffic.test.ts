@@ -106,7 +106,7 @@ describe('the insides of the labs about traffic', () => {
 
   it('fill the seats within a bulkhead with those who need the slow service', async () => {
     const [{ seats, wall }] = (await cardAt('cascading-failure', 'cure', 'shop', 4)).all('seats');
-    expect(wall).toEqual({ around: 'reviews', seats: 8 });
+    expect(wall).toEqual({ around: 'reviews', seats: 8, sender: { text: 'reader', who: 1 } });
     expect(seats.filter((seat) => seat?.waitsFor === 'reviews').map((seat) => seat?.text)).toEqual(
       Array(8).fill('reader'),
     );

@@ -4,7 +4,7 @@ import { clientFields } from '../client-fields';
 import type { Seen, Watched } from '../insides/contract';
 import type { Wire } from '../insides/instruments';
 import { isWell, remark, type Remark } from '../insides/notes';
-import type { Seats } from '../insides/seats';
+import type { Seat, Seats, Wall } from '../insides/seats';
 import type { Slot, Slots } from '../insides/slots';
 import { SERVICE } from '../kinds';
 import { senderOf } from '../senders';
@@ -18,11 +18,47 @@ function mostOf(names: readonly string[]): string {
   return names.find((name) => names.filter((one) => one === name).length > names.length / 2) ?? '';
 }
 
-function refusedByWall({ named }: Service, { seats, word }: Seats, around: string): Remark {
-  const sender = seats.find((seat) => seat?.waitsFor === around && seat.who !== undefined)?.text ?? 'call';
-  return named(around).every(isWell) && seats.includes(null)
-    ? remark('hurts', `${sender}s are refused, although other ${word}s are free`, `${sender}s are refused`)
-    : remark('warns', `the bulkhead refuses further ${sender}s at once`, `more ${sender}s are refused`);
+/** A request that has had its worker for less than this part of a second is only passing through. */
+const PASSING = 0.05;
+
+/** The requests that wait behind a wall, and then those of the same sender that do their own work. */
+function boundFor({ seats }: Seats, { around, sender }: Wall): Seat[] {
+  const taken = seats.filter((seat) => seat !== null);
+  return [
+    ...taken.filter(({ waitsFor }) => waitsFor === around),
+    ...taken.filter(({ waitsFor, who }) => waitsFor === undefined && sender && who === sender.who),
+  ];
+}
+
+/**
+ * Counts what a bulkhead refuses. A request has a worker for a moment before it meets a full bulkhead. While other
+ * workers are free that takes nothing from anybody, so the request is drawn at the wall and not on a seat.
+ */
+export function withRefusals({ count, nowUs, secondUs }: Service, all: Seats): Seats {
+  const { wall, seats, taken } = all;
+  if (typeof wall !== 'object') return all;
+  const passing = boundFor(all, wall)
+    .slice(seats.includes(null) ? wall.seats : Infinity)
+    .filter(({ waitsFor, sinceUs }) => waitsFor === undefined && nowUs - sinceUs < PASSING * secondUs);
+  return {
+    ...all,
+    seats: seats.map((seat) => (seat && passing.includes(seat) ? null : seat)),
+    taken: taken - passing.length,
+    wall: { ...wall, refused: Math.round(count('refusedByBulkhead', secondUs)) },
+  };
+}
+
+/** Seats in front of a healthy callee change too fast for words about this instant. */
+function refusedByWall({ named }: Service, all: Seats, wall: Wall): Remark {
+  const sender = wall.sender?.text ?? 'call';
+  const isHealthy = named(wall.around).every(isWell);
+  if (!isHealthy && boundFor(all, wall).length >= wall.seats)
+    return remark('warns', `the bulkhead refuses further ${sender}s at once`, `more ${sender}s are refused`);
+  return remark(
+    isHealthy && all.seats.includes(null) ? 'hurts' : 'warns',
+    `each time the bulkhead was full, it refused ${sender}s`,
+    `${sender}s were refused`,
+  );
 }
 
 function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): Remark {
@@ -43,17 +79,16 @@ function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): R
   const other = senders.find((name) => name !== most);
   if (!isLong || most === '' || other === undefined) return remark('calm');
   return isRefusing && queue.length > 0.8 * (queue.limit ?? Infinity)
-    ? remark('hurts', `full of ${most} requests: ${other}s are refused too`, `${other}s are refused too`)
+    ? remark('hurts', `${most} requests crowd in: ${other}s are refused too`, `${other}s are refused too`)
     : remark('hurts', `${other}s are stuck behind ${most}s`, `${other}s are stuck`);
 }
 
 export function loadNote(seen: Service, all: Seats): Remark {
-  const { params, named, count, secondUs } = seen;
+  const { params, named } = seen;
   const { wall, seats } = all;
   if (params.failureRatio === 1 && params.failsFast)
     return remark('hurts', 'fails at once, so it is never busy', 'fails at once');
-  if (typeof wall === 'object' && count('refusedByBulkhead', secondUs) > 0)
-    return refusedByWall(seen, all, wall.around);
+  if (typeof wall === 'object' && wall.refused) return refusedByWall(seen, all, wall);
   const callee = mostOf(seats.flatMap((seat) => seat?.waitsFor ?? []));
   if (named(callee).some(({ up }) => !up))
     return params.retry

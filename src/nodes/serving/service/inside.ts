@@ -3,7 +3,7 @@ import { policyStateOf, US_PER_MS, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { defineInside, type Seen, type Watched } from '../insides/contract';
 import type { Inside, Piece, Said } from '../insides/instruments';
-import { NO_NUMBER } from '../insides/notes';
+import { isWell, NO_NUMBER } from '../insides/notes';
 import { lookOf, requestPiece } from '../insides/pieces';
 import { seatsOf, type Seat, type Seats } from '../insides/seats';
 import { BULKHEAD, SERVICE } from '../kinds';
@@ -12,7 +12,7 @@ import { senderNames, senderOf } from '../senders';
 import { awaitedBy, type ServiceState } from './state';
 import { policyKey } from './dependencies';
 import { breaker, hops } from './inside-calls';
-import { health, isUnused, loadNote, loadWires } from './inside-load';
+import { health, isUnused, loadNote, loadWires, withRefusals } from './inside-load';
 import { sampling, samplingWords } from './inside-sampling';
 import type { ServiceContext } from './context';
 
@@ -59,15 +59,20 @@ function head(seen: Service): Pick<Inside, 'setting' | 'said'> {
   };
 }
 
-/** The bulkhead that is full, or else that of the dependency that the service can do without. */
-function wallOf({ node, state: { dependencies, routes }, params }: Service): Seats['wall'] {
+/**
+ * The bulkhead that is full, or else that of the dependency that the service can do without. While that one is busy, it
+ * does not make way for a short peak at a healthy dependency.
+ */
+function wallOf({ node, state: { dependencies, routes }, params, named }: Service): Seats['wall'] {
   const pools = dependencies.flatMap((around) => {
     const pool = policyStateOf(node, policyKey(dependencies, around), BULKHEAD)?.pool;
-    return pool ? [{ around, seats: pool.size, isFull: pool.taken >= pool.size }] : [];
+    return pool ? [{ around, seats: pool.size, taken: pool.taken }] : [];
   });
+  const optional = pools.find(({ around }) => around === params.optional);
+  const isBusy = optional !== undefined && optional.taken >= optional.seats / 2;
   const shown =
-    pools.find(({ isFull }) => isFull) ??
-    pools.find(({ around }) => around === params.optional) ??
+    pools.find(({ around, seats, taken }) => taken >= seats && !(isBusy && named(around).every(isWell))) ??
+    optional ??
     pools.at(0);
   if (shown) return { around: shown.around, seats: shown.seats };
   return routes.length > 1 ? 'none' : undefined;
@@ -81,13 +86,20 @@ function seats(seen: Service): Seats {
     waitsFor: worker === null ? undefined : awaitedBy(state, worker).at(0),
   }));
   const wall = wallOf(seen);
-  return wall ? { ...all, wall } : all;
+  if (typeof wall !== 'object') return wall ? { ...all, wall } : all;
+  const isRouted = (_: unknown, worker: number): boolean => {
+    const job = state.station.workers[worker];
+    return job !== null && clientFields(job.message).route === wall.around;
+  };
+  const bound = all.seats.find((seat) => seat?.waitsFor === wall.around) ?? all.seats.find(isRouted);
+  const sender = bound?.who === undefined ? undefined : { text: bound.text, who: bound.who };
+  return { ...all, wall: { ...wall, sender } };
 }
 
 /** The seats with a remark in place of the number in the head. It is shown only on request. */
 function load(seen: Service): Seats | null {
   if (!seen.shows.includes('load') || isUnused(seen)) return null;
-  const all = seats(seen);
+  const all = withRefusals(seen, seats(seen));
   const longest = senderNames(seen.world.nodes)
     .toSorted((a, b) => b.length - a.length)
     .at(0);

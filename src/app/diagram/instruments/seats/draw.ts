@@ -5,6 +5,7 @@ import type { Mark } from '../marks';
 import { noteMarks } from '../note';
 import { NO_BREAK } from '../../../../ui/text-width';
 import { fitted, paragraph, saidMarks, saidWidth } from '../type';
+import { BOUNCE, bounceMarks } from './bounce';
 import { gridOf, NEARLY } from './grid';
 import { heapMarks, queueMarks, queueWords } from './queue';
 
@@ -105,9 +106,14 @@ function drawAll(data: Seats, place: Place<Seats>): Mark[] {
   const title = fitted(titlesOf(data), titleAt, block, { ...TITLE, ink: isOut ? 'bad' : 'ink' });
   if (!hasQueue(data)) return [...title, ...note, ...drawn];
   const room = { x: 0, y: top, width: width - block - 8, height: height - top };
-  const isWalled = data.wall !== undefined;
+  const [{ wall }, wallX, below] = [data, middleX - grid.width / 2, y + grid.walled];
+  const hasRoom = grid.walled >= BOUNCE.height && wallX >= BOUNCE.width && height - below >= 60;
+  const bounce =
+    hasRoom && typeof wall === 'object' ? bounceMarks(wall, { x: wallX, y: y + grid.walled / 2 }) : [];
+  const lane = bounce.length > 0 ? { ...room, y: below, height: height - below } : room;
   return [
-    ...queueMarks(queue, room, middleX - grid.width / 2 - (isWalled ? 24 : 14)),
+    ...bounce,
+    ...queueMarks(queue, lane, wallX - (wall === undefined ? 14 : 24)),
     ...queueWords(queue, { ...room, y: 0 }, lines),
     ...title,
     ...note,

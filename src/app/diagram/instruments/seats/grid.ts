@@ -18,6 +18,8 @@ const WALL = { pad: 5, words: 24 };
 export const NEARLY = 0.85;
 
 export interface Grid extends Size {
+  /** The height of the wall; 0 where none is drawn. */
+  walled: number;
   /** Draws it with its upper left corner at a point. */
   at: (x: number, y: number) => Mark[];
 }
@@ -59,7 +61,7 @@ function blocksOf({ seats, wall }: Seats): (readonly Seat[])[] {
   const waiting = seats.filter((seat) => seat?.waitsFor === wall.around);
   // A request of the same sender is about to wait too, or has just done so.
   const alike = seats.filter(
-    (seat) => seat?.who !== undefined && seat.who === waiting[0]?.who && !waiting.includes(seat),
+    (seat) => seat?.who !== undefined && seat.who === wall.sender?.who && !waiting.includes(seat),
   );
   const within = [...waiting, ...alike].slice(0, wall.seats);
   const others = seats.filter((seat) => seat !== null && !within.includes(seat));
@@ -135,5 +137,5 @@ export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
       }),
     ),
   ];
-  return { width, height: rowsOf(across) * pitch + extra, at };
+  return { width, height: rowsOf(across) * pitch + extra, walled: hasWall ? firstHeight : 0, at };
 }
