@@ -18,6 +18,21 @@ const LEAST = 24;
 const labelOf = ({ name, share }: Row): string =>
   share === null ? name : `${name}: ${formatPercent(share)}`;
 
+/** The rows with shares in whole percent that add up as the exact ones do: the largest remainders are rounded up. */
+function rounded(rows: readonly Row[]): Row[] {
+  const exact = rows.map(({ share }) => 100 * (share ?? 0));
+  const spare = Math.round(exact.reduce((sum, one) => sum + (one % 1), 0));
+  const up = [...exact.entries()]
+    .sort(([, a], [, b]) => (b % 1) - (a % 1))
+    .slice(0, spare)
+    .map(([i]) => i);
+  return rows.map((row, i) =>
+    row.share === null
+      ? row
+      : { ...row, share: (Math.floor(100 * row.share) + Number(up.includes(i))) / 100 },
+  );
+}
+
 function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): [stream: Mark, rest: Mark] {
   const { share, dots, note } = row;
   const isHarm = note?.stress === 'hurts';
@@ -56,7 +71,7 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
 
 export function drawShares({ rows }: Shares, size: Size): Mark[] {
   const { height } = size;
-  const shown = rows.slice(0, Math.max(1, Math.floor(height / LEAST)));
+  const shown = rounded(rows).slice(0, Math.max(1, Math.floor(height / LEAST)));
   const even = (height + CARD.above + CARD.below) / shown.length;
   const first = Math.max(height >= 200 ? 24 : 13, even / 2 - CARD.above);
   const last = Math.min(height - (height >= 200 ? 42 : 13), first + (shown.length - 1) * even);
@@ -69,6 +84,6 @@ export function sayShares({ rows }: Shares): string[] {
   const used = rows.filter(({ share }) => share !== null).length;
   return [
     `${used} of ${rows.length} in use, with these shares of the requests.`,
-    ...rows.map((row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`),
+    ...rounded(rows).map((row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`),
   ];
 }

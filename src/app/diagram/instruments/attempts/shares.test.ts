@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { sayShares } from './shares';
+
+function percentsOf(counts: readonly number[]): number[] {
+  const total = counts.reduce((a, b) => a + b);
+  const rows = counts.map((count, i) => ({ name: `s${i}`, share: count / total, dots: [] }));
+  return sayShares({ is: 'attempts', form: 'shares', rows })
+    .slice(1)
+    .map((line) => Number(/(\d+)\s%/.exec(line)?.[1]));
+}
+
+it('shares add up to 100 %, and each is less than one point from the exact one', () => {
+  for (let a = 0; a < 60; a++)
+    for (const counts of [
+      [a, 40, 41],
+      [a, a, 1],
+      [a, 7, 29, 0, 64],
+    ]) {
+      const [total, percents] = [counts.reduce((x, y) => x + y), percentsOf(counts)];
+      expect(percents.reduce((x, y) => x + y)).toBe(100);
+      counts.forEach((count, i) => {
+        expect(Math.abs((percents[i] ?? NaN) - (100 * count) / total)).toBeLessThan(1);
+      });
+    }
+});
