@@ -95,7 +95,7 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
         {layout && (
           <>
             <Moving picture={picture} />
-            <ArcNote id={members.at(0)?.id} box={layout.note} />
+            {glances.some(({ dial }) => dial) && <ArcNote id={members.at(0)?.id} box={layout.note} />}
             <Answers answers={answers} />
             {members.map((member, i) => {
               const centre = layout.centres.get(member.id);

@@ -68,7 +68,7 @@ export function writer(seen: Application): Screen | null {
     return {
       ...screen,
       items: harmed.slice(0, SHOWN + 1),
-      verdict: { text: `The old ${thing}s are back.`, stress: 'hurts' },
+      verdict: { text: `These new ${thing}s are lost.`, stress: 'hurts' },
     };
   if (!waiting)
     return {

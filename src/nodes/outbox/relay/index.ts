@@ -79,8 +79,8 @@ function face({ hand }: RelayState, { reads }: RelayContext['params']): Face {
   return {
     headline: {
       value: { metric: 'published', stat: 'rate' },
-      unit: 'events/s',
-      help: 'events published per second',
+      unit: 'confirmed/s',
+      help: 'events that the broker has acknowledged, per second',
     },
     chip: { text: reads === 'log' ? 'reads the log' : 'polls the table', tone: 'muted' },
     meters: [

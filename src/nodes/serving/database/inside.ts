@@ -1,5 +1,12 @@
 /** The inside of a database: the keys of the queries that it works on, and the values that it has. */
-import { diskOf, US_PER_MS, type LostMessage, type Message, type ParamsOf } from '../../../kernel/index';
+import {
+  diskOf,
+  US_PER_MS,
+  US_PER_S,
+  type LostMessage,
+  type Message,
+  type ParamsOf,
+} from '../../../kernel/index';
 import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../insides/contract';
@@ -94,10 +101,10 @@ function wires(sampled: readonly Wire[], seen: Watched): Wire[] {
     .findLast(({ to, type, deadlineUs }) => to === node.id && type === 'read' && deadlineUs > nowUs);
   if (!lost || !shows.includes('seats'))
     return sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) }));
+  // The link may be whole again, so the words say when.
+  const says = `lost ${((nowUs - lost.sentAtUs) / US_PER_S).toFixed(1)} s ago`;
   const pieces = [{ id: lost.number, text: textOf(lost, seen), look: 'wrong' } as const];
-  return [
-    { from: lost.from, to: lost.to, pieces, said: { value: '', says: 'lost on the way', stress: 'hurts' } },
-  ];
+  return [{ from: lost.from, to: lost.to, pieces, said: { value: '', says, stress: 'hurts' } }];
 }
 
 function textOf(message: Message, seen: Watched): string {

@@ -36,7 +36,7 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
   const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
   const owed: List =
     again.size > 0
-      ? { title: `${counted(again.size, 'job')} sent to the others`, pieces: piecesOf(again, 'repeat') }
+      ? { title: `It had ${counted(again.size, 'job')}: sent again`, pieces: piecesOf(again, 'repeat') }
       : {
           title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',
           pieces: piecesOf(kept, isForgotten ? 'wrong' : 'answers'),
