@@ -109,3 +109,9 @@ it.each([
   expect(undone > 0).toBe(loses);
   expect([count('queue.losses'), mean('queue.lost', 59, 60)]).toEqual([undone, undone]);
 });
+
+it('the line warns of jobs without a copy before the queue has counted them', async () => {
+  const session = await opened('work-queue', ['4s crash c1']);
+  expect(lineAt(session, 7)).toBe('c1 crashed. queue has no copy of the jobs that it sent there.');
+  expect(lineAt(session, 11)).toMatch(/^c1 crashed\. \d+ jobs were lost/);
+});

@@ -2,8 +2,27 @@
  * A consumer: tells its queue how many messages it can take, does the work each one makes, lets it take effect in
  * the ledger, and only then answers. A good answer acknowledges the message, a bad one refuses it.
  */
-import { counter, defineNode, isAnswered, isGood, murmur3, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, EventHandle, Face, Received, Status, Timer, Work } from '../../../kernel/index';
+import {
+  counter,
+  defineNode,
+  isAnswered,
+  isGood,
+  murmur3,
+  NO_EVENT,
+  stateOf,
+  US_PER_MS,
+} from '../../../kernel/index';
+import type {
+  Absence,
+  Context,
+  Ended,
+  EventHandle,
+  Face,
+  Received,
+  Status,
+  Timer,
+  Work,
+} from '../../../kernel/index';
 import {
   admit,
   busyMeter,
@@ -21,7 +40,9 @@ import type { DeliveryBody } from '../../serving/messages';
 import { serviceUs } from '../../serving/traits/worker-pool';
 import { timeout } from '../../serving/traits/timeout';
 import { noteJobDone } from '../jobs';
+import { QUEUE } from '../kinds';
 import type { DeliveryRequest, Entry, QueueMessages } from '../messages';
+import { booksOf, lostJobs } from '../queue/state';
 import { consumerParams } from './params';
 
 export type ConsumerContext = Context<typeof consumerParams, QueueMessages>;
@@ -207,6 +228,16 @@ function face({ station, running }: ConsumerState, params: ConsumerContext['para
   };
 }
 
+/** A queue finds a loss only after its timeout. Until then the line must not say that the others do the work. */
+function withoutCopy({ gone, nodes }: Absence): string | null {
+  const queue = nodes.find((node) => {
+    const state = stateOf(node, QUEUE);
+    const leases = state && lostJobs(state).length === 0 ? [...booksOf(state).leases.values()] : [];
+    return leases.some(({ atMostOnce, holders }) => atMostOnce && holders.includes(gone.id));
+  });
+  return queue && !gone.up ? `{${queue.id}} has no copy of the jobs that it sent there` : null;
+}
+
 export const kind = defineNode({
   kind: 'consumer',
   title: 'Consumer',
@@ -242,7 +273,7 @@ export const kind = defineNode({
       return [{ message: id, attempt, sinceUs: job.startedAtUs }];
     }),
   }),
-  tells: { spare: 'the others do its work' },
+  tells: { spare: 'the others do its work', whileGone: withoutCopy },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     events: {
