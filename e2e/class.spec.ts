@@ -46,12 +46,14 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   await expect(card).toContainText('2 of 2');
   await page.reload();
   await expect(card).toContainText('You were right: “Healthy”.');
+  await expect(card).toContainText(/Goal: No request may fail[^]*half of the good answers must stay/);
   await button(page, 'Turn knobs…').click();
   await expect(page.locator('[data-knob="clients.ratePerSec"]')).toHaveCount(0);
   await page.getByLabel('Strategy').selectOption('leastConnections');
   await button(page, 'Try it').click();
   await expect(card).toContainText('Goal met: 0 requests failed.');
   await button(page, 'Your result').click();
+  await expect(page.getByRole('dialog')).toContainText(/Knobs: Strategy \(lb\): “least connections”/i);
   await page.getByLabel('Your name').fill('=Zoë');
   const result = await copied(page, 'Copy as text');
 

@@ -23,6 +23,8 @@ export interface Judged {
   hung: number;
   /** Why the try does not count, whatever its figures. */
   refusal: string | null;
+  /** The try was allowed, but misses the goal because too few good answers are left. */
+  shortfall?: string;
 }
 
 /** What a client may do about trouble. All else of a source says how much it asks, and for what. */
@@ -136,7 +138,7 @@ export function figureWords({ says, stat }: Aim, figure: number | null): string 
 }
 
 /** The figures of a try, or why it does not count. No full stop. */
-export function judgedWords({ aims }: Goal, { figures, hung, refusal }: Judged): string {
+export function judgedWords({ aims }: Goal, { figures, hung, refusal, shortfall }: Judged): string {
   const waited = aims.findIndex(({ stat }) => stat === 'failed');
   const words = aims.map((aim, i) => {
     const figure = figures[i] ?? null;
@@ -144,7 +146,7 @@ export function judgedWords({ aims }: Goal, { figures, hung, refusal }: Judged):
     const wait = `no answer ${PATIENCE_SEC}\u00a0s after the stop`;
     return `${figureWords(aim, figure - hung)}, and ${hung} hung (${wait})`;
   });
-  return refusal?.replace(/\.$/, '') ?? words.join(', ');
+  return refusal?.replace(/\.$/, '') ?? (shortfall ? `${words.join(', ')}; ${shortfall}` : words.join(', '));
 }
 
 /** `Goal met: 0 requests failed.` */

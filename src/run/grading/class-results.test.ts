@@ -152,6 +152,13 @@ describe('the results of a class', () => {
     expect([table.students, table.columns.map(({ good }) => good)]).toEqual([4, [2, 1]]);
   });
 
+  it('lists an allowed try that loses most answers as missed, with its failures', async () => {
+    const { rows, remarks } = await tableFor(await linkOf('Cy', { 1: { 'clients.timeoutMs': 1 } }));
+    expect(rows[0].cells[1].outcome).toBe('bad');
+    expect(rows[0].cells[1].says).toMatch(/^missed: [\d,]+ requests failed; good answers fell/);
+    expect(remarks).toEqual([]);
+  });
+
   it.each([
     ['=1+1', `"'=1+1"`],
     ['007', `"'007"`],

@@ -69,6 +69,11 @@ export class GoalJudge {
       if (!tried) return refused('With these knobs the run takes too long to compute.');
       const { figures, hung } = tried;
       const refusal = unfairness(own.measured, tried, own.inputs);
+      const { answers } = own.measured;
+      if (refusal === null && tried.answers < LEAST_ANSWERS * answers) {
+        const shortfall = `good answers fell from ${answers} to ${tried.answers}, and at least half must stay`;
+        return { isMet: false, figures, hung, refusal, shortfall };
+      }
       const isMet = refusal === null && this.goal.aims.every((aim, i) => isWithin(aim, figures[i]));
       return { isMet, figures, hung, refusal };
     } catch (error) {
@@ -168,6 +173,5 @@ function unfairness(own: Measured, tried: Measured, inputs: readonly Input[]): s
     if (was.some((one, k) => one === 'leads' && is[k] !== one))
       return `With these knobs another node leads, so “${words}” misses the leader.`;
   }
-  if (tried.answers >= LEAST_ANSWERS * own.answers) return null;
-  return `Good answers fell from ${own.answers} to ${tried.answers}, and at least half must stay.`;
+  return null;
 }

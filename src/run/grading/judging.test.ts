@@ -49,11 +49,18 @@ describe('a goal', () => {
     [{ 'servers.present': 1 }, 'does not happen as in the task'],
     [{ 'lb.servers': 's1' }, 'is no knob of this task'],
     [{ 'lb.strategy': 'magic' }, 'must be one of'],
-    [{ 'clients.timeoutMs': 1 }, 'at least half must stay'],
   ])('does not count %o', async (knobs, why) => {
     const { isMet, refusal } = await judged(knobs);
     expect(isMet).toBe(false);
     expect(refusal).toContain(why);
+  });
+
+  it('is missed, and no rule is broken, when its aims hold but few good answers are left', async () => {
+    const guide = guideOf(['3s crash s2'], { aims: [{ ...NO_FAILURE, atMost: 1e6 }] });
+    expect((await judged({}, guide)).isMet).toBe(true);
+    const { isMet, refusal, shortfall } = await judged({ 'clients.timeoutMs': 1 }, guide);
+    expect([isMet, refusal]).toEqual([false, null]);
+    expect(shortfall).toContain('at least half must stay');
   });
 
   it('keeps to the knobs of its author', async () => {

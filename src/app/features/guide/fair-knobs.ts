@@ -1,7 +1,7 @@
 /** The knobs of a goal with their specs and values, in the lab on screen. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip, ParamSpec } from '../../../protocol/messages';
-import type { Trouble } from '../../../scenario/guide-goal';
+import { knobWords, type Trouble } from '../../../scenario/guide-goal';
 import type { Lab, LabKnob } from '../../../scenario/types';
 import { knobSpec } from '../../state/run/knob-spec';
 import { useLab, type LabState } from '../../state/run/store';
@@ -34,4 +34,24 @@ export function specsOf(knobs: readonly LabKnob[]): SpecKnob[] {
 export function startedWith(knobs: Knobs): LabState {
   const state = useLab.getState();
   return { ...state, log: null, spec: state.spec && { ...state.spec, knobs } };
+}
+
+export function nameOf({ target, spec }: SpecKnob): string {
+  return `${spec.title} (${target.slice(0, target.lastIndexOf('.'))})`;
+}
+
+export function valueWords({ spec }: SpecKnob, value: Knobs[string]): string {
+  if (spec.type === 'switch') return value ? 'on' : 'off';
+  if (spec.type === 'choice')
+    return `“${spec.options.find((option) => option.value === value)?.title ?? ''}”`;
+  return `${String(value)} ${spec.type === 'number' ? spec.unit : ''}`.trim();
+}
+
+/** Turned knobs under the labels of their controls: `Strategy (lb): “least connections”`. */
+export function labelledKnobs(knobs: Knobs): string {
+  const words = Object.entries(knobs).map(([target, value]) => {
+    const knob = specsOf([{ target }]).at(0);
+    return knob ? `${nameOf(knob)}: ${valueWords(knob, value)}` : knobWords({ [target]: value });
+  });
+  return words.join(', ');
 }

@@ -35,7 +35,7 @@ export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }
   return (
     <div className={styles.column} role="group" aria-label="Goal">
       <h3 className={styles.asks}>
-        {goal.says} {allowedWords(goal)}
+        Goal: {goal.says} {allowedWords(goal)}
       </h3>
       <div aria-live="polite">
         {isTrying && <Progress fromSec={goal.fromSec} toSec={stop.atSec} />}
@@ -50,6 +50,7 @@ export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }
         )}
         <p className={styles.text}>
           {before && `With no knob turned: ${before}.`}
+          {before && !shown && ' At least half of the good answers must stay.'}
           {!isTrying && kept?.isMet && !shown?.isMet && ' Your earlier try has met the goal, and it counts.'}
         </p>
       </div>

@@ -12,6 +12,10 @@ describe('the goals of the maker', () => {
     expect(said([0, 0, 0, 4])).toEqual(['Zero jobs lost.']);
   });
 
+  it('say what may happen, and not what has happened', () => {
+    expect(goalWords([{ ...aimsOf(null, [])[0], atMost: 3 }])).toBe('At most 3 requests may fail or hang.');
+  });
+
   it.each([
     [Infinity, { 'n.a': true, 'n.c': true }, true],
     [1, { 'n.a': true }, false],

@@ -79,6 +79,8 @@ export function goalWords(aims: readonly Aim[]): string {
     const { says, metric, stat, atLeast, atMost = 0 } = aim;
     if (stat === 'broken') return `“${says}” must hold.`;
     if (atLeast !== undefined) return `At least ${figureWords(aim, atLeast)}.`;
+    if (stat === 'failed' && atMost > 0 && says.endsWith(' failed'))
+      return `At most ${figureWords(aim, atMost).replace(/failed$/, 'may fail or hang')}.`;
     const hung = stat === 'failed' ? ' or hung' : '';
     if (atMost > 0) return `At most ${figureWords(aim, atMost)}${hung}.`;
     return stat === 'failed' && metric === '*' ? 'No request may fail or hang.' : `Zero ${says}${hung}.`;
@@ -121,10 +123,10 @@ const ORDER = ['switch', 'choice', 'number'];
 
 /** Tries the cure, then one knob at a time, and builds on the best. @returns the first that meets the goal, or the best */
 export async function solve({ aims, knobsWith, cure, most, judge }: Search): Promise<Solution | null> {
-  const distance = ({ figures, refusal }: Judged): number =>
+  const distance = ({ figures, refusal, shortfall }: Judged): number =>
     aims.reduce((sum, { atLeast = -Infinity, atMost = Infinity }, i) => {
       const figure = figures[i] ?? null;
-      return figure === null || refusal !== null
+      return figure === null || refusal !== null || shortfall
         ? Infinity
         : sum + Math.max(0, figure - atMost, atLeast - figure);
     }, 0);

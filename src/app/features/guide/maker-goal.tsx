@@ -18,7 +18,7 @@ import { knobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
 import { doJob } from './do-job';
 import styles from './dialogs.module.css';
-import { specsOf, startedWith, troubleOf, type SpecKnob } from './fair-knobs';
+import { nameOf, valueWords, specsOf, startedWith, troubleOf } from './fair-knobs';
 import { aimsOf, goalWords, offersOf, solve, type Solution } from './goals';
 import type { Choice } from './make';
 import type { RowProps } from './maker-row';
@@ -239,10 +239,6 @@ function Allowed({ at, goal: { knobs, most }, set }: PartProps) {
   );
 }
 
-function nameOf({ target, spec }: SpecKnob): string {
-  return `${spec.title} (${target.slice(0, target.lastIndexOf('.'))})`;
-}
-
 /** Looks for knobs that meet the goal, so that no class gets a task without a solution. */
 function Solvable({ at, goal, set }: PartProps) {
   const key = JSON.stringify({ ...goal, says: '' });
@@ -313,11 +309,4 @@ function Solvable({ at, goal, set }: PartProps) {
       </Button>
     </>
   );
-}
-
-function valueWords({ spec }: SpecKnob, value: Knobs[string]): string {
-  if (spec.type === 'switch') return value ? 'on' : 'off';
-  if (spec.type === 'choice')
-    return `“${spec.options.find((option) => option.value === value)?.title ?? ''}”`;
-  return `${String(value)} ${spec.type === 'number' ? spec.unit : ''}`.trim();
 }

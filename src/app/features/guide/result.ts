@@ -1,7 +1,8 @@
-/** What a visitor has predicted and done in a guide, in words. Pure. */
+/** What a visitor has predicted and done in a guide, in words. */
 import type { Guide } from '../../../scenario/guide';
-import { knobWords, verdictWords } from '../../../scenario/guide-goal';
+import { verdictWords } from '../../../scenario/guide-goal';
 import type { GuideState } from '../../state/guide';
+import { labelledKnobs } from './fair-knobs';
 
 type Marked = Pick<GuideState, 'guesses' | 'done' | 'tries' | 'right' | 'judged'>;
 
@@ -40,7 +41,7 @@ export function verdictsOf(guide: Guide, work: Marked): Verdict[] {
     else if (task) verdicts.push({ about: task.says, outcome: 'skipped', says: 'Left to the guide.' });
     const [judged, knobs = {}] = [work.judged[i], work.tries[i]];
     if (goal && judged) {
-      const says = `${verdictWords(goal, judged)} Knobs: ${knobWords(knobs) || 'none'}.`;
+      const says = `${verdictWords(goal, judged)} Knobs: ${labelledKnobs(knobs) || 'none'}.`;
       verdicts.push({ about: goal.says, outcome: judged.isMet ? 'good' : 'bad', says });
     } else if (goal) verdicts.push({ about: goal.says, outcome: 'skipped', says: 'Not tried.' });
     return verdicts;
