@@ -42,6 +42,7 @@ export function shortMoment(moment: Moment): string {
     u: rest.pressUs,
     a: rest.chart && [rest.chart.fromUs, rest.chart.toUs, rest.chart.columnUs],
     y: rest.why,
+    f: rest.step && [rest.step.size, rest.step.follows],
     o: rest.program ? [rest.program.language, rest.program.source] : rest.scenario,
   });
 }

@@ -100,6 +100,8 @@ export interface Moment {
   chart?: { fromUs: number; toUs: number; columnUs: number };
   /** The request that *Why?* replays. */
   why?: number;
+  /** The visitor steps: by events or by steps of the protocol, and along which case, such as `trip 42`. */
+  step?: { size: 'event' | 'protocol'; follows: string | null };
 }
 
 const TARGET_LENGTH = LIMITS.nodes * (LIMITS.idLength + 3);
@@ -198,6 +200,12 @@ export const momentForm = v.strictObject({
     v.strictObject({ fromUs: time, toUs: wholeBetween(0, 2 * MOMENT_LIMITS.us), columnUs: time }),
   ),
   why: v.optional(wholeBetween(0, Number.MAX_SAFE_INTEGER)),
+  step: v.optional(
+    v.strictObject({
+      size: v.picklist(['event', 'protocol'], 'must be event or protocol'),
+      follows: v.nullable(textOf(NOTE_LENGTH)),
+    }),
+  ),
 });
 
 /** The type of a moment in files. */

@@ -23,7 +23,7 @@ function expand(lab: string, version: number, from: ReadonlyMap<string, unknown>
   const ids = Array.isArray(branches)
     ? branches.slice(0, MOMENT_LIMITS.branches + 1).map((one, index) => branchIdOf(one, index))
     : [];
-  const [at, own, axis] = [from.get('t'), from.get('o'), from.get('a')];
+  const [at, own, axis, step] = ['t', 'o', 'a', 'f'].map((field) => from.get(field));
   const [us, events] = isList(at) ? at : [at, at];
   return {
     version,
@@ -49,6 +49,7 @@ function expand(lab: string, version: number, from: ReadonlyMap<string, unknown>
     pressUs: from.get('u'),
     chart: isList(axis) ? { fromUs: axis[0], toUs: axis[1], columnUs: axis[2] } : axis,
     why: from.get('y'),
+    step: isList(step) ? { size: step[0], follows: step[1] } : step,
   };
 }
 

@@ -47,15 +47,16 @@ export function writeMoment(moment: Moment): WrittenMoment {
   };
 }
 
-type Optional = Pick<Moment, 'beat' | 'pressUs' | 'chart' | 'why' | 'program'>;
+type Optional = Pick<Moment, 'beat' | 'pressUs' | 'chart' | 'why' | 'step' | 'program'>;
 
 /** The optional fields that a moment has. */
-export function optional({ beat, pressUs, chart, why, program }: Optional): Optional {
+export function optional({ beat, pressUs, chart, why, step, program }: Optional): Optional {
   return {
     ...(beat !== undefined && { beat }),
     ...(pressUs !== undefined && { pressUs }),
     ...(chart && { chart }),
     ...(why !== undefined && { why }),
+    ...(step && { step }),
     ...(program && { program }),
   };
 }

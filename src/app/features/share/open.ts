@@ -15,6 +15,7 @@ import { controller } from '../../state/run/controller';
 import { takeUp } from '../../state/run/experiments';
 import { endJourney } from '../../state/run/history';
 import type { Placed, RunStart } from '../../state/run/place';
+import { showStep } from '../../state/run/steps';
 import { notify, select, useLab } from '../../state/run/store';
 import { untilThere } from '../../state/run/until-there';
 import { bringAxis } from '../../charts/story-chart/brought';
@@ -207,6 +208,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
   });
   if (moment.beat !== undefined) void takeUpBeat(moment.beat, moment.pressUs);
   if (moment.why !== undefined) void replayRequest(moment.why, true);
+  else if (moment.step) await showStep(moment.step.size, moment.step.follows);
 }
 
 /** The selection of the moment, as far as its elements exist. */

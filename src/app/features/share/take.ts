@@ -53,6 +53,8 @@ export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string 
 export async function takeMoment(again: () => void): Promise<Checked<Moment> | null> {
   // A replay stands before its request has ended. The moment is the one at which it was asked for.
   const { request: why } = useWhy.getState();
+  const { step: told } = useLab.getState();
+  const step = told ? { size: told.size, follows: told.follows } : undefined;
   await controller.comeBack?.();
   const place = controller.place();
   const facts = place ? await controller.ask('moment', {}) : null;
@@ -61,7 +63,7 @@ export async function takeMoment(again: () => void): Promise<Checked<Moment> | n
   const { log, position, hash } = facts;
   const moment = momentAt({ ...place, spec: { ...place.spec, log }, position }, hash);
   if (!moment) return null;
-  const written = writeMoment({ ...moment, why: why ?? undefined, chart: shownAxis() });
+  const written = writeMoment({ ...moment, why: why ?? undefined, step, chart: shownAxis() });
   // The moment is read again as a check, so that only a valid moment is shared.
   const code = await loadOrSay('The code that checks runs', () => import('../../../scenario/moment'), again);
   return code && code.checkMoment(written);
