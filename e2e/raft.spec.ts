@@ -130,7 +130,7 @@ test('the logs tell who refused a short log and why, show its end, and go back t
   const logs = page.getByRole('region', { name: 'Logs', exact: true });
   await expect(logs.getByRole('img', { name: 's1 refuses s3 (its log is longer)' })).toBeVisible();
   await expect(logs.locator('[data-log="s5"]')).toContainText('led term 1');
-  await expect(logs).toContainText('s3 has 1 vote and needs 3');
+  await expect(logs).toContainText('s3 has 1 of 3 votes that it needs');
   await expect(page.locator('[data-answer="s1 s3"]')).toHaveText('no');
   await expect(logs.locator('[data-log="s3"] [data-state]').last()).toBeVisible();
   const heads = logs.getByRole('columnheader');

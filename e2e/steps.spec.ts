@@ -24,7 +24,7 @@ test(
       said.push(await says.innerText());
     }
     expect(said).toContain('s1 refuses s2: it has voted for s3 in term 2.');
-    expect(said).toContain('s1 says yes. s3 has 2 of the 3 votes it needs.');
+    expect(said).toContain('s3 gets the yes of s1, and has 2 of the 3 votes it needs.');
     expect(said.at(-1)).toContain('It leads term 2');
     expect(await barriers(page)).toEqual([]);
     await button(page, 'Play on').click();
@@ -115,4 +115,89 @@ test('the result of an older tour is not judged by the present one', async ({ pa
   await page.goto('/#/raft/guide/tour/r/0y3n0n0y2n0y0n');
   await expect(page.getByText('The answers in the link are for an older tour')).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('the picture marks the step that the line tells, and a link brings it along', async ({ page }) => {
+  await openLab(page, 'raft');
+  await button(page, 'Step by step').click();
+  await expect(mainButton(page)).toBeVisible();
+  for (let i = 0; i < 5; i++) await page.keyboard.press('n');
+  const logs = page.getByRole('region', { name: 'Logs', exact: true });
+  const isAtRefusal = async (): Promise<void> => {
+    await expect(lineOf(page)).toContainText('s3 refuses s5');
+    await expect(lineOf(page)).toContainText('the request for a vote from s5 reaches s2');
+    await expect(page.locator('[data-letter]')).toContainText('s5 to s2');
+    await expect(page.locator('button[data-told="acts"]')).toHaveAttribute('data-id', 's3');
+    await expect(logs.locator('[data-told]')).toHaveAttribute('data-log', 's3');
+    await expect(logs.locator('[data-outlined]')).toHaveAttribute('data-log', 's2');
+  };
+  await isAtRefusal();
+  await expect(logs.locator('header')).toContainText('All logs are empty.');
+  await expect(logs.locator('[data-log="s1"] b')).toHaveText('for s5');
+  await button(page, 'Share').click();
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await button(page, 'Copy link').click();
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copied).toContain('/raft/m/');
+  const link = await copied();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await isAtRefusal();
+});
+
+/** The share of the circle around a server on which the canvas has paint. */
+async function arcOf(page: Page, id: string): Promise<number> {
+  return node(page, id).evaluate((server: HTMLElement) => {
+    const canvas = server.parentElement?.querySelector('canvas');
+    const context = canvas?.getContext('2d');
+    if (!canvas || !context) throw new Error('The ring has no canvas.');
+    const [r, scale] = [server.offsetWidth / 2, canvas.width / canvas.offsetWidth];
+    const painted = Array.from({ length: 60 }, (_, i) => (i * Math.PI) / 30).filter((angle) => {
+      const x = server.offsetLeft + r + (r + 7) * Math.cos(angle);
+      const y = server.offsetTop + r + (r + 7) * Math.sin(angle);
+      return context.getImageData(x * scale, y * scale, 1, 1).data[3] > 0;
+    });
+    return painted.length / 60;
+  });
+}
+
+test('a follower has an arc and the leader has none, also in a step', async ({ page }) => {
+  await openAt(page, 'raft', 2);
+  await page.keyboard.press('n');
+  await expect(mainButton(page)).toBeVisible();
+  await expect(node(page, 's5')).toHaveAttribute('data-mode', 'leader');
+  await expect.poll(() => arcOf(page, 's1')).toBe(1);
+  expect(await arcOf(page, 's5')).toBeLessThan(0.3);
+});
+
+test('on the stage both candidates have their seats, and the letter covers no name', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const caption = page.getByRole('heading', { level: 1 });
+  await page.goto('/#/raft/stage/guide/talk');
+  await expect(caption).toContainText('Five servers must agree');
+  for (let i = 0; i < 6; i++) await page.keyboard.press('PageDown');
+  await expect(caption).toContainText('Each candidate needs one more vote');
+  for (const id of ['s3', 's5']) await expect(page.getByText(`${id} has 2 of 3 votes`)).toBeVisible();
+  await expect(page.locator('[data-letter]')).toBeVisible();
+  const covered = () =>
+    page.locator('[data-letter]').evaluate((letter) => {
+      const a = letter.getBoundingClientRect();
+      return [...document.querySelectorAll('button[data-mode] > :first-child')].flatMap((name) => {
+        const b = name.getBoundingClientRect();
+        return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+          ? name.textContent
+          : [];
+      });
+    });
+  await expect.poll(covered).toEqual([]);
+});
+
+test('beside a panel in a low window, the words of the line keep their width', async ({ page }) => {
+  await page.setViewportSize({ width: 960, height: 470 });
+  await openLab(page, 'raft');
+  await expect(button(page, 'Step by step')).toBeVisible();
+  await button(page, 'Knobs').click();
+  await expect(page.getByRole('heading', { name: 'Knobs' })).toBeVisible();
+  expect((await lineOf(page).boundingBox())?.height).toBeLessThan(470 / 3.5);
+  for (const id of ['s3', 's4']) await expect(node(page, id)).toBeInViewport({ ratio: 1 });
 });

@@ -46,6 +46,8 @@ export interface Letter {
   title: string;
   /** What the sender wants, without a full stop and without the outcome: `{s2} asks {s4} for its vote`. */
   says: string;
+  /** Its arrival: `the yes from {s1} reaches {s5}`. Without it, the arrival is told with the title. */
+  arrives?: string;
   /** The four fields, at most, that decide what the receiver does. */
   fields: readonly (readonly [name: string, value: string | number])[];
 }

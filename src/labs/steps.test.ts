@@ -53,7 +53,11 @@ it.each(labs)('every event of $id is told without words of the engine', ({ lab }
       if (!isPlain(model, words)) faults.add(words.replace(/\d+/g, '1'));
     }
     if (trigger.kind !== 'deliver') continue;
-    const { title, fields } = letterOf(model, trigger.subject as Message);
+    const message = trigger.subject as Message;
+    const { title, fields } = letterOf(model, message);
+    const announced = triggerWords(model, trigger);
+    if (!message.connection && !announced.endsWith(` from {${message.from}} reaches {${message.to}}`))
+      faults.add(`an arrival is not told as one: ${announced}`);
     if (fields.length > 4 || title.length > 20) faults.add(`${title} is too large for a letter`);
   }
   expect([...faults]).toEqual([]);
@@ -103,6 +107,8 @@ describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id
       const trigger = new Scout(session, step.event - 1).peek();
       expect(trigger?.atUs).toBe(next?.atUs);
       if (trigger?.kind !== 'input') expect(session.model.nodes[trigger?.node ?? -1].id).toBe(next?.node);
+      if (trigger?.kind !== 'input')
+        expect(step.nodes?.at(0), 'the step is marked where it was announced').toBe(next?.node);
       expect(saysOf(step).length, saysOf(step)).toBeLessThanOrEqual(190);
     }
   });

@@ -47,7 +47,7 @@ export const beats: ProtocolBeats = {
       trouble: 'split; two votes are enough',
       during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
       outcome:
-        'Two of five is no majority: each side had a leader, and they made different writes final. With three of five, they cannot.',
+        'Two of five is no majority: each side had a leader, and they made different entries final. With three of five, they cannot.',
     },
   },
 };

@@ -1,5 +1,6 @@
 /** The messages and timers of coordinators and participants in words. */
 import type { Letter, Sent, StepWords } from '../../kernel/index';
+import { reaches } from '../serving/step-words';
 import type { CommitMessage } from '../../patterns/two-phase-commit/index';
 import { isCommitNote } from './committing';
 import type { CommitMessages, CommitNote } from './messages';
@@ -55,6 +56,7 @@ function letterOf(message: Said, wish: string): Letter | null {
     return {
       title: 'Answer',
       says: `${from} tells ${to} that trip ${trip} is ${booked}`,
+      arrives: reaches(`word that trip ${trip} is ${booked}`, from, to),
       fields: [
         ['trip', trip],
         ['result', booked],
@@ -66,6 +68,7 @@ function letterOf(message: Said, wish: string): Letter | null {
   return {
     title: 'Request',
     says: `${from} asks ${to} for ${wish}`,
+    arrives: reaches(`the request for ${wish}`, from, to),
     fields: [['row', message.body?.key ?? 0]],
   };
 }
@@ -91,5 +94,7 @@ function noteLetter({ transaction, says, terms }: CommitNote, from: string, to: 
   if (says === 'yes' || says === 'no' || says === 'begin')
     fields.push(['vote', says === 'no' ? 'no' : 'yes']);
   if (says === 'commit' || says === 'abort') fields.push(['decision', says]);
-  return { title: TITLES[says], says: `${from} ${wants[says]}`, fields };
+  const what = says === 'yes' || says === 'no' ? says : `message “${TITLES[says]}”`;
+  const arrives = reaches(`the ${what} for ${trip}`, from, to);
+  return { title: TITLES[says], says: `${from} ${wants[says]}`, arrives, fields };
 }

@@ -1,5 +1,6 @@
 /** A learner's values and messages as short, plain text. They may be JSON of any size and depth. */
 import { unlinked, type Letter, type Message, type NoteMeaning, type StepWords } from '../../kernel/index';
+import { reaches } from '../serving/step-words';
 import { shortened } from './guest/limits';
 import { envelopeIn } from './messages';
 import { bodyOf } from './workloads/answers';
@@ -96,6 +97,7 @@ function letter(message: Message): Letter | null {
   return {
     title: brief(body.type, 20),
     says: `${linked(from)} sends ${quoted(body)} to ${linked(to)}`,
+    arrives: reaches(quoted(body), linked(from), linked(to)),
     fields: fieldsOf(body)
       .slice(0, 4)
       .map(([name, value]) => [oneLine(name, 16), fieldWords(value, 16)]),

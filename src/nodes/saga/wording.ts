@@ -3,6 +3,7 @@ import { isClosed, isGood } from '../../kernel/index';
 import type { CallEnd, Letter, NodeId, SeenNode, Sent } from '../../kernel/index';
 import { ORDER_SAGA, type Ask } from '../../patterns/saga/index';
 import { downAmong } from '../serving/phrases';
+import { reaches } from '../serving/step-words';
 import type { SagaMessages } from './messages';
 import { orderOf } from './ordering';
 
@@ -71,6 +72,7 @@ export function sagaLetter(message: Sent<SagaMessages>): Letter | null {
     return {
       title: 'Order',
       says: `${from} sends ${orderName(message.request)} to ${to}`,
+      arrives: reaches(orderName(message.request), from, to),
       fields: Object.entries({ order: message.request, customer, item, price }),
     };
   }
@@ -80,6 +82,7 @@ export function sagaLetter(message: Sent<SagaMessages>): Letter | null {
   return {
     title: isEvent ? 'Event' : undo ? 'Compensation' : 'Command',
     says: `${from} ${isEvent ? 'tells' : 'asks'} ${to} to ${taskOf(message.body, saga)}`,
+    arrives: reaches(`the ${isEvent ? 'event' : 'command'} to ${taskOf(message.body, saga)}`, from, to),
     fields: [
       ['order', saga],
       ['step', step + 1],

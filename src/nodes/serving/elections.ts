@@ -1,7 +1,7 @@
 /** What an observer knows of the elections of a cluster, and the words that all protocols share for it. */
 import type { Context, SeenWorld } from '../../kernel/index';
 import { counted } from './phrases';
-import type { VoteSeats } from './shown';
+import type { VoteCount, VoteSeats } from './shown';
 
 /** The last time that a server became the leader, with those whose votes it had then. */
 export type Reign = { epoch: number; voters: string[] };
@@ -32,6 +32,11 @@ export function seatsOf(
 
 export function votesText(count: number): string {
   return counted(count, 'vote');
+}
+
+/** `has 1 of 3 votes`, `that it needs`. */
+export function lackingText(has: number, needs: number, vote = 'vote'): VoteCount['says'] {
+  return [`has ${has} of ${counted(needs, vote)}`, 'that it needs'];
 }
 
 /** `3 of 5 are a majority`. A broken rule may ask for fewer. */

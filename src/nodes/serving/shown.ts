@@ -97,7 +97,7 @@ export type VoteSeats = {
   needs: number | null;
 };
 
-/** `says` are two short lines behind the name: `has 2 votes`, `and needs 3`. */
+/** `says` are two short lines behind the name: `has 2 of 3 votes`, `that it needs`. */
 export type VoteCount = VoteSeats & { candidate: string; says: readonly [string, string] };
 
 /** The server of a client that does not follow the leader. The ring draws a line to it. */

@@ -33,3 +33,8 @@ export const MESSAGE_NAMES: Readonly<Record<string, string>> = {
   http: 'HTTP request',
   closed: 'notice of a closed connection',
 };
+
+/** The arrival of a message, as a clause. The sender has acted earlier, so it is not the subject. */
+export function reaches(what: string, from: string, to: string): string {
+  return `${what} from ${from} reaches ${to}`;
+}

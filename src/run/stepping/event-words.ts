@@ -17,7 +17,7 @@ import type { Heard } from './scout';
 export function triggerWords(model: Model, trigger: NonNullable<NextEvent>): string {
   if (trigger.kind === 'input')
     return `the run reaches ${seeksCase(model) ? 'this' : 'what you did'}: ${deedOf(model, trigger)}`;
-  if (trigger.kind === 'deliver') return letterOf(model, trigger.subject as Message).says;
+  if (trigger.kind === 'deliver') return arrivalWords(model, trigger.subject as Message, false);
   const own = ownEventWords(model, trigger.node, trigger.subject as Named | CallTimer);
   return own.replaceAll('{me}', `{${model.nodes[trigger.node].id}}`);
 }
@@ -40,7 +40,7 @@ export function eventWords(model: Model, heard: Heard): string[] {
   if (entries.at(0)?.kind === 'drop') return [entryWords(model, entries[0])];
   const began =
     trigger.kind === 'deliver'
-      ? arrivalWords(model, trigger.subject as Message)
+      ? arrivalWords(model, trigger.subject as Message, true)
       : triggerWords(model, trigger);
   const effects = EFFECTS.flatMap((kind) => entries.filter((entry) => entry.kind === kind && isNews(entry)));
   return [began, ...effects.slice(0, 1).map((effect) => effectWords(model, effect, heard)), ...broken];

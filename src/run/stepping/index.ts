@@ -73,7 +73,7 @@ export function tellStep(session: Session, size: StepSize, follows: string | nul
   // At a failure and its cause, the letter that happens to come next would be taken for the one that matters.
   if (next && forCases.parts?.isKeyEvent(forCases.parts.foundIn(session), events))
     next = { ...next, letter: null, node: null };
-  return { size, event: events, parts: partsOf(model, heard), follows, next };
+  return { size, event: events, parts: partsOf(model, heard), nodes: nodesOf(model, heard), follows, next };
 }
 
 const offTrail = (follows: string | null): string | null => (follows === TRAIL ? null : follows);
@@ -111,7 +111,8 @@ function landingAt(session: Session, stop: Stop | null, standsAt?: number): Land
     parts: say`${before}${next.parts}`,
     letter: sent > events ? null : next.letter,
   };
-  return { events, told: { size: 'protocol', event, parts: partsOf(model, stop), of, follows, next: shown } };
+  const [parts, nodes] = [partsOf(model, stop), nodesOf(model, stop)];
+  return { events, told: { size: 'protocol', event, parts, nodes, of, follows, next: shown } };
 }
 
 function caseOf(stop: Stop | null): string | undefined {
@@ -137,6 +138,13 @@ export function partsOf(model: Model, heard: Heard | null): ToldPart[] {
     return model.nodeIndex.has(text.split(/[ :’]/)[0]) ? text : capital([{ text }])[0].text;
   });
   return withLinks(sentences.join(' '));
+}
+
+export function nodesOf({ nodes }: Model, heard: Heard | null): string[] {
+  const trigger = heard?.trigger;
+  if (!trigger || trigger.kind === 'input') return [];
+  const { id } = nodes[trigger.node];
+  return trigger.kind === 'deliver' ? [id, (trigger.subject as Message).from] : [id];
 }
 
 export function nextOf(model: Model, next: NextEvent): NextStep | null {

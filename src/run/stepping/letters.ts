@@ -2,7 +2,7 @@
 import { CANCEL, type Message, type Status } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { Letter } from '../../kernel/steps';
-import { MESSAGE_NAMES } from '../../nodes/serving/step-words';
+import { MESSAGE_NAMES, reaches } from '../../nodes/serving/step-words';
 import { withArticle, spell } from '../../scenario/wording';
 
 const MOST_FIELDS = 4;
@@ -42,15 +42,17 @@ function nameOf(model: Model, message: Message): string {
   return lists.find((names) => Object.hasOwn(names, type))?.[type] ?? spell(type);
 }
 
-/** The arrival of a message, as a clause. */
-export function arrivalWords(model: Model, message: Message): string {
-  const { from, to, role, status, type, connection } = message;
-  const letter = letterOf(model, message);
-  // These say what happens themselves.
-  if (connection || type === CANCEL || wordsOfEnds(model, message).some((words) => words.letter?.(message)))
-    return letter.says;
-  if (role !== 'reply') return `{${to}} gets ${withArticle(nameOf(model, message))} from {${from}}`;
-  return `{${to}} gets ${REPLIES[status ?? 'completed'].arrives} from {${from}}`;
+/** The arrival of a message, as a clause. @param isPast it has arrived, and its receiver is the subject */
+export function arrivalWords(model: Model, message: Message, isPast: boolean): string {
+  const { role, status, type, connection } = message;
+  const [from, to] = [`{${message.from}}`, `{${message.to}}`];
+  const { says, title, arrives } = letterOf(model, message);
+  const isOwn = wordsOfEnds(model, message).some((words) => words.letter?.(message));
+  if (isOwn) return arrives ?? reaches(`the message “${title}”`, from, to);
+  if (connection) return says;
+  const named = type === CANCEL ? REPLIES.cancelled.arrives : withArticle(nameOf(model, message));
+  const what = role === 'reply' ? REPLIES[status ?? 'completed'].arrives : named;
+  return isPast ? `${to} gets ${what} from ${from}` : reaches(what, from, to);
 }
 
 function generalWords(message: Message, name: string): Omit<Letter, 'fields'> {

@@ -33,8 +33,10 @@ export function meddle(
   if (!step) return null;
   const last = tellStep(session, 'event', step.follows);
   const told = step.size === 'event' ? last : stepHere(session, step.follows);
-  if (!hasArrived) return { ...told, event, parts: withLinks(sayAct(session, act, message)) };
-  return told.event === last.event ? told : { ...told, event: last.event, parts: last.parts };
+  if (!hasArrived) return { ...told, event, nodes: [], parts: withLinks(sayAct(session, act, message)) };
+  return told.event === last.event
+    ? told
+    : { ...told, event: last.event, nodes: last.nodes, parts: last.parts };
 }
 
 function flightOf({ sim }: Session, target: string): InFlight | null {

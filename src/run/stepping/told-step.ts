@@ -32,6 +32,8 @@ export interface ToldStep {
   /** The event that it tells; 0 at the start of the run. The playhead may be later, where the next message has left. */
   event: number;
   parts: readonly ToldPart[];
+  /** The node at which it happened, and then the sender of its message. Empty for an input. */
+  nodes?: readonly string[];
   /** The case that it tells, also at the last step of that case. */
   of?: string;
   /** The case that the next steps follow, such as `trip 42`; null for the next one that begins. */

@@ -1,7 +1,7 @@
 /** A step on the trail to a failure. */
 import type { Session } from '../session';
 import { say } from '../narration/parts';
-import { nextOf, partsOf, type Landing } from './index';
+import { nextOf, nodesOf, partsOf, type Landing } from './index';
 import { Scout } from './scout';
 import { stopAfter } from './stops';
 import { TRAIL } from './told-step';
@@ -17,13 +17,15 @@ export function onTrail(session: Session, trail: readonly number[], event: numbe
   const next = nextOf(model, trigger);
   const isUnsent = trigger?.kind === 'deliver' && trigger.cause > event;
   const lead = then ? `Step ${number} of ${trail.length} to the failure` : 'The failure';
-  const parts = say`${lead}: ${partsOf(model, new Scout(session, event - 1).next())}`;
+  const heard = new Scout(session, event - 1).next();
+  const parts = say`${lead}: ${partsOf(model, heard)}`;
   return {
     events: event,
     told: {
       size: 'protocol',
       event,
       parts,
+      nodes: nodesOf(model, heard),
       follows: TRAIL,
       next: next && isUnsent ? { ...next, letter: null } : next,
     },

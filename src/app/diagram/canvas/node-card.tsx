@@ -206,6 +206,7 @@ function looksOf(face: ShownFace): string {
 /** The classes by which other parts of the page point at a card. */
 function useMarks(id: string, members: readonly string[], own: boolean): string {
   const next = useLab((state) => own && members.includes(state.step?.next?.node ?? ''));
+  const isTold = useLab(({ step }) => own && members.includes(step?.nodes?.at(0) ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
   const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
   const isAbout = useBeatAbout().some((one) => one === id || one === group);
@@ -213,7 +214,7 @@ function useMarks(id: string, members: readonly string[], own: boolean): string 
   const isAimed = useAimed(({ target }) => own && members.includes(target ?? ''));
   return classes(
     lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
-    next && styles.next,
+    next ? styles.next : isTold && styles.told,
     (isPointed || isAbout) && styles.glow,
   );
 }

@@ -1,5 +1,5 @@
 /** A server's answers in an election, in the lines that its row has. Pure. */
-import type { VoteAnswer } from '../../../nodes/serving/shown';
+import type { ElectionPicture, VoteAnswer, VoteCount } from '../../../nodes/serving/shown';
 
 export interface AnswerLine {
   marks: { isYes: boolean; text: string }[];
@@ -28,6 +28,37 @@ export function linesOf(answers: readonly VoteAnswer[], lines: number, candidate
     const why = isShared || !last ? (last?.why ?? '') : `${last.to[0]}: ${last.why}`;
     return { marks: [...markOf(true, named(true)), ...markOf(false, named(false))], why };
   });
+}
+
+/** A line that has only a vote says whom it is for. A vote for oneself needs no reason. */
+export function spelledOut(line: AnswerLine, voter: string): AnswerLine {
+  const mark = line.marks.at(0);
+  if (!mark?.isYes || line.marks.length > 1) return line;
+  const isOwn = mark.text === voter && line.why.endsWith('for itself');
+  return {
+    marks: [{ isYes: true, text: `for ${isOwn ? 'itself' : mark.text}` }],
+    why: isOwn ? '' : line.why,
+  };
+}
+
+export function votesOf({ seats }: VoteCount): number {
+  return seats.filter(({ state }) => state === 'counted').length;
+}
+
+/**
+ * The counts with seats, and the others. The candidate at which the next step happens always has its seats.
+ * @param isTight a second count would take the place of the words beside the first
+ */
+export function talliesOf(
+  { counts, note }: Pick<ElectionPicture, 'counts' | 'note'>,
+  next: string | null | undefined,
+  isTight: boolean,
+) {
+  const sorted = counts.toSorted((a, b) => votesOf(b) - votesOf(a));
+  const most = isTight && (note.isAlarm || counts.length > 2) ? 1 : 2;
+  const wanted = sorted.findIndex(({ candidate }) => candidate === next);
+  if (wanted >= most) sorted.splice(most - 1, 0, ...sorted.splice(wanted, 1));
+  return { shown: sorted.slice(0, most), rest: sorted.slice(most) };
 }
 
 /** All answers in a sentence. */

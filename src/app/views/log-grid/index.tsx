@@ -106,6 +106,7 @@ interface CardProps extends ShownLogs {
 function Card({ logs, window, named, election, size, onScroll }: CardProps) {
   const word = useWords(logs.at(0)?.id).epoch;
   const next = useLab(({ step }) => step?.next?.node);
+  const told = useLab(({ step }) => step?.nodes?.at(0));
   const selected = useLab(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
   const wheeled = useRef(0);
   const sizes = measure(size.width, size.height, {
@@ -132,6 +133,7 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
       head: <Head id={id} says={shown.headline} />,
       tail: <Tail log={log} election={election} sizes={sizes} hasVotes={hasVotes} />,
       outline: id === next ? outline : undefined,
+      isTold: id === told,
       isDown: !log.isUp,
       mark: named?.id === id ? named : undefined,
       pins: progress && [progress.match, progress.next].map((at, i) => ({ at, isHollow: i > 0 })),
@@ -177,7 +179,11 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
         verdict={next === undefined ? verdictOf(logs, election, indices) : null}
         title={election ? (hasVotes ? election.title : '') : 'Committed'}
       >
-        <Key entries={rows.flatMap(({ log }) => log.entries)} word={word} hasPins={known.length > 0} />
+        {window.last === 0 ? (
+          <p className={styles.key}>All logs are empty.</p>
+        ) : (
+          <Key entries={rows.flatMap(({ log }) => log.entries)} word={word} hasPins={known.length > 0} />
+        )}
       </Header>
       <Logs
         label="Logs"
@@ -188,7 +194,6 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
           scrollTo(from > window.end ? Infinity : to);
         }}
       />
-      {window.last === 0 && <p className={styles.empty}>All logs are empty.</p>}
       {election && <Counts election={election} sizes={sizes} width={size.width} />}
     </section>
   );

@@ -48,6 +48,11 @@ export function Key({ entries, word, hasPins }: KeyProps) {
           {STATE_WORDS[state]}
         </li>
       ))}
+      {entries.some(({ text }) => text === 'no-op') && (
+        <li>
+          <b>no-op</b> begins a {word}
+        </li>
+      )}
       {entries.some(({ term }) => term === undefined) && (
         <li>
           <Swatch state="settled" />

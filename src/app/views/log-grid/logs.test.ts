@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ShownLetter } from '../../../protocol/messages';
-import { linesOf } from './answers';
+import { linesOf, spelledOut, talliesOf } from './answers';
 import { leaderOf, namedBy, sayLog, shownLog, type NodeLog } from './logs';
 import { measure } from './measure';
 import { verdictOf } from './verdict';
@@ -130,5 +130,31 @@ it.each([
       expect(cellH).toBeGreaterThanOrEqual(16);
       expect(pitch).toBeGreaterThan(cellH);
     }
+  }
+});
+
+it('a vote says whom it is for, and names its voter only as “itself”', () => {
+  const said = (to: string, why: string) =>
+    spelledOut(linesOf([{ isYes: true, to: [to], why }], 2, 2)[0], 's1');
+  expect(said('s5', 'same last entry')).toEqual({
+    marks: [{ isYes: true, text: 'for s5' }],
+    why: 'same last entry',
+  });
+  expect(said('s1', 'votes for itself')).toEqual({ marks: [{ isYes: true, text: 'for itself' }], why: '' });
+});
+
+it('the candidate of the next step has its seats, however many stand and however tight the room is', () => {
+  const ids = ['s1', 's2', 's3', 's4'];
+  for (const { length } of ids.map((_, i) => ids.slice(i))) {
+    const counts = ids
+      .slice(0, length)
+      .map((candidate) => ({ candidate, says: ['', ''] as const, seats: [], voters: 5, needs: 3 }));
+    for (const { candidate } of counts)
+      for (const isTight of [true, false]) {
+        const { shown, rest } = talliesOf({ counts, note: { says: '', isAlarm: false } }, candidate, isTight);
+        expect(shown.map((count) => count.candidate)).toContain(candidate);
+        expect(new Set([...shown, ...rest]).size).toBe(length);
+        if (length <= 2) expect(rest).toEqual([]);
+      }
   }
 });

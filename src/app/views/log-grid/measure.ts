@@ -48,7 +48,7 @@ export function measure(width: number, height: number, content: Content): Measur
   const isSmall = isNarrow || pitch < 8 + LARGE_LINE_H * Math.max(2, answers ?? 0);
   const headW = Math.max(isNarrow ? 32 : 56, 10 * letters + 12);
   // On one line all answers of a server stand beside each other.
-  const inlineW = (isNarrow ? 150 : 176) + (lines < 2 && (answers ?? 0) > 1 ? 30 : 0);
+  const inlineW = (isNarrow ? 150 : 176) + (lines < 2 && (answers ?? 0) > 1 ? 30 : 16);
   const tailW = isInline ? inlineW : isNarrow ? 110 : 132;
   const isLarge = isRoomy && answers !== null;
   const cellW = isLarge ? Math.round(1.4 * content.cellW) : content.cellW;

@@ -15,6 +15,8 @@ export interface LogRow {
   tail: ReactNode;
   /** The CSS colour of a line around the row. */
   outline?: string;
+  /** The step that the line tells happened at its server. */
+  isTold?: boolean;
   isDown?: boolean;
   /** The entry that is followed, with a few short lines beside it where there is room. */
   mark?: { at: number; lines: readonly string[] };
@@ -58,6 +60,7 @@ export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
           style={{ borderColor: row.outline }}
           data-log={row.name}
           data-down={row.isDown || undefined}
+          data-told={row.isTold || undefined}
           data-outlined={row.outline !== undefined || undefined}
         >
           <div className={styles.head}>{row.head}</div>

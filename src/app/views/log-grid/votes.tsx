@@ -1,8 +1,9 @@
 import { Check, X } from 'lucide-react';
 import type { ElectionPicture, ShownVoter } from '../../../nodes/serving/shown';
 import { VoteRow } from '../../diagram/instruments/votes/index';
+import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
-import { linesOf, sayAnswers } from './answers';
+import { linesOf, sayAnswers, spelledOut, talliesOf, votesOf } from './answers';
 import styles from './log-grid.module.css';
 import type { Measures } from './measure';
 
@@ -14,12 +15,14 @@ interface VoteProps {
 
 /** The answers of a server, with their reasons. */
 export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
-  const lines = linesOf(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
+  const short = linesOf(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
+  const lines = short.map((line) => spelledOut(line, id));
+  const isStacked = sizes.lines > 1 && lines.length === 1;
   const says = sayAnswers(id, answers);
   return (
     <div role="img" aria-label={says} title={says}>
       {lines.map(({ marks, why }) => (
-        <p key={why} className={styles.words}>
+        <p key={why} className={styles.words} data-stacked={isStacked || undefined}>
           <b>
             {marks.map(({ isYes, text }) => (
               <span key={String(isYes)} style={{ color: isYes ? epochColour(election.epoch) : undefined }}>
@@ -44,24 +47,27 @@ const STEP = 1.26;
 export function Counts({ election, sizes, width }: Omit<VoteProps, 'voter'> & { width: number }) {
   const { note, epoch } = election;
   const { isNarrow, footH, padding, tailW } = sizes;
-  const hasOf = ({ seats }: (typeof election.counts)[number]): number =>
-    seats.filter(({ state }) => state === 'counted').length;
-  const counts = election.counts.toSorted((a, b) => hasOf(b) - hasOf(a));
-  const shown = counts.slice(0, footH > 70 ? 2 : 1);
-  const rest = counts.slice(shown.length);
+  const next = useLab(({ step }) => step?.next?.node);
+  const { shown, rest } = talliesOf(election, next, isNarrow);
+  const isLow = footH <= 70;
   const others =
     rest.length > 2
       ? `${rest.length} more candidates`
-      : rest.map((count) => `${count.candidate} has ${hasOf(count)}`).join(', ');
+      : rest.map((count) => `${count.candidate} has ${votesOf(count)}`).join(', ');
   const aside = note.isAlarm || others === '' ? note.says : others;
   const voters = Math.max(1, ...shown.map((count) => count.voters));
   const room = width - 2 * padding - (isNarrow ? WORDS_W - 10 : WORDS_W + tailW + 10);
-  const size = Math.floor(Math.min(shown.length > 1 ? 27 : footH > 70 ? 42 : 32, room / (STEP * voters)));
+  const largest = shown.length > 1 ? (isLow ? 21 : 27) : isLow ? 32 : 42;
+  const size = Math.floor(Math.min(largest, room / (STEP * voters)));
   // A narrow card has the words of the right side only when they are news, in place of the second line.
   const isNews = isNarrow && (note.isAlarm || others !== '');
   if (shown.length === 0) return <footer className={styles.counts}>{note.says}</footer>;
   return (
-    <footer className={styles.counts} data-several={shown.length > 1 || undefined}>
+    <footer
+      className={styles.counts}
+      data-several={shown.length > 1 || undefined}
+      data-low={(isLow && shown.length > 1) || undefined}
+    >
       <div>
         {shown.map((count) => (
           <div key={count.candidate} className={styles.count}>

@@ -87,7 +87,7 @@ export class RingPainter {
     const { context } = fitted;
     const view = this.view();
     drawLinks(context, { ...scene, bundles: [...this.busySpares(frame), ...scene.bundles] }, frame, view);
-    this.paintDials(context, frame, useLab.getState().step !== null);
+    this.paintDials(context, frame);
     drawMessages(context, scene, frame, view);
     // The label of a fault lies above the messages.
     const labelled = scene.bundles.filter((one) => labelOf(sufferingOf(one, frame, NO_RATES), false) !== '');
@@ -115,12 +115,12 @@ export class RingPainter {
     };
   }
 
-  /** Draws an arc for each timer, which runs back to the top. A leader's next heartbeat has a thin one, while one steps. */
-  private paintDials(context: CanvasRenderingContext2D, frame: Frame, isStepping: boolean): void {
+  /** Draws an arc for each timer, which runs back to the top. A leader waits for nobody, and has none. */
+  private paintDials(context: CanvasRenderingContext2D, frame: Frame): void {
     const { spots, nodeR } = this.picture;
     for (let at = 0; at < frame.dials.length; at += DIAL_STRIDE) {
       const spot = spots.get(frame.dials[at] ?? -1);
-      if (!spot || (spot.leads && !isStepping)) continue;
+      if (!spot || spot.leads) continue;
       const dueUs = frame.dials[at + 1] ?? 0;
       // At speeds at which single messages cannot be followed, the timer is always drawn full, because it would
       // flicker.
@@ -128,7 +128,7 @@ export class RingPainter {
       const left = flows ? 1 : leftOfDial(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
       const { x, y } = spot.centre;
       const radius = nodeR + 7;
-      context.lineWidth = spot.leads ? 2 : 5;
+      context.lineWidth = 5;
       context.strokeStyle = this.colourOf('--line');
       context.beginPath();
       context.arc(x, y, radius, 0, TAU);

@@ -2,6 +2,7 @@
 import type { Letter, Sent, StepWords } from '../../../kernel/index';
 import type { PaxosMessage } from '../../../patterns/paxos/index';
 import { DISK_EVENT } from '../../serving/disk';
+import { reaches } from '../../serving/step-words';
 import type { PaxosMessages } from '../messages';
 import { quoted, slotsText, valueText } from '../words';
 import { isFromServer } from './effects';
@@ -25,32 +26,42 @@ function letterOf(said: PaxosMessage, from: string, to: string): Letter {
       return {
         title: 'Prepare',
         says: `${from} asks ${to} for its promise`,
+        arrives: reaches('the request for a promise', from, to),
         fields: [ballot, ['from slot', said.from]],
       };
     case 'promise':
       return {
         title: 'Promise',
         says: `${from} sends its promise to ${to}`,
+        arrives: reaches('the promise', from, to),
         fields: [ballot, ...reportOf(said)],
       };
     case 'accept':
       return {
         title: 'Accept',
         says: `${from} asks ${to} to vote for ${quoted(said.value)}`,
+        arrives: reaches(`the request to vote for ${quoted(said.value)}`, from, to),
         fields: [ballot, ['slot', said.slot], ['value', valueText(said.value)]],
       };
     case 'accepted':
       return {
         title: 'Accepted',
         says: `${from} sends its vote to ${to}`,
+        arrives: reaches('the vote', from, to),
         fields: [ballot, ['slot', said.slot]],
       };
     case 'refused':
-      return { title: 'Refusal', says: `${from} tells ${to} of a higher ballot`, fields: [ballot] };
+      return {
+        title: 'Refusal',
+        says: `${from} tells ${to} of a higher ballot`,
+        arrives: reaches('word of a higher ballot', from, to),
+        fields: [ballot],
+      };
     case 'heartbeat':
       return {
         title: 'Heartbeat',
         says: `${from} sends ${to} a heartbeat`,
+        arrives: reaches('a heartbeat', from, to),
         fields: [ballot, ['chosen up to', said.learnt]],
       };
     case 'lacks':

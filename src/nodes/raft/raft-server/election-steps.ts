@@ -74,9 +74,9 @@ function grantWords({ votedFor, own, theirs }: VoteVerdict): string {
 
 export function counted(fact: Of<'counted'>, me: string): ProtocolStep {
   const { voter, granted, isPreVote } = fact;
-  const answer = `{${voter}} says ${granted ? 'yes' : 'no'}.`;
+  const answer = `the ${granted ? 'yes' : 'no'} of {${voter}}`;
   return {
-    says: `${answer} {${me}} ${granted ? 'has' : 'still has'} ${votesWords(fact, isPreVote)}.`,
+    says: `{${me}} gets ${answer}, and ${granted ? 'has' : 'still has'} ${votesWords(fact, isPreVote)}.`,
     isMinor: !granted,
   };
 }

@@ -126,7 +126,7 @@ function drawLog({ durable, commitIndex, peers = [] }: LogHolder, ask: Replicate
         index,
         epoch: entry.term,
         text: contentText(entry),
-        short: entry.kind === 'noOp' ? 'empty' : shortEntry(entry),
+        short: shortEntry(entry),
       });
   }
   return {

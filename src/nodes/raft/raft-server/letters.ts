@@ -2,6 +2,7 @@
 import type { Letter, Sent, StepWords } from '../../../kernel/index';
 import type { RaftMessage } from '../../../patterns/raft/index';
 import { DISK_EVENT } from '../../serving/disk';
+import { reaches } from '../../serving/step-words';
 import type { RaftMessages } from '../messages';
 import { isFromServer } from './effects';
 import { entriesFromTo, namedEntries, shortEntry } from './entries';
@@ -26,6 +27,7 @@ function letterOf(said: RaftMessage, from: string, to: string): Letter | null {
       return {
         title: isReal ? 'RequestVote' : 'PreVote',
         says: `${from} asks ${to} ${isReal ? 'for its vote' : 'whether it would vote for it'}`,
+        arrives: reaches(`the request for a ${isReal ? 'vote' : 'pre-vote'}`, from, to),
         fields: [term, ['lastIndex', said.lastIndex], ['lastTerm', said.lastTerm]],
       };
     }
@@ -34,6 +36,7 @@ function letterOf(said: RaftMessage, from: string, to: string): Letter | null {
       return {
         title: said.type === 'voteReply' ? 'Vote' : 'Pre-vote',
         says: `${from} sends its ${said.granted ? 'yes' : 'no'} to ${to}`,
+        arrives: reaches(said.granted ? 'the yes' : 'the no', from, to),
         fields: [term, ['granted', said.granted ? 'yes' : 'no']],
       };
     case 'append':
@@ -42,12 +45,14 @@ function letterOf(said: RaftMessage, from: string, to: string): Letter | null {
       return {
         title: 'Answer',
         says: `${from} tells ${to} that its log ${said.ok ? 'matches' : 'does not match'}`,
+        arrives: reaches(`word that the log ${said.ok ? 'matches' : 'does not match'}`, from, to),
         fields: [term, ['success', said.ok ? 'yes' : 'no'], ['index', said.index]],
       };
     case 'snapshot':
       return {
         title: 'InstallSnapshot',
         says: `${from} sends ${to} a snapshot`,
+        arrives: reaches('a snapshot', from, to),
         fields: [term, ['lastIndex', said.snapshot.index], ['lastTerm', said.snapshot.term]],
       };
     case 'timeoutNow':
@@ -74,6 +79,7 @@ function appendLetter(said: Extract<RaftMessage, { type: 'append' }>, from: stri
     return {
       title: 'Heartbeat',
       says: `${from} sends ${to} a heartbeat`,
+      arrives: reaches('a heartbeat', from, to),
       fields: [...before, ['commit', commit]],
     };
   const content =
@@ -86,6 +92,7 @@ function appendLetter(said: Extract<RaftMessage, { type: 'append' }>, from: stri
   return {
     title: 'AppendEntries',
     says: `${from} sends ${to} ${namedEntries(entries)}`,
+    arrives: reaches(`a message with ${namedEntries(entries)}`, from, to),
     fields: [...before, content],
   };
 }

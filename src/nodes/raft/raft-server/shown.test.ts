@@ -45,7 +45,7 @@ describe('the log', () => {
       commitIndex: 2,
       epoch: 1,
       entries: [
-        { index: 1, epoch: 1, text: 'no-op' },
+        { index: 1, epoch: 1, text: 'no-op', short: 'no-op' },
         { index: 2, epoch: 1, text: 'write x = 1', short: 'x=1' },
       ],
     });

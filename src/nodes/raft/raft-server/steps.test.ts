@@ -126,8 +126,8 @@ const CLAIMS: readonly [string, (scene: Scene, ...said: string[]) => boolean][] 
     ({ was, is }) => was.term === is.term && was.votedFor === is.votedFor,
   ],
   [
-    String.raw`(\w+) says (yes|no)\. It (?:still )?has (\d+) of the (\d+) (?:pre-)?votes it needs`,
-    ({ was, from, body, needs }, voter, says, has, of) =>
+    String.raw`It gets the (yes|no) of (\w+), and (?:still )?has (\d+) of the (\d+) (?:pre-)?votes it needs`,
+    ({ was, from, body, needs }, says, voter, has, of) =>
       body.granted === (says === 'yes') &&
       same([voter, from], [has, was.votes.length + Number(body.granted)], [of, needs]),
   ],
@@ -184,17 +184,17 @@ const CLAIMS: readonly [string, (scene: Scene, ...said: string[]) => boolean][] 
       (text ?? is.texts[is.last]) === is.texts[is.last],
   ],
   [
-    String.raw`(\w+) confirms entry (\d+)\. It counts (\d+) of the (\d+) copies it needs`,
+    String.raw`It learns that (\w+) has entry (\d+), and counts (\d+) of the (\d+) copies it needs`,
     ({ is, needs }, follower, index, has, of) =>
       same([index, is.peers[follower].match], [of, needs]) &&
       same([has, 1 + Object.values(is.peers).filter(({ match }) => match >= Number(index)).length]),
   ],
   [
-    String.raw`\w+ confirms entry (\d+), which is committed already`,
+    String.raw`It learns that \w+ has entry (\d+), which is committed already`,
     ({ was }, index) => Number(index) <= was.commit,
   ],
   [
-    String.raw`\w+ confirms entry (\d+)\. A majority has it, but It may commit only an entry of its own term`,
+    String.raw`It learns that \w+ has entry (\d+)\. A majority has it, but a leader may commit only an entry of its own term`,
     ({ is }, index) => is.commit < Number(index) && is.terms[Number(index)] < is.term,
   ],
   [
@@ -266,7 +266,7 @@ function problemsIn({ parts, inputs }: Schedule, used: Set<number>): string[] {
       if (
         isStop &&
         !hasChanged(scene) &&
-        !/refuses|confirms|tries again|would vote|repeats|times out/.test(heard[0].says)
+        !/refuses|has entry|tries again|would vote|repeats|times out/.test(heard[0].says)
       )
         problems.push(`nothing changes in: ${heard[0].says}`);
     }

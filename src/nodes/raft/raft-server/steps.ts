@@ -119,10 +119,10 @@ function sayAboutLog(fact: Fact, me: string): ProtocolStep | null {
 
 function confirmed(fact: Extract<Fact, { type: 'confirmed' }>, me: string): ProtocolStep {
   const { follower, index, has, needs } = fact;
-  const confirms = `{${follower}} confirms entry ${index}`;
+  const confirms = `${me} learns that {${follower}} has entry ${index}`;
   if (fact.isCommitted) return { says: `${confirms}, which is committed already.`, isMinor: true };
   if (fact.isOfOldTerm)
-    return { says: `${confirms}. A majority has it, but ${me} may commit only an entry of its own term.` };
+    return { says: `${confirms}. A majority has it, but a leader may commit only an entry of its own term.` };
   const copies = needs === null ? `${has} copies` : ofNeeded(has, needs, 'copy', 'copies');
-  return { says: `${confirms}. ${me} counts ${copies}.` };
+  return { says: `${confirms}, and counts ${copies}.` };
 }

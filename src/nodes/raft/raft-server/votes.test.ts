@@ -36,7 +36,9 @@ it('tells who is asked, who refuses and why, and keeps that after the election',
     'yes s2: votes for itself',
     'is being asked: same last entry',
   ]);
-  expect(pictureOf(run).counts).toMatchObject([{ candidate: 's2', says: ['has 1 vote', 'and needs 3'] }]);
+  expect(pictureOf(run).counts).toMatchObject([
+    { candidate: 's2', says: ['has 1 of 3 votes', 'that it needs'] },
+  ]);
   run.until(506);
   expect(pictureOf(run).note.says).toBe('2 more are given, and not yet received');
   run.until(900);
@@ -67,7 +69,7 @@ const CLAIMS: Readonly<Record<string, readonly [term: number, index?: number] | 
   'its log is longer': [0, 1],
   'its log is shorter': [0, -1],
   'same last entry': [0, 0],
-  'logs are empty': [0, 0],
+  'both logs empty': [0, 0],
 };
 
 /** A new answer is compared with the logs as they are in its event. */

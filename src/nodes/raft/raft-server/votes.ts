@@ -11,7 +11,15 @@ import {
   type RequestVote,
   type VoteVerdict,
 } from '../../../patterns/raft/index';
-import { inThePast, majorityText, reignOf, seatsOf, votesText, type Reign } from '../../serving/elections';
+import {
+  inThePast,
+  lackingText,
+  majorityText,
+  reignOf,
+  seatsOf,
+  votesText,
+  type Reign,
+} from '../../serving/elections';
 import type { Election, ElectionPicture, ShownVoter, VoteAnswer, VoteCount } from '../../serving/shown';
 import { RAFT_SERVER } from '../kinds';
 import type { RaftNodeState } from './state';
@@ -128,7 +136,7 @@ function reasonOf({ refusal, own, theirs, ownTerm }: VoteVerdict): string {
 function compared(own: LogEnd, theirs: LogEnd): string {
   if (own.term !== theirs.term) return `its log is ${own.term > theirs.term ? 'newer' : 'older'}`;
   if (own.index !== theirs.index) return `its log is ${own.index > theirs.index ? 'longer' : 'shorter'}`;
-  return own.index === 0 ? 'logs are empty' : 'same last entry';
+  return own.index === 0 ? 'both logs empty' : 'same last entry';
 }
 
 function shownVoter(voter: Voter, round: Round, isHeld: boolean): ShownVoter {
@@ -179,7 +187,9 @@ function countOf(candidate: Voter, voters: readonly Voter[], round: Round): Vote
   const votes = round.isPreVote ? votesText(has.length).replace('vote', 'pre-vote') : votesText(has.length);
   const says: VoteCount['says'] = won
     ? [`won with ${votes}`, `and ${leads ? 'leads' : 'led'} term ${round.term}`]
-    : [`has ${votes}`, needs === null ? 'and needs more' : `and needs ${needs}`];
+    : needs === null
+      ? [`has ${votes}`, 'and needs more']
+      : lackingText(has.length, needs, round.isPreVote ? 'pre-vote' : 'vote');
   const seats = seatsOf(
     has,
     others.map((one) => one.id),

@@ -1,6 +1,6 @@
 /** The newest round of Zab's election, as an observer sees it: each server's vote with its reason, and the counts. */
 import { diskOf, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
-import { inThePast, majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
+import { inThePast, lackingText, majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
 import type { Election, ElectionPicture, ShownVoter, VoteCount } from '../../serving/shown';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabNodeState } from './state';
@@ -87,8 +87,8 @@ function countOf(candidate: Server, voting: readonly Server[]): VoteCount {
   const seats = seatsFor(candidate, id, has, voting, role !== 'looking');
   const votes = votesText(has.length);
   if (role === 'looking') {
-    const lacks = has.length < seats.needs ? `and needs ${seats.needs}` : 'and waits a moment';
-    return { ...seats, says: [`has ${votes}`, lacks] };
+    if (has.length < seats.needs) return { ...seats, says: lackingText(has.length, seats.needs) };
+    return { ...seats, says: [`has ${votes}`, 'and waits a moment'] };
   }
   const office = role === 'leader' ? `and leads epoch ${memory.currentEpoch}` : 'and prepares to lead';
   return { ...seats, says: [`won with ${votes}`, office] };
