@@ -34,6 +34,8 @@ export function usePrepared(): boolean {
         names: {},
       }),
       import('../../features/commands/palette'),
+      import('../../features/share/find-draft'),
+      import('../../../ui/tip-bubble'),
       ...(lab?.views ?? []).map(async (id) => VIEWS[id]?.preload()),
       document.fonts.load(`1em ${getComputedStyle(document.body).getPropertyValue('--mono')}`),
     ]).then(() => {
