@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
 import { buildProblem, newestMs, root } from './build.mjs';
@@ -89,8 +89,9 @@ function count(ok, read) {
 
 /** @param {string[]} files */
 export function lint(files) {
-  // One thread: each would load the types of the whole project again.
-  return check('Lint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored']);
+  // One thread alone nearly fills Node's heap with the whole project, and takes twice as long.
+  const threads = files.includes('.') ? ['--concurrency', String(availableParallelism())] : [];
+  return check('Lint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored', ...threads]);
 }
 
 /** @param {string[]} files */

@@ -7,16 +7,14 @@ const { browserTests, build, close, deadCode, format, isFirstShard, lint, types,
 const { ensureEngines } = await import('./engines.mjs');
 const { isQuick, MAIN_JOURNEY, unitFiles } = await import('./suites.mjs');
 
-const others = async () => {
-  await format(['.']);
-  await deadCode();
-};
 if (isFirstShard) {
   await types();
+  await lint(['.']);
   // Each of these uses one core: two at a time.
-  await Promise.all([lint(['.']), others()]);
+  await Promise.all([format(['.']), deadCode()]);
 }
-await Promise.all([build(), unitTests(unitFiles().filter((file) => !isQuick(file)))]);
+await build();
+await unitTests(unitFiles().filter((file) => !isQuick(file)));
 await ensureEngines();
 await browserTests(['--grep-invert', MAIN_JOURNEY]);
 close();
