@@ -14,7 +14,8 @@ interface Tips {
   open: { id: string; trigger: HTMLElement } | null;
 }
 
-const useTips = create<Tips>(() => ({ Bubble: null, open: null }));
+const CLOSED: Tips = { Bubble: null, open: null };
+const useTips = create<Tips>(() => CLOSED);
 let closedAtMs = -Infinity;
 let waiting: { id: string; timer: ReturnType<typeof setTimeout> } | null = null;
 
@@ -54,8 +55,7 @@ function hide(id: string): void {
 
 function Trigger({ children, ...tip }: TipProps) {
   const id = useId();
-  const Shown = useTips(({ open, Bubble }) => (open?.id === id ? Bubble : null));
-  const trigger = useTips(({ open }) => (open?.id === id ? open.trigger : null));
+  const { Bubble: Shown, open } = useTips((tips) => (tips.open?.id === id ? tips : CLOSED));
   const isHovered = useRef(false);
   const isPressed = useRef(false);
   const close = (): void => {
@@ -96,7 +96,7 @@ function Trigger({ children, ...tip }: TipProps) {
       >
         {children}
       </Slot.Root>
-      {Shown && trigger && <Shown {...tip} id={id} trigger={trigger} onClose={close} />}
+      {Shown && open && <Shown {...tip} id={id} trigger={open.trigger} onClose={close} />}
     </>
   );
 }
