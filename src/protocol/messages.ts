@@ -325,7 +325,16 @@ export type { Glance, NodeDetails, ShownFace } from '../run/cards/faces';
 export type { Divergence, DifferingEvents } from '../run/steering/divergence';
 export type { LogEdit } from '../run/steering/edits';
 export type { Bookmark, Branch, Clip, InputLog } from '../run/history/log';
-export type { Inside, InsidesAsk, Instrument, Piece, Said, ShownInsides, Stress } from '../run/cards/insides';
+export type {
+  Arrow,
+  Inside,
+  InsidesAsk,
+  Instrument,
+  Piece,
+  Said,
+  ShownInsides,
+  Stress,
+} from '../run/cards/insides';
 export type { Hop, HopEnd } from '../run/trace/hop';
 export type { EndedRequest, Journey, JourneyAsk, ShownJourneys } from '../run/trace/journeys';
 export type { AskedQuestion } from '../run/grading/questions';

@@ -206,6 +206,8 @@ export interface OpenedCard {
   /** Its share of the width, and of the height of its column, beside other opened cards; 1 when left out. */
   wide?: number;
   high?: number;
+  /** The wished length of the links to its right, where arrows need more than 148 px. */
+  apart?: number;
   /** The group is one card, which shows its members together. */
   asOne?: true;
   /** It is closed on a phone, and where the picture has no room for it. */

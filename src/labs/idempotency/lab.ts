@@ -18,7 +18,7 @@ export const lab: Lab = {
   firstBreak: 'cut pay1->clients',
   opening: {
     cards: ['clients', 'payments', 'ledger'],
-    opened: [{ id: 'clients', wide: 0.72 }, { id: 'payments' }, { id: 'ledger' }],
+    opened: [{ id: 'clients', wide: 0.72, apart: 250 }, { id: 'payments' }, { id: 'ledger' }],
   },
   scenario: {
     version: 1,

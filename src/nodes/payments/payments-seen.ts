@@ -1,5 +1,6 @@
 /** The recent payments as an observer sees them, and the one that the cards follow. */
 import type { Sent } from '../../kernel/index';
+import type { Arrow } from '../serving/insides/arrows';
 import type { Watched } from '../serving/insides/contract';
 import type { Payment, PaymentMessages } from './messages';
 
@@ -13,6 +14,14 @@ export interface Charge {
   isRepeat: boolean;
 }
 
+/** A try, or without a key a receipt. */
+interface Leg extends Pick<Arrow, 'fate'> {
+  message: number;
+  link: number;
+  key: string | null;
+  attempt: number;
+}
+
 export interface SeenPayment {
   /** As it was last sent. */
   payment: Payment;
@@ -23,6 +32,7 @@ export interface SeenPayment {
   keys: string[];
   sinceUs: number;
   tries: number;
+  legs: Leg[];
   charges: Charge[];
   lostAnswers: number;
   /** Good answers that a service has sent, and whether one has arrived. */
@@ -43,6 +53,7 @@ function noteSent(seen: Map<number, SeenPayment>, message: Message, atUs: number
       keys: [],
       sinceUs: atUs,
       tries: 0,
+      legs: [],
       charges: [],
       lostAnswers: 0,
       receipts: 0,
@@ -67,9 +78,18 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
     if (kind !== 'send' && kind !== 'deliver' && kind !== 'drop') continue;
     const message = kind === 'drop' ? (subject as { message: Message }).message : (subject as Message);
     if (kind === 'send') noteSent(seen, message, atUs);
-    if (message.type !== 'payment' || message.role !== 'reply') continue;
-    const one = seen.get(message.body?.receipt?.order ?? -1);
+    if (message.type !== 'payment') continue;
+    const isTry = message.role === 'request';
+    const order = message.role === 'reply' ? message.body?.receipt?.order : message.body.order;
+    const one = seen.get(order ?? -1);
     if (!one) continue;
+    const { number, link } = message;
+    const leg = one.legs.find((known) => known.message === number && known.link === link);
+    const key = isTry ? message.body.key : null;
+    if (kind === 'send')
+      one.legs.push({ message: number, link, key, attempt: one.tries, fate: 'on-its-way' });
+    else if (leg) leg.fate = kind === 'drop' ? 'lost' : undefined;
+    if (isTry) continue;
     if (kind === 'send') one.receipts++;
     else if (kind === 'drop') one.lostAnswers++;
     else one.isPaid = true;
@@ -98,6 +118,9 @@ export function followedIn(
     all.at(-1)
   );
 }
+
+/** The places of the arrows: the first try, its answer, the last try, its answer. */
+export const ROWS = [0.15, 0.34, 0.66, 0.85];
 
 /** A list of the cards has at most so many entries. */
 export const LISTED = 5;

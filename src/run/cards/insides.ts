@@ -3,6 +3,7 @@ import type { Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import type { TraceEntry } from '../../kernel/trace';
 import type { SimNode } from '../../kernel/world';
+import type { Arrow } from '../../nodes/serving/insides/arrows';
 import type { KindInside, Names, Watched } from '../../nodes/serving/insides/contract';
 import type { Inside, Instrument, Piece, Wire } from '../../nodes/serving/insides/instruments';
 import { countOf, meanOf, rateOf } from '../metrics/metrics-of';
@@ -10,6 +11,7 @@ import { forCases } from '../for-cases';
 import { PastTrace } from '../history/past';
 import type { Session } from '../session';
 
+export type { Arrow };
 export type { Inside, Instrument, Piece, Said, Stress, Wire } from '../../nodes/serving/insides/instruments';
 
 export interface InsidesAsk {
@@ -26,6 +28,8 @@ export interface ShownInsides {
   cards: Readonly<Partial<Record<string, Inside>>>;
   /** Each way of a link at most once, as the first card at its ends gives it. `isFaulty`: the middle of the link has the mark of a fault. */
   wires: readonly (Wire & { isFaulty: boolean })[];
+  /** The followed case. Its arrows take the place of the wires between the same cards. */
+  arrows: readonly (Arrow & { isFaulty: boolean })[];
 }
 
 /** The observer remembers so many events. A number, and not a time, bounds the work under any traffic. */
@@ -41,6 +45,11 @@ function named({ model, sim }: Session, name: string): SimNode[] {
   return (model.groups.get(name) ?? [])
     .map((index) => sim.world.nodes[index])
     .filter(({ present }) => present);
+}
+
+function troubleOf({ branch, playheadUs }: Session): number | null {
+  const times = branch.inputs.map(({ atUs }) => atUs).filter((us) => us <= playheadUs);
+  return times.length > 0 ? Math.max(...times) : null;
 }
 
 function watch(
@@ -65,6 +74,7 @@ function watch(
     world: sim.world,
     nowUs,
     secondUs,
+    troubleUs: troubleOf(session),
     count: (name, overUs) => sum(name, (one) => countOf(model, metrics, one, since(overUs), nowUs, nowUs)),
     rate: (name) => sum(name, (one) => rateOf(model, metrics, one, steadyUs, nowUs, nowUs) || 0),
     mean: (name) => meanOf(model, metrics, full(name), steadyUs, nowUs, nowUs),
@@ -120,7 +130,7 @@ function recentOf(session: Session): TraceEntry[] {
   return found;
 }
 
-function hasFault({ model, sim }: Session, { from, to }: Wire): boolean {
+function hasFault({ model, sim }: Session, { from, to }: Wire | Arrow): boolean {
   const isBetween = (link: { from: string; to: string }): boolean =>
     (link.from === from && link.to === to) || (link.from === to && link.to === from);
   return model.links.some((link, i) => isBetween(link) && sim.world.links[i].rules.length > 0);
@@ -138,6 +148,7 @@ export function showInsides(session: Session, { cards, ...wish }: InsidesAsk): S
   const finding = forCases.parts?.foundIn(session) ?? null;
   const shown: Record<string, Inside> = {};
   const wires: ShownInsides['wires'][number][] = [];
+  const arrows: ShownInsides['arrows'][number][] = [];
   for (const { id, shows = [] } of cards) {
     const members = named(session, id);
     const node = members.find(({ up }) => up) ?? members.at(0);
@@ -153,11 +164,14 @@ export function showInsides(session: Session, { cards, ...wish }: InsidesAsk): S
     const parts = partsOf(kind, node, asked);
     const seen = shows.length > 0 ? asked : { ...asked, shows: [...parts.keys()] };
     const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;
-    shown[id] = { ...head, instruments: [...parts.values()].flat() };
+    const follows = kind.follows?.(seen);
+    shown[id] = { ...head, ...(follows && { follows }), instruments: [...parts.values()].flat() };
+    for (const arrow of kind.arrows?.(seen) ?? [])
+      arrows.push({ ...arrow, isFaulty: hasFault(session, arrow) });
     const sampled = sampledWires(kind, seen);
     for (const wire of kind.wires?.(sampled, seen) ?? sampled)
       if (!wires.some(({ from, to }) => from === wire.from && to === wire.to))
         wires.push({ ...wire, isFaulty: hasFault(session, wire) });
   }
-  return { nowUs: session.playheadUs, cards: shown, wires };
+  return { nowUs: session.playheadUs, cards: shown, wires, arrows };
 }

@@ -22,6 +22,8 @@ export interface View {
   zoom: number;
   /** The elements that a chain of causes highlights, or null. */
   lit: Lit | null;
+  /** Links that arrows stand for. They are faint while the run moves, and else drawn only for a fault or a cause. */
+  replaced?: ReadonlySet<number>;
 }
 
 /** A flash on the canvas. Its age runs from 0 to 1. */
@@ -35,6 +37,7 @@ const TAU = 2 * Math.PI;
 /** A link is one pixel wider each time its traffic doubles from this number of requests per second. */
 const RATE_UNIT = 10;
 const WIDEST = 5;
+const FAINT = 0.22;
 
 /** The width of a link for its traffic. The legend shows the same scale. */
 export function widthOfRate(ratePerSec: number): number {
@@ -51,6 +54,11 @@ function strengthOf({ isInMesh }: Cable, state: Suffering, { detail }: Traffic):
   return MESH.idle + (1 - MESH.idle) * Math.min(1, rate / MESH.busyRate);
 }
 
+function besideArrows(link: number, { replaced, paused, lit }: View): number {
+  if (!replaced?.has(link) || lit) return 1;
+  return paused ? 0 : FAINT;
+}
+
 export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View): void {
   const flowing = frame.detail === 'flow';
   const labels: Label[] = [];
@@ -60,12 +68,14 @@ export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View
     const isDead = bundle.every(({ a, b }) => view.down.has(a) || view.down.has(b));
     const links = view.lit?.links;
     const lit = links ? bundle.some(({ there, back }) => links.has(there) || links.has(back)) : null;
+    const isFault = labelOf(state, false) !== '';
+    const left = isFault || state.cutThere || state.cutBack ? 1 : besideArrows(cable.there, view);
+    if (left === 0) continue;
     context.globalAlpha =
-      lit === true ? 1 : Math.min(lit === false ? 0.3 : 1, strengthOf(cable, state, frame));
+      lit === true ? 1 : Math.min(lit === false ? 0.3 : left, strengthOf(cable, state, frame));
     drawCable(context, cable, state, view.palette, { flowing, lit: lit === true, isDead });
     const text = labelOf(state, flowing);
     if (text === '') continue;
-    const isFault = labelOf(state, false) !== '';
     const at = curvePoint(middleOf(cable), 0.5);
     labels.push({ text, at, isFault, isControl: isControlOnly(state), alpha: context.globalAlpha });
   }
@@ -165,7 +175,9 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     const base = row * MESSAGE_STRIDE;
     const link = frame.messages[base] ?? 0;
     const track = scene.tracks[link];
-    if (!track) continue;
+    const strength = besideArrows(link, view);
+    if (!track || strength === 0) continue;
+    context.globalAlpha = strength;
     const share = shareOfWay(frame, row);
     placeOnTrack(track, share, at);
     const look = frame.messages[base + 4] ?? 0;
@@ -186,6 +198,7 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     const marked = chosen?.link === link && chosen.number === number;
     if (marked || view.lit?.flights.has(flightKey(link, number)) === true) ring(context, at, view.palette);
   }
+  context.globalAlpha = 1;
 }
 
 /** Draws a message. Requests are filled and replies are hollow. Errors also have another shape. */

@@ -12,6 +12,7 @@ import { shownAge } from './stillness';
 import styles from './canvas.module.css';
 import { measureLinks, sentOn, type LinkRates } from './link-rates';
 import { readPalette } from '../../../ui/colours';
+import { useReplaced } from './replaced';
 import type { Scene } from './scene';
 import { framesOf, useDown, useSide } from './side';
 import { hideTopology, showTopology } from './shown-topology';
@@ -100,6 +101,7 @@ class Painter {
       down: this.down,
       zoom: this.viewport.zoom,
       lit: useWhy.getState().lit,
+      replaced: useReplaced.getState().links,
     };
   }
 
@@ -170,9 +172,11 @@ export function MessageLayer({
       useLab.subscribe((state, before) => {
         if (state.selection !== before.selection || state.life !== before.life) own.repaint();
       }),
-      useWhy.subscribe(() => {
-        own.repaint();
-      }),
+      ...[useWhy, useReplaced].map((store) =>
+        store.subscribe(() => {
+          own.repaint();
+        }),
+      ),
     ];
     return () => {
       hideTopology(own);

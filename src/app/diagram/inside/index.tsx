@@ -1,9 +1,12 @@
 import { ViewportPortal } from '@xyflow/react';
-import { memo, type MouseEvent } from 'react';
+import { memo, useEffect, type MouseEvent } from 'react';
 import type { Glyph, InsidesAsk, ShownInsides } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { cardFace } from '../canvas/group-face';
+import { useReplaced } from '../canvas/replaced';
+import type { Picture } from '../layout/types';
+import { hasArrows, sayArrow } from '../instruments/arrows';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
 import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
@@ -25,7 +28,7 @@ export interface OpenedCardProps extends Size {
   condition: string;
 }
 
-const NOTHING: ShownInsides = { nowUs: 0, cards: {}, wires: [] };
+const NOTHING: ShownInsides = { nowUs: 0, cards: {}, wires: [], arrows: [] };
 
 /** A click on the row of a request asks *Why?* about it, and does not select the card. */
 function askAboutRow(event: MouseEvent): void {
@@ -85,25 +88,42 @@ export const CardInside = memo(function CardInside({ id, members, glyph, ...card
 export interface WiresProps {
   cards: InsidesAsk['cards'];
   scene: Scene;
-  room: Size;
+  room: Picture;
 }
 
 /** Asks for the insides of the opened cards, and draws what goes over their wires. */
 export function Wires({ cards, scene, room }: WiresProps) {
   useFeed(cards);
-  const wires = useInsides(({ insides }) => insides?.wires);
+  const { wires, arrows } = useInsides(({ insides }) => insides) ?? NOTHING;
   const links = useLab(({ opened }) => opened?.links);
   // In a fast run the links tell their rates in this place.
   const isFlow = useLab(({ detail }) => detail === 'flow');
   const hasLetter = useLab(({ step }) => Boolean(step?.next?.letter));
-  if (!wires || !links || isFlow) return null;
+  const followed = isFlow || hasLetter ? [] : arrows;
+  const replaced = (links ?? [])
+    .flatMap(({ from, to }, link) => (hasArrows(followed, room.cards, from, to) ? [link] : []))
+    .join(' ');
+  useEffect(() => {
+    useReplaced.setState({ links: new Set(replaced.split(' ').filter(Boolean).map(Number)) });
+    return () => {
+      useReplaced.setState({ links: new Set() });
+    };
+  }, [replaced]);
+  if (!links || isFlow) return null;
   // The next letter lies on the wires too, and needs their room.
   const shown = wires.filter(({ isOnIt }) => !(isOnIt && hasLetter));
   return (
     <ViewportPortal>
       <svg className={classes(styles.drawing, styles.wires)} width={1} height={1} aria-hidden="true">
-        <Drawing marks={drawWires(shown, links, scene, room)} />
+        <Drawing marks={drawWires({ wires: shown, arrows: followed }, links, scene, room)} />
       </svg>
+      {followed.length > 0 && (
+        <ol className="visually-hidden" aria-label="Messages of the followed case">
+          {followed.map((arrow, i) => (
+            <li key={i}>{sayArrow(arrow)}</li>
+          ))}
+        </ol>
+      )}
     </ViewportPortal>
   );
 }

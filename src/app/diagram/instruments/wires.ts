@@ -3,6 +3,8 @@ import type { Opened, ShownInsides } from '../../../protocol/messages';
 import { headingOnTrack, placeOnTrack, touch, type Box, type Point, type Track } from '../canvas/geometry';
 import { LANE, type Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
+import type { Picture } from '../layout/types';
+import { drawArrows, hasArrows } from './arrows';
 import { around, group, outline, type Leg, type Mark } from './marks';
 import { pieceMarks, pieceWidth } from './signs';
 import { saidMarks, saidWidth } from './type';
@@ -88,9 +90,15 @@ function drawWire(
     : marks;
 }
 
-/** What would cover a card, a fault or another piece is left out. @param room the size of the picture */
-export function drawWires(wires: readonly Wire[], links: Opened['links'], scene: Scene, room: Size): Mark[] {
+/** What would cover a card, a fault or another piece is left out. */
+export function drawWires(
+  { wires, arrows }: Pick<ShownInsides, 'wires' | 'arrows'>,
+  links: Opened['links'],
+  scene: Scene,
+  room: Picture,
+): Mark[] {
   const drawn = wires.flatMap((wire) => {
+    if (hasArrows(arrows, room.cards, wire.from, wire.to)) return [];
     const track = scene.tracks[links.findIndex(({ from, to }) => from === wire.from && to === wire.to)];
     return track && track.length > 0 ? [{ wire, track }] : [];
   });
@@ -105,7 +113,8 @@ export function drawWires(wires: readonly Wire[], links: Opened['links'], scene:
     return isIn && !taken.some((other) => touch(box, other)) && taken.push(box) > 0;
   };
   const most = Math.max(1, Math.round(MOST / drawn.length));
-  return drawn.flatMap(({ wire, track }) =>
+  const pieces = drawn.flatMap(({ wire, track }) =>
     wire.isOnIt ? drawOnWire(wire, track, take) : drawWire(wire, track, most, take),
   );
+  return [...drawArrows(arrows, room.cards), ...pieces];
 }

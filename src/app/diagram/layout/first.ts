@@ -43,7 +43,9 @@ export function pictureNodes(lab: Lab | null, nodes: Opened['nodes'], wish: Wish
       isSource,
       at,
       present,
-      ...(card && { opened: { wide: card.wide ?? 1, high: card.high ?? 1, isSpare: card.isSpare } }),
+      ...(card && {
+        opened: { wide: card.wide ?? 1, high: card.high ?? 1, isSpare: card.isSpare, apart: card.apart },
+      }),
     };
   });
 }

@@ -34,5 +34,5 @@ export function drawInsides(
     );
     if (face) drawMarks(pen, drawInside({ ...card, face, fault: faultOn(card.id), insides }), tokens, card);
   }
-  drawMarks(pen, drawWires(insides.wires, links, scene, picture), tokens);
+  drawMarks(pen, drawWires(insides, links, scene, picture), tokens);
 }

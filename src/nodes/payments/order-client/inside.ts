@@ -1,9 +1,9 @@
 /** The inside of paying clients: the statement of one customer, and that customer's messages. */
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Wire } from '../../serving/insides/instruments';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { counted, lasting, euros } from '../../serving/phrases';
-import { followedIn, paymentsSeen, type SeenPayment } from '../payments-seen';
+import { followedIn, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
 
 type Clients = Watched<{ users: number }>;
 
@@ -53,23 +53,38 @@ function screen(seen: Clients): Screen {
   };
 }
 
-function wires(_: readonly Wire[], seen: Clients): Wire[] {
+function arrows(seen: Clients): Arrow[] {
   const one = followedOf(seen);
   if (!one) return [];
-  const { payment, client, service, tries, lostAnswers, isPaid } = one;
-  const [id, isAgain] = [payment.order, tries > 1];
-  const text = `pay ${euros(payment.cents)}${isAgain ? ' again' : ''}`;
-  return [
-    { from: client, to: service, pieces: [{ id, text, look: isAgain ? 'repeat' : 'asks' }] },
-    {
-      from: service,
-      to: client,
-      pieces: isPaid && lostAnswers === 0 ? [{ id, text: 'paid', look: 'answers' }] : [],
-      ...(lostAnswers > 0 && {
-        said: { value: '', says: 'your answer lost', stress: 'hurts' },
-      }),
-    },
-  ];
+  const { payment, client, service, legs } = one;
+  const all = legs.map(({ key, fate, attempt }): Arrow => {
+    if (key === null) {
+      const note = fate === 'lost' ? 'answer lost|lost' : undefined;
+      return { from: service, to: client, text: 'paid', look: 'answers', fate, note };
+    }
+    const [pay, isAgain] = [`pay ${euros(payment.cents)}`, attempt > 1];
+    const text = hasKeys(seen, service)
+      ? `${pay}, key ${shortKey(key)}|key ${shortKey(key)}|pay`
+      : `${pay}|pay`;
+    const note =
+      fate === 'lost'
+        ? 'request lost|lost'
+        : isAgain
+          ? 'no answer, so it tries again|tries again'
+          : undefined;
+    return { from: client, to: service, text, look: isAgain ? 'repeat' : 'asks', fate, note, order: attempt };
+  });
+  const shown = all.length > ROWS.length ? [...all.slice(0, 2), ...all.slice(-2)] : all;
+  return shown.map((arrow, i) => ({ ...arrow, at: ROWS[i] }));
 }
 
-export const inside = defineInside({ kind: 'order-client', lasting: { screen }, wires });
+function hasKeys({ named }: Clients, service: string): boolean {
+  return named(service).some(({ params }) => (params as { keys?: string }).keys !== 'none');
+}
+
+function follows(seen: Clients): string | undefined {
+  const payment = followedOf(seen)?.payment;
+  return payment && `order ${payment.order} for ${euros(payment.cents)}`;
+}
+
+export const inside = defineInside({ kind: 'order-client', lasting: { screen }, follows, arrows });

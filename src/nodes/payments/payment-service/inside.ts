@@ -1,12 +1,12 @@
 /** The inside of a payment service: its idempotency keys, and what it decided about the payment that is followed. */
 import { diskOf } from '../../../kernel/index';
 import type { KeyStore } from '../../../patterns/idempotency/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
-import type { Wire } from '../../serving/insides/instruments';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { euros } from '../../serving/phrases';
 import { ACCOUNT_LEDGER } from '../kinds';
-import { followedIn, LISTED, paymentsSeen, shortKey, type SeenPayment } from '../payments-seen';
+import { followedIn, LISTED, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
 
 type Service = Seen<PaymentServiceState, ServiceContext['params']>;
@@ -54,22 +54,21 @@ function keys(seen: Service): LogList {
   return { ...list, name: 'Idempotency keys', entries: shown, empty: 'none yet', most: LISTED };
 }
 
-function wires(_: readonly Wire[], seen: Watched): Wire[] {
+function arrows(seen: Watched): Arrow[] {
   const one = followedIn(paymentsSeen(seen), seen);
-  const last = one?.charges.at(-1);
-  if (one?.service !== seen.node.id || !last) return [];
-  const text = last.isRepeat
-    ? 'charge again'
-    : one.tries > 1
-      ? 'only one charge'
-      : `charge ${euros(last.cents)}`;
-  const pieces = [{ id: last.number, text, look: last.isRepeat ? 'wrong' : 'asks' } as const];
-  return [{ from: one.service, to: last.ledger, pieces }];
+  if (one?.service !== seen.node.id) return [];
+  return one.charges.slice(0, 2).map(({ ledger, cents, isRepeat }, i) => ({
+    from: one.service,
+    to: ledger,
+    text: isRepeat ? 'charge again|again' : `charge ${euros(cents)}|charge`,
+    look: isRepeat ? 'wrong' : 'asks',
+    at: ROWS[2 * i],
+  }));
 }
 
 export const inside = defineInside({
   kind: 'payment-service',
   head: () => ({ setting: 'takes payments', said: NO_NUMBER }),
   parts: { keys },
-  wires,
+  arrows,
 });

@@ -3,6 +3,7 @@
  * These functions change nothing and draw no random number, so a moment looks the same however the run came there.
  */
 import type { Finding, KindName, Message, SeenNode, SeenWorld, TraceEntry } from '../../../kernel/index';
+import type { Arrow } from './arrows';
 import type { Inside, Instrument, Piece, Wire } from './instruments';
 
 /** The words that a lab gives to the numbers of the engine. */
@@ -28,6 +29,8 @@ export interface Watched<P = unknown> {
   nowUs: number;
   /** The simulated time that passes in a real second at the lab's pace. Windows and samples are measured in it. */
   secondUs: number;
+  /** The time of the last input up to now, or null. It is the same in a break and its cure, so it can choose a case. */
+  troubleUs: number | null;
   names: Names;
   /** The names of the parts that the card shows. While the first two are being looked for, it is empty. */
   shows: readonly string[];
@@ -67,6 +70,10 @@ export interface KindInside<S = unknown, P = unknown> {
   piece?: (message: Message, seen: Watched<P>) => Pick<Piece, 'text' | 'look' | 'who'> | null;
   /** Changes the wires that `piece` has filled: for a case that is followed, or for a number. */
   wires?: (sampled: readonly Wire[], seen: Watched<P>) => readonly Wire[];
+  /** The case that the card follows, with its values: `order 197 for €77`. A break and its cure follow the same. */
+  follows?: (seen: Watched<P>) => string | undefined;
+  /** The messages of that case, the oldest first. */
+  arrows?: (seen: Watched<P>) => readonly Arrow[];
 }
 
 /** Declares the inside of a kind. The result no longer carries the types of its state and parameters. */

@@ -73,5 +73,7 @@ export type Inside = {
   /** The settings that matter, in a few words: `8 places, evicts by LRU`. */
   setting?: string;
   said?: Said;
+  /** The case that the card follows. */
+  follows?: string;
   instruments: readonly Instrument[];
 };

@@ -68,7 +68,7 @@ export async function lookAt(lab: Lab, session: Session) {
           )
         : [];
     });
-    const onWires = flawsOfMarks(drawWires(insides.wires, links, scene, picture), picture);
+    const onWires = flawsOfMarks(drawWires(insides, links, scene, picture), picture);
     const flaws = [
       ...(picture.pans ? ['it pans'] : []),
       ...flawsOf(picture, room, new Map()),

@@ -1,0 +1,19 @@
+/** The messages of the followed case, as labelled arrows between cards. This file has only types. */
+import type { Piece } from './instruments';
+
+export type Arrow = {
+  /** Ids of nodes, or of groups that are one card. */
+  from: string;
+  to: string;
+  /** What it carries. Shorter wordings follow after a `|`. */
+  text: string;
+  look: Piece['look'];
+  /** `lost`: it ends in a cross. `turned-back`: it bounces off the receiver. Left out, it has arrived. */
+  fate?: 'on-its-way' | 'lost' | 'turned-back';
+  /** Why it was sent, or what became of it. Shorter wordings follow after a `|`. */
+  note?: string;
+  /** Its number in the order of events. */
+  order?: number;
+  /** Its place along the edge of the cards, from 0 to 1. Arrows without one are spread evenly. */
+  at?: number;
+};
