@@ -104,7 +104,8 @@ function Clock() {
       controller.frames.subscribe(({ position: { us }, realSpeed }) => {
         if (!text.current) return;
         // While time runs, nobody can read more than tenths.
-        text.current.textContent = realSpeed > 0 ? formatSince(us) : formatMoment(us);
+        const words = realSpeed > 0 ? formatSince(us) : formatMoment(us);
+        if (text.current.textContent !== words) text.current.textContent = words;
       }),
     [],
   );

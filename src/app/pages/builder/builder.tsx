@@ -103,7 +103,7 @@ function Side({ panel }: { panel: ReactNode }) {
   const cards = useDoing((doing) => doing.cards).flatMap((name) => cardOf(scenario, name) ?? []);
   return (
     <div className={styles.side}>
-      <div className={styles.whole}>
+      <div className={styles.whole} data-cramped={cards.length > 0 || undefined}>
         {panel ?? (
           <Scroller>
             <Summary />

@@ -60,6 +60,12 @@ function Opened({
         before.focus({ preventScroll: true });
     };
   }, []);
+  useEffect(() => {
+    document.body.toggleAttribute('data-reads-letter', isLetter && !isThumb);
+    return () => {
+      document.body.removeAttribute('data-reads-letter');
+    };
+  }, [isLetter, isThumb]);
   const choices = messageActions(from, to, message.number)
     .flatMap(({ actions }) => actions)
     .map(({ title, help, run }, i) => ({ title, help, run, Icon: ICONS[i] ?? MailX }));

@@ -24,7 +24,11 @@ export function Panel({ replay }: { replay: Replay }) {
   const next = captions.at(index + 1);
   const isFailed = request?.fate === 'failed';
   return (
-    <section className={classes(styles.panel, !isOnPicture && styles.withList)} aria-label="Replay">
+    <section
+      className={classes(styles.panel, !isOnPicture && styles.withList)}
+      aria-label="Replay"
+      ref={markParent}
+    >
       <header className={styles.question}>
         <h2 ref={heading} tabIndex={-1}>
           {question}
@@ -112,4 +116,11 @@ function Clock({ count }: { count: number }) {
       />
     </div>
   );
+}
+
+/** The panel takes the place of its siblings. A `:has()` for that would be checked at every change of the page. */
+function markParent(panel: HTMLElement): () => void {
+  const parent = panel.parentElement;
+  parent?.toggleAttribute('data-replays', true);
+  return () => parent?.removeAttribute('data-replays');
 }
