@@ -38,3 +38,19 @@ test('a click on the row of a request replays it, and Escape leads back', async 
   await press(page, 'Escape');
   await clock(page).toBe(12);
 });
+
+test('a moving card is painted on a canvas, and a screen reader still gets its words', async ({ page }) => {
+  await openLab(page, 'retries');
+  await goTo(page, 12);
+  await press(page, 'k');
+  const pixels = () =>
+    node(page, 'clients')
+      .locator('canvas')
+      .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  const first = await pixels();
+  await expect.poll(pixels).not.toBe(first);
+  await expect(node(page, 'api')).toContainText(/In the queue: \d+/);
+  await press(page, 'k');
+  await expect(node(page, 'clients').locator('canvas')).toHaveCount(0);
+  await expect(inside(page, 'clients')).toContainText('no retry');
+});

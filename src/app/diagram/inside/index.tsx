@@ -10,11 +10,14 @@ import { hasArrows, sayArrow } from '../instruments/arrows';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
 import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
+import type { Mark } from '../instruments/marks';
 import { drawWires } from '../instruments/wires';
 import { useLab } from '../../state/run/store';
 import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
 import { Drawing } from './drawing';
+import { requestAt } from './hit';
+import { Painted } from './painted';
 import { useFeed, useInsides } from './feed';
 import styles from './inside.module.css';
 
@@ -31,16 +34,18 @@ export interface OpenedCardProps extends Size {
 const NOTHING: ShownInsides = { nowUs: 0, cards: {}, wires: [], arrows: [] };
 
 /** A click on the row of a request asks *Why?* about it, and does not select the card. */
-function askAboutRow(event: MouseEvent): void {
-  const request = (event.target as Element).closest('[data-request]')?.getAttribute('data-request');
-  if (!request || !useWhy.getState().canReplay) return;
+function askAboutRow(event: MouseEvent<SVGSVGElement>, marks: readonly Mark[]): void {
+  const point = new DOMPoint(event.clientX, event.clientY);
+  const request = requestAt(marks, point.matrixTransform(event.currentTarget.getScreenCTM()?.inverse()));
+  if (request === undefined || !useWhy.getState().canReplay) return;
   event.stopPropagation();
-  void replayRequest(Number(request));
+  void replayRequest(request);
 }
 
 /** What is in an opened card. It is drawn when the insides change, and not with every reading of the face. */
 export const CardInside = memo(function CardInside({ id, members, glyph, ...card }: OpenedCardProps) {
   const insides = useInsides((state) => state.insides) ?? NOTHING;
+  const isRunning = useLab(({ life }) => life === 'running');
   const face = cardFace(
     id,
     members.flatMap((one) => useLab.getState().faces[one] ?? []),
@@ -48,6 +53,7 @@ export const CardInside = memo(function CardInside({ id, members, glyph, ...card
   if (!face) return null;
   const ask = { ...card, face, insides };
   const phone = drawPhone(ask);
+  const marks = phone ?? drawInside(ask);
   return (
     <>
       {!phone && (
@@ -55,18 +61,21 @@ export const CardInside = memo(function CardInside({ id, members, glyph, ...card
           <GlyphMark glyph={glyph} size={17} />
         </span>
       )}
+      {isRunning && <Painted marks={marks} width={card.width} height={card.height} />}
       <svg
         className={styles.drawing}
         width={card.width}
         height={card.height}
         aria-hidden="true"
         data-inside={id}
-        onClick={askAboutRow}
+        data-loading={insides === NOTHING || undefined}
+        onClick={(event) => {
+          askAboutRow(event, marks);
+        }}
         data-phone={phone ? '' : undefined}
       >
-        <Drawing marks={phone ?? drawInside(ask)} />
+        {!isRunning && <Drawing marks={marks} />}
       </svg>
-      {insides === NOTHING && <p className={styles.loading}>Loading…</p>}
       <div className="visually-hidden">
         {sayInside(ask).map(([sentence, ...entries], i) => (
           <div key={i}>

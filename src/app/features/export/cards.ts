@@ -5,7 +5,7 @@ import type { Scene } from '../../diagram/canvas/scene';
 import { drawInside } from '../../diagram/instruments/card';
 import { drawWires } from '../../diagram/instruments/wires';
 import type { Picture } from '../../diagram/layout/types';
-import { drawMarks, type Tokens } from './marks';
+import { drawMarks, type Tokens } from '../../diagram/instruments/paint';
 import type { Pen } from '../../../ui/pen';
 
 export interface Placed {

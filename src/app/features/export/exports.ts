@@ -15,7 +15,7 @@ import { drawSpaceTime } from '../../views/space-time/draw';
 import { sight } from '../../views/space-time/geometry';
 import { lensNow, pictureNow, useStage } from '../../views/space-time/stage';
 import { drawInsides } from './cards';
-import { drawMarks } from './marks';
+import { drawMarks } from '../../diagram/instruments/paint';
 import { fileName, type NameParts } from './names';
 import { pngOf, saveBlob } from '../../../ui/save-file';
 import { SvgPen } from './svg-pen';

@@ -1,7 +1,7 @@
 /** Draws a card into a picture file as the browser has laid it out. So the file has the words of the screen. */
 import type { Box } from '../../diagram/canvas/geometry';
 import { box } from '../../diagram/instruments/marks';
-import { drawMarks } from './marks';
+import { drawMarks } from '../../diagram/instruments/paint';
 import type { Pen } from '../../../ui/pen';
 
 /** Turns a place on the screen into a place in the picture. */

@@ -13,7 +13,7 @@ import { cardFace } from '../../canvas/group-face';
 import { paletteOf } from '../../../../ui/colours';
 import { sceneOf } from '../../canvas/scene';
 import { drawInsides } from '../../../features/export/cards';
-import { drawMarks, type Tokens } from '../../../features/export/marks';
+import { drawMarks, type Tokens } from '../paint';
 import { SvgPen } from '../../../features/export/svg-pen';
 import { openedNodes, pictureNodes, placeWished } from '../../layout/first';
 import { loadForPrograms } from '../../../state/programs/load';

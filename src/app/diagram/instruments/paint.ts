@@ -1,6 +1,6 @@
-/** Draws the marks of instruments into a picture file or a film. */
-import type { Point } from '../../diagram/canvas/geometry';
-import { ORIGIN, type Dots, type Ink, type Mark, type Shape } from '../../diagram/instruments/marks';
+/** Draws the marks of instruments on a canvas, into a picture file or into a film. */
+import type { Point } from '../canvas/geometry';
+import { ORIGIN, type Dots, type Ink, type Mark, type Shape } from './marks';
 import { USUAL_SIZE } from '../../../ui/text-width';
 import type { Pen } from '../../../ui/pen';
 

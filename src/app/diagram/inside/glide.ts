@@ -1,0 +1,29 @@
+/** The marks between two drawings. Pure. */
+import type { Group, Mark } from '../instruments/marks';
+
+function groupsOf(marks: readonly Mark[]): Map<Group['key'], Group> {
+  return new Map(marks.flatMap((mark) => (mark.is === 'group' ? [[mark.key, mark] as const] : [])));
+}
+
+/**
+ * The new marks, with each group on its way from the place that it had before.
+ * @param share of the way, from 0 to 1
+ * @returns `after` itself when nothing moves
+ */
+export function glided(before: readonly Mark[], after: readonly Mark[], share: number): readonly Mark[] {
+  if (share >= 1) return after;
+  const known = groupsOf(before);
+  const marks = after.map((mark) => {
+    const old = mark.is === 'group' && known.get(mark.key);
+    if (!old) return mark;
+    const inner = glided(old.marks, mark.marks, share);
+    if (old.x === mark.x && old.y === mark.y && inner === mark.marks) return mark;
+    return {
+      ...mark,
+      x: old.x + (mark.x - old.x) * share,
+      y: old.y + (mark.y - old.y) * share,
+      marks: inner,
+    };
+  });
+  return marks.every((mark, i) => mark === after[i]) ? after : marks;
+}
