@@ -48,9 +48,12 @@ function bounce(to: Point, heading: number, stroke: Ink): Mark[] {
   ];
 }
 
-function shaft(from: Point, to: Point, { fate, look }: Label): Mark[] {
+const reachOf = ({ fate, isCut }: Label): number => (isCut ? 0.5 : fate ? REACH[fate] : 1);
+
+function shaft(from: Point, to: Point, arrow: Label): Mark[] {
+  const { fate, look } = arrow;
   const stroke = look === 'dim' ? 'ink3' : inkOf({ look });
-  const [end, heading] = [along(from, to, fate ? REACH[fate] : 1), Math.atan2(to.y - from.y, to.x - from.x)];
+  const [end, heading] = [along(from, to, reachOf(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
   const drawn = line([leg(from), leg(end)], { stroke, thick: 2 });
   if (!fate) return [drawn, head(end, heading, stroke)];
   if (fate === 'turned-back') return [drawn, ...bounce(to, heading, stroke)];
@@ -102,8 +105,7 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
     const x = middle.x + 22 + widthOf(words[0]?.text ?? '', type);
     return [...marks, ...words, ...noteOf(arrow, { x, y: middle.y }, middle.x + room - x - 8, 'start')];
   }
-  const last =
-    arrow.fate === 'turned-back' ? 28 : length * (1 - REACH[arrow.fate ?? 'turned-back']) + HEAD + 3;
+  const last = arrow.fate === 'turned-back' ? 28 : length * (1 - reachOf(arrow)) + HEAD + 3;
   const label = (first: number): Mark[] =>
     pill(arrow, along(from, to, (first + length - last) / 2 / length), length - first - last);
   const numbered = arrow.order === undefined ? [] : label(2 * BADGE + 8);

@@ -10,6 +10,8 @@ export type Arrow = {
   look: Piece['look'];
   /** `lost`: it ends in a cross. `turned-back`: it bounces off the receiver. Left out, it has arrived. */
   fate?: 'on-its-way' | 'lost' | 'turned-back';
+  /** It is lost at a partition, which is drawn halfway. */
+  isCut?: boolean;
   /** Why it was sent, or what became of it. Shorter wordings follow after a `|`. */
   note?: string;
   /** Its number in the order of events. */

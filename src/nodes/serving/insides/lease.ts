@@ -37,6 +37,8 @@ export type Lease = {
   /** It stands at the present while no span does. */
   idle?: string;
   note?: LeaseNote;
+  /** A time in which no holder of the card believes in a lease. It is one band across all rows. */
+  vacancy?: Omit<LeaseNote, 'is'>;
   /** The time at which a lease ran out, and the end of what followed from it. The group keeps it in sight. */
   followed?: { atUs: number; untilUs: number };
 };

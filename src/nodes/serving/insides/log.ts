@@ -35,6 +35,8 @@ export type LogRow = {
   said?: Said;
   /** A bracket below some positions, with its words from the longest to the shortest. */
   note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
+  /** The sets that its only entry belongs to, as named loops around it. They overlap where it is in both. */
+  loops?: { left?: LogStep; right?: LogStep };
   /** The row is a defence that is switched off. These words stand in its place, from the longest to the shortest. */
   off?: readonly string[];
 };

@@ -14,6 +14,8 @@ export type ScreenItem = {
   end?: string;
   /** A value that is all that the screen is about has the largest words. */
   isLarge?: boolean;
+  /** A value that is a time has a bar. This part of it, from 0 to 1, was spent waiting. */
+  waited?: number;
   /** `own`: a bubble that the person has sent. */
   state?: 'harm' | 'waits' | 'good' | 'own';
 };

@@ -163,18 +163,40 @@ function drawRow(lease: Lease, place: Place<Lease>): Mark[] {
   return marks;
 }
 
+/** The band lies behind the rows, and its words stand on a bar at the height of the middle one. */
+function vacancyMarks(lease: Lease, place: Place<Lease>, left: number): [behind: Mark[], above: Mark[]] {
+  if (!lease.vacancy) return [[], []];
+  const { fromUs, lengthUs } = windowOf(lease, place);
+  const [x = 0, right = 0] = [lease.vacancy.fromUs, lease.vacancy.untilUs].map(
+    (us) => left + (place.width - left) * Math.max(0, Math.min(1, (us - fromUs) / lengthUs)),
+  );
+  const [width, y] = [right - x, place.height / 2];
+  if (width < 4) return [[], []];
+  const words = fitted(lease.vacancy.says, { x: x + width / 2, y }, width - 6, {
+    ...ON_BRIGHT,
+    align: 'middle',
+  });
+  const bar = box({ x, y: y - 13, width, height: 26 }, 5, { fill: 'warn' });
+  return [
+    [box({ x, y: 0, width, height: place.height - 3 }, 5, { fill: 'warn', tint: 0.18 })],
+    words.length > 0 && place.height >= 72 ? [bar, ...words] : [],
+  ];
+}
+
 function draw(lease: Lease, place: Place<Lease>): Mark[] {
   const x = sharing(lease, place.alike).some(({ name }) => name) ? NAMES : 0;
   const rows = rowsOf(lease).slice(0, Math.max(1, Math.floor(place.height / 24)));
   const pitch = place.height / rows.length;
   const size = { width: place.width - x, height: pitch - (rows.length > 1 ? 3 : 0) };
-  return rows.map((row, i) => group(i, { x, y: i * pitch }, drawRow(row, { ...place, ...size })));
+  const [behind, above] = vacancyMarks(lease, place, x);
+  const drawn = rows.map((row, i) => group(i, { x, y: i * pitch }, drawRow(row, { ...place, ...size })));
+  return [...behind, ...drawn, ...above];
 }
 
 /** A screen reader gets so many of the newest spans. */
 const SAID_SPANS = 4;
 
-function sayRow({ name = 'it', side, spans, idle, note }: Lease, nowUs: number): string[] {
+function sayRow({ name = 'it', side, spans, idle, note, vacancy }: Lease, nowUs: number): string[] {
   const joined = (words: readonly (string | undefined)[]): string => words.filter(Boolean).join(', ');
   const isIdle = spans.every(({ untilUs }) => untilUs <= nowUs);
   return [
@@ -182,6 +204,7 @@ function sayRow({ name = 'it', side, spans, idle, note }: Lease, nowUs: number):
       side === 'truth' ? 'What was granted' : `What ${name} believes`,
       isIdle ? idle : '',
       note?.says[0],
+      vacancy?.says[0],
     ]),
     ...spans
       .slice(-SAID_SPANS)

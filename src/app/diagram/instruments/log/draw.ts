@@ -43,8 +43,15 @@ function sayList({ name = 'A list', above, off, below, said, entries, empty }: L
 }
 
 function sayRows({ rows }: Rows): string[] {
-  const heads = rows.map(({ name = 'A log', off, said, note }) =>
-    joined([name, off?.[0], said && saidWords(said), note?.words[0]]),
+  const heads = rows.map(({ name = 'A log', off, said, note, loops }) =>
+    joined([
+      name,
+      off?.[0],
+      longest(loops?.left?.text),
+      longest(loops?.right?.text),
+      said && saidWords(said),
+      note?.words[0],
+    ]),
   );
   return [joined(heads, '; '), ...rows.flatMap(({ entries }) => sayEntries(entries))];
 }

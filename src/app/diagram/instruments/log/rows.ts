@@ -8,6 +8,7 @@ import { widthOf } from '../../../../ui/text-width';
 import { fitted, paragraph, STRESS } from '../type';
 import { cellOf, offPlace, RING, type Entry, type Rows } from './cell';
 import { columnsFor, isFold, MOST_COLUMNS, type Column } from './columns';
+import { drawLoops } from './loops';
 
 type Row = Rows['rows'][number];
 
@@ -195,6 +196,7 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
 }
 
 export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
+  if (log.rows[0]?.loops) return drawLoops(log.rows[0], place);
   const logs = matesOf(log, place);
   const grid = gridOf(logs, place.width);
   const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));

@@ -12,6 +12,7 @@ export interface Drawn {
 }
 
 const PAD = 10;
+const BAR = 30;
 /** A value of up to so many letters has the largest type. */
 const SHORT = 7;
 const INKS = { harm: 'bad', waits: 'warn', good: 'ok', own: 'ink' } as const;
@@ -45,10 +46,20 @@ function row(item: Item, width: number): Drawn {
   };
 }
 
+function timeBar(waited: number, y: number, width: number): Mark[] {
+  const whole = width - 2 * PAD;
+  const before = whole * (1 - waited);
+  return [
+    box({ x: PAD, y, width: Math.max(0, before - 2), height: BAR - 8 }, 4, { fill: 'acc' }),
+    box({ x: PAD + before, y, width: whole - before, height: BAR - 8 }, 4, { fill: 'warn' }),
+  ];
+}
+
 function value(item: Item, width: number): Drawn {
+  const bar = item.waited === undefined ? 0 : BAR;
   const more = item.isLarge ? 10 : 0;
   const y = more + (item.small ? 41 : 22);
-  const height = y + more + (item.end ? 38 : 22);
+  const height = y + more + bar + (item.end ? 38 : 22);
   const size = [...(item.isLarge ? [44] : []), item.text.length > SHORT ? 22 : 28, 18].find(
     (one) => widthOf(item.text, { size: one, isBold: true }) <= width - 2 * PAD,
   );
@@ -57,7 +68,8 @@ function value(item: Item, width: number): Drawn {
     body(item, width, height),
     ...fitted([item.small ?? ''], { x: PAD, y: 16 }, width - PAD - 4),
     ...fitted([item.text], { x: PAD, y }, width - PAD - 4, type),
-    ...remark(item, item.end, y + more + 24, width),
+    ...(item.waited === undefined ? [] : timeBar(item.waited, y + more + 19, width)),
+    ...remark(item, item.end, y + more + bar + 24, width),
   ];
   return { height, marks };
 }
