@@ -5,6 +5,7 @@ export const beats: CureBeats = {
     is: 'Region east takes all writes. Standby west copies them, and dns sends it every fourth user.',
     try: 'Lose the east, and see how long its users wait.',
   },
+  figures: { lost: { says: 'writes lost', metric: 'lostWrites', stat: 'count' } },
   break: {
     button: 'Lose the east',
     inputs: ['0s crash east'],
@@ -33,7 +34,7 @@ export const beats: CureBeats = {
       during:
         'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
       outcome:
-        'Faster probes, short-lived addresses, and a live {west}. Failed: {#total.before with slow failover}, {#total with fast}.',
+        'Users reach {west} sooner; {#lost uncopied write is|uncopied writes are} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
     },
   },
   price: {
@@ -46,7 +47,7 @@ export const beats: CureBeats = {
       during:
         'Nothing is broken now. Servers that run in {west}: {#figure.before as a standby}, {#figure when live}.',
       outcome:
-        'The price: each region keeps idle servers for a loss. Servers in {west}: {#figure.before as a standby}, {#figure when live}.',
+        'The price: each region pays for spares, in case the other fails. Servers in {west}: {#figure.before as a standby}, {#figure when live}.',
     },
   },
 };

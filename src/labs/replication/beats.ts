@@ -1,6 +1,13 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  picture: {
+    opening: {
+      cards: ['app1', 'dbs'],
+      columns: [1, 1],
+      opened: [{ id: 'app1', wide: 0.3, apart: 170 }, { id: 'dbs' }],
+    },
+  },
   invitation: {
     is: 'db1 is the primary. It tells users “saved” at once, and copies their writes to db2 and db3 later.',
     try: 'Crash db1. Is every saved write still there?',
@@ -11,7 +18,7 @@ export const beats: CureBeats = {
     when: { gauge: 'db1.unsent', above: 2 },
     words: {
       trouble: 'db1 crashes',
-      during: '{db1} has crashed, and {witness} chooses a new primary. Saved writes lost so far: {#total}.',
+      during: '{db1} has crashed, and a replica must take over. Saved writes lost so far: {#total}.',
       outcome:
         '{db1} crashed before it had copied its last writes. A replica took over without them: {#total saved writes} are lost.',
       atSec: 3.5,

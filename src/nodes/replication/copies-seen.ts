@@ -1,7 +1,7 @@
 /** The logs of a group of replicas as an observer sees them: which one counts, and where another has left it. */
 import { diskOf, type SeenWorld } from '../../kernel/index';
 import { entryAt, lastIndex, meetingPoint, type Entry } from '../../patterns/replication/index';
-import { REPLICA } from './kinds';
+import { REGION, REPLICA } from './kinds';
 import type { ReplicaDisk } from './replica/state';
 
 export interface Copy {
@@ -38,7 +38,8 @@ export function entriesOf({ disk }: Copy, from: number, to = lastIndex(disk.stor
 /** Null while no member has been primary. */
 export function copiesOf({ nodes }: SeenWorld, group: string): Copies | null {
   const members = nodes.flatMap((node) => {
-    const disk = node.present && node.params.group === group && diskOf(node, REPLICA);
+    const disk =
+      node.present && node.params.group === group && (diskOf(node, REPLICA) ?? diskOf(node, REGION));
     return disk ? [{ id: node.id, isUp: node.up, disk }] : [];
   });
   const leaders = members

@@ -1,62 +1,61 @@
 /** The write that the cards of replicas and routers follow: one whose user was told that it is saved. */
-import { isGood, type Message } from '../../kernel/index';
+import { isGood, type Sent } from '../../kernel/index';
 import type { Entry } from '../../patterns/replication/index';
 import type { Watched } from '../serving/insides/contract';
 import { entriesOf, type Copies, type Copy } from './copies-seen';
+import type { ReplicationMessages } from './messages';
 
 export interface Saved {
   entry: Entry;
   copy: Copy;
-  router: string;
+  askedUs: number;
   toldUs: number;
-  tookUs: number;
+  /** The time from sending its copy to answering; 0 when the primary answered first. */
+  waitedUs: number;
 }
 
 /** Writes are looked for among so many entries. */
 export const SEARCHED = 400;
-const HELD_SEC = 2;
-
-function routersOf({ world }: Watched): string[] {
-  return world.nodes.filter(({ kind }) => kind === 'replica-router').map(({ id }) => id);
-}
+const HELD_SEC = 1.5;
+/** A write of this age has had time for a synchronous copy too, so it is confirmed in a break and in its cure. */
+const CONFIRMED_US = 260_000;
 
 /** The oldest first. A write has the number of its request as its value. */
-function savedOf(seen: Watched, copy: Copy): Saved[] {
+function savedOf({ world, recent }: Watched, copy: Copy): Saved[] {
   const entries = new Map(entriesOf(copy, copy.kept - SEARCHED).map((entry) => [entry.value, entry]));
-  const [routers, askedUs] = [routersOf(seen), new Map<number, number>()];
-  return seen.recent().flatMap(({ kind, subject, atUs }) => {
-    if (kind !== 'send' && kind !== 'deliver') return [];
-    const { request, role, from, to, status } = subject as Message;
-    if (role === 'request' && routers.includes(to) && !askedUs.has(request)) askedUs.set(request, atUs);
-    const [entry, sinceUs] = [entries.get(request), askedUs.get(request)];
-    const isTold =
-      kind === 'deliver' && role === 'reply' && routers.includes(from) && status && isGood(status);
-    return isTold && entry && sinceUs
-      ? [{ entry, copy, router: from, toldUs: atUs, tookUs: atUs - sinceUs }]
-      : [];
-  });
-}
-
-/** The last one, if possible of the first router. */
-function lastOf(seen: Watched, some: readonly Saved[]): Saved | undefined {
-  const [first] = routersOf(seen);
-  return some.slice(-3).findLast(({ router }) => router === first) ?? some.at(-1);
+  const routers = world.nodes.filter(({ kind }) => kind === 'replica-router').map(({ id }) => id);
+  const [asked, shipped, waited] = [1, 2, 3].map(() => new Map<number, number>());
+  const found: Saved[] = [];
+  for (const { kind, subject, atUs } of recent()) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const message = subject as Sent<ReplicationMessages>;
+    const { request, role, from, to, status } = message;
+    if (message.type === 'records' && from === copy.id)
+      for (const { value } of message.body.entries) if (!shipped.has(value)) shipped.set(value, atUs);
+    if (role === 'request' && routers.includes(to) && !asked.has(request)) asked.set(request, atUs);
+    const [entry, askedUs] = [entries.get(request), asked.get(request)];
+    if (role !== 'reply' || !entry || !askedUs || !status || !isGood(status)) continue;
+    if (kind === 'send' && from === copy.id) waited.set(request, atUs - (shipped.get(request) ?? atUs));
+    if (kind === 'deliver' && routers.includes(from))
+      found.push({ entry, copy, askedUs, toldUs: atUs, waitedUs: waited.get(request) ?? 0 });
+  }
+  return found.sort((a, b) => a.entry.index - b.entry.index);
 }
 
 /** Of a primary that has failed: a write that is lost, or else one of its last. */
-export function writeAtRisk(seen: Watched, { primary, former, fork }: Copies): Saved | undefined {
+function writeAtRisk(seen: Watched, { primary, former, fork }: Copies): Saved | undefined {
   const failed = former ?? (primary.isUp ? fork : primary);
   const old = failed === primary && primary.isUp ? [] : savedOf(seen, failed);
   const lost = old.filter(({ entry }) => entry.index > failed.kept);
-  return lastOf(seen, lost.length > 0 ? lost : old);
+  const some = lost.length > 0 ? lost : old;
+  return some.findLast(({ askedUs }) => askedUs <= (seen.troubleUs ?? Infinity) - CONFIRMED_US) ?? some.at(0);
 }
 
-/** A recent write, which stays the same for a while. */
-export function anyWrite(seen: Watched, { primary }: Copies): Saved | undefined {
+/** A write at risk, or else a recent one, which stays the same for a while. */
+export function followedWrite(seen: Watched, copies: Copies): Saved | undefined {
   const stepUs = HELD_SEC * seen.secondUs;
   const untilUs = Math.floor(seen.nowUs / stepUs) * stepUs;
-  return lastOf(
-    seen,
-    savedOf(seen, primary).filter(({ toldUs }) => toldUs <= untilUs),
+  return (
+    writeAtRisk(seen, copies) ?? savedOf(seen, copies.primary).findLast(({ toldUs }) => toldUs <= untilUs)
   );
 }

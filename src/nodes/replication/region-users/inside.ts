@@ -1,6 +1,7 @@
 /** The inside of users: for each region a field, with a dot for each user who has its address. */
 import { stateOf, US_PER_MS } from '../../../kernel/index';
-import { defineInside, type Seen } from '../../serving/insides/contract';
+import type { Arrow } from '../../serving/insides/arrows';
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';
 import type { Strip } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/log';
@@ -32,8 +33,38 @@ function keptFor({ named, params }: Users): Strip | undefined {
   return { is: ttlMs <= SHORT_MS ? 'on' : 'off', says: [`Keep an address for ${time}`, `TTL ${time}`] };
 }
 
+/** While a region is down: the calls that still go there, or else the address that has replaced it. */
+function arrows({ node, members, named, params }: Watched<Users['params']>): Arrow[] {
+  const regions = named(params.regions);
+  const [down, other] = [regions.find(({ up }) => !up), regions.find(({ up }) => up)];
+  // The card of the group speaks for all users.
+  if (!down || !node.up || members.length < 2) return [];
+  if (usersAt(members, down.id) > 0)
+    return [
+      {
+        from: node.id,
+        to: down.id,
+        text: 'old address|call',
+        look: 'wrong',
+        fate: 'lost',
+        note: 'no answer',
+      },
+    ];
+  if (!other) return [];
+  return [
+    {
+      from: params.names,
+      to: node.id,
+      text: `call ${other.id}|${other.id}`,
+      look: 'answers',
+      note: 'new address',
+    },
+  ];
+}
+
 export const inside = defineInside<RegionUsersState, Users['params']>({
   kind: REGION_USERS,
   head: (seen) => ({ said: NO_NUMBER, strip: keptFor(seen) }),
   parts: { addresses },
+  arrows,
 });

@@ -1,6 +1,7 @@
-/** The inside of a region: the servers that run, and those that a standby has not started. */
-import { defineInside, type Seen } from '../../serving/insides/contract';
+/** The inside of a region: its servers, and after a crash the writes that it had not copied. */
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
+import { copiesOf } from '../copies-seen';
 import { REGION } from '../kinds';
 import type { RegionContext, RegionState } from './state';
 
@@ -25,9 +26,34 @@ function servers(seen: Region): Crowd {
     parts: hasSpares
       ? [
           { ...running, count: busy, says: ['servers are busy', 'busy'] },
-          { state: 'waits', count: count - busy, says: ['are idle, kept for a loss', 'idle'] },
+          { state: 'waits', count: count - busy, says: ['are spares, paid but idle', 'are spares', 'idle'] },
         ]
       : [running, { state: 'calm', count: off, says: ['are switched off', 'are off'] }],
+  };
+}
+
+/** Confirmed writes that no other region has. They are lost once another region has taken over. */
+function stranded({ node, world, params }: Watched<RegionContext['params']>): Crowd | null {
+  const copies = node.up ? null : copiesOf(world, params.group);
+  const own = copies?.all.find(({ id }) => id === node.id);
+  if (!copies || !own) return null;
+  const isReplaced = own !== copies.primary;
+  const copied = isReplaced
+    ? own.kept
+    : Math.max(0, ...copies.all.map((one) => (one === own ? 0 : one.kept)));
+  const count = own.disk.acknowledged - copied;
+  if (count <= 0) return null;
+  const writes = count === 1 ? 'write' : 'writes';
+  const part: CrowdPart = isReplaced
+    ? { state: 'harmed', count, says: [`${writes} lost: never copied`, `${writes} lost`, 'lost'] }
+    : { state: 'waits', count, says: [`${writes} stuck: not copied yet`, `${writes} stuck`, 'stuck'] };
+  return {
+    is: 'crowd',
+    noun: 'writes',
+    isSquare: true,
+    size: Math.max(count, params.servers),
+    form: 'spreads',
+    parts: [part],
   };
 }
 
@@ -42,4 +68,5 @@ export const inside = defineInside<RegionState, RegionContext['params']>({
   kind: REGION,
   head: (seen) => ({ noun: 'region', said: { value: '', says: roleOf(seen) } }),
   parts: { servers },
+  lasting: { stranded },
 });

@@ -7,7 +7,7 @@ import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '.
 import { lasting } from '../../serving/phrases';
 import { copiesOf, entriesOf, numberOf, tailOf, type Copies, type Copy } from '../copies-seen';
 import { REPLICA } from '../kinds';
-import { writeAtRisk } from '../saved-write';
+import { followedWrite } from '../saved-write';
 import type { ReplicaContext, ReplicaState } from './state';
 
 type Params = ReplicaContext['params'];
@@ -74,7 +74,7 @@ function log(seen: Watched<Params>): LogRows | null {
   const copies = copiesOf(world, params.group);
   const own = copies?.all.find(({ id }) => id === node.id);
   if (!copies || !own) return null;
-  const saved = writeAtRisk(seen, copies);
+  const saved = followedWrite(seen, copies);
   const followed = saved && numberOf(copies, saved.copy, saved.entry);
   const entries = entriesFor(own, copies).map((one) => ({ ...one, isFollowed: one.at === followed }));
   const end = (copies.former ?? copies.fork).kept;
@@ -84,11 +84,10 @@ function log(seen: Watched<Params>): LogRows | null {
   return { is: 'log', form: 'row', group: params.group, rows: [row], keep };
 }
 
-function head({ state, params, mean }: Seen<ReplicaState, Params>): Pick<Inside, 'setting' | 'said'> {
+function head({ state, params }: Seen<ReplicaState, Params>): Pick<Inside, 'setting' | 'said'> {
   if (state.role === 'replica') return { setting: 'replica: copies the primary’s writes', said: NO_NUMBER };
   const role = state.durable.term > 1 ? 'new primary' : 'primary';
   const every = lasting(params.shipEveryMs * US_PER_MS);
-  const waitMs = Math.round(mean('waitsForReplicasMs'));
   if (params.waitsFor === 'none')
     return {
       setting: params.shipEveryMs > 0 ? `${role}: sends copies every ${every}` : role,
@@ -96,7 +95,7 @@ function head({ state, params, mean }: Seen<ReplicaState, Params>): Pick<Inside,
     };
   return {
     setting: `${role}: waits for a copy of each write`,
-    said: waitMs > 0 ? { value: waitMs, says: 'ms of waiting', stress: 'warns' } : NO_NUMBER,
+    said: NO_NUMBER,
   };
 }
 
