@@ -43,7 +43,7 @@ export const beats: CureBeats = {
       during:
         'This store answers only with a majority. Old prices shown: {#total.before with AP}, {#total with CP}.',
       outcome:
-        'Only the side with a majority answers. Old prices shown: {#total.before with AP}, {#total with CP}.',
+        'The side without a majority refuses. Old prices shown: {#total.before with AP}, {#total with CP}.',
     },
   },
   price: {

@@ -9,9 +9,9 @@ export function pictureOf(store: 'ap' | 'cp'): Pick<Lab, 'opening' | 'figure'> {
       cards: [north, one, two, three, south],
       columns: [1, 1, 2, 1],
       opened: [
-        { id: north, wide: 1.08 },
-        { id: one },
-        { id: two, high: 2.2 },
+        { id: north, wide: 1.08, apart: 120 },
+        { id: one, apart: 140 },
+        { id: two, high: 2.2, apart: 104 },
         { id: three },
         { id: south, wide: 1.08 },
       ],

@@ -30,12 +30,12 @@ export const beats: CureBeats = {
     setting: 'majorities',
     knobs: { 'nodes.readLevel': 'quorum', 'nodes.writeLevel': 'quorum' },
     words: {
-      before: 'with 1 of 3',
-      now: 'with 2 of 3',
+      before: 'with one copy',
+      now: 'with a majority',
       during:
-        'Now reads and writes each need two of three copies. Old prices: {#total.before with 1 of 3}, {#total with 2 of 3}.',
+        'Now reads and writes each need two of three copies. Old prices: {#total.before with one copy}, {#total with a majority}.',
       outcome:
-        'Two majorities always overlap, so a read meets the write. Old prices: {#total.before with 1 of 3}, {#total with 2 of 3}.',
+        'Two majorities overlap, so a read meets the write. Old prices: {#total.before with one copy}, {#total with a majority}.',
     },
   },
   price: {
@@ -44,9 +44,9 @@ export const beats: CureBeats = {
     words: {
       picture: { opening: openingOf(['refusal']) },
       during:
-        'A server that reaches too few copies cannot answer. Requests failed: {#total.before with 1 of 3}, {#total with 2 of 3}.',
+        'A server that reaches too few copies cannot answer. Requests failed: {#total.before with one copy}, {#total with a majority}.',
       outcome:
-        'The price: the side with too few copies cannot answer. Requests failed: {#total.before with 1 of 3}, {#total with 2 of 3}.',
+        'The price: the side with too few copies cannot answer. Requests failed: {#total.before with one copy}, {#total with a majority}.',
     },
   },
 };

@@ -1,5 +1,5 @@
 /** The read that the cards follow, with the write before it and the replicas that took part in each. */
-import { diskOf, isGood, type SeenNode, type Sent } from '../../kernel/index';
+import { diskOf, isGood, logItem, type SeenNode, type Sent } from '../../kernel/index';
 import type { Version } from '../../patterns/quorum/index';
 import type { Names, Watched } from '../serving/insides/contract';
 import { valueWords } from '../serving/insides/screen';
@@ -85,9 +85,22 @@ function answeredOf({ recent, world }: Watched): Answered[] {
   return found;
 }
 
+/** Tells whether a client has given up on a request, and has had no reply to any since it sent that. */
+export function isUnanswered({ recent }: Watched, client: SeenNode): boolean {
+  const history = diskOf(client, STORE_CLIENT)?.history;
+  const last = history && logItem(history, history.length - 1);
+  if (!last || last.outcome === 'ok') return false;
+  const reply = recent().findLast(
+    ({ kind, subject }) => kind === 'deliver' && (subject as Message).to === client.id,
+  );
+  return (reply?.atUs ?? 0) < last.invokedUs;
+}
+
 /** A stale read, or else any; for the part `refusal` one that failed. It is one of the watched client, or else of the first. */
 export function followedRead(seen: Watched): SeenRead | undefined {
-  const reader = [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT)?.id;
+  const user = [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT);
+  if (!user || isUnanswered(seen, user)) return undefined;
+  const reader = user.id;
   const stepUs = HELD.sec * seen.secondUs;
   const answered = answeredOf(seen);
   const writes = answered.filter(({ type, hasFailed }) => type === 'write' && !hasFailed);
@@ -117,7 +130,14 @@ export function followedRead(seen: Watched): SeenRead | undefined {
   ]
     .flatMap((ones) => {
       const direct = ones.filter(({ read }) => isDirect(read));
-      return [direct.filter(({ write }) => isDirect(write)), direct, ones];
+      const isOwn = ({ write }: SeenRead): boolean => write?.client === reader;
+      return [
+        direct.filter(({ write }) => isDirect(write)),
+        direct.filter(isOwn),
+        ones.filter(isOwn),
+        direct,
+        ones,
+      ];
     })
     .find(({ length }) => length > 0);
   const stepOf = ({ read }: SeenRead): number => Math.floor(read.toldUs / stepUs);

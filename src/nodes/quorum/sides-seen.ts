@@ -1,9 +1,9 @@
-/** What the users on each side of a store were last told about one key. For stores that detect partitions. */
-import { diskOf, stateOf, type SeenNode } from '../../kernel/index';
+/** The last write of one key, and what the users on each side were told. For stores that detect partitions. */
+import { diskOf, stateOf, US_PER_MS, type SeenNode } from '../../kernel/index';
 import type { OperationRecord } from '../serving/client-history';
 import type { Watched } from '../serving/insides/contract';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
-import { KEY } from './read-seen';
+import { KEY, newestOn, wordsFor } from './read-seen';
 
 export interface Side {
   client: string;
@@ -16,6 +16,8 @@ export interface Side {
   newer: number | undefined;
   /** Its last operation on any key has failed. */
   isRefused: boolean;
+  /** The followed write, where it is this side's. */
+  wrote: OperationRecord | undefined;
 }
 
 /** So many of the last operations of each client are looked at. */
@@ -35,35 +37,80 @@ function valuesOf(record: OperationRecord | undefined): number[] {
 
 const newestIn = (record: OperationRecord | undefined): number => Math.max(0, ...valuesOf(record));
 
-/** @param store the group of its nodes */
-export function sidesOf({ world, named }: Watched, store: unknown): Side[] {
+export function writtenBy(record: OperationRecord | undefined): number | undefined {
+  return record?.operation.kind === 'write' ? record.operation.value : undefined;
+}
+
+function findLastOf(client: SeenNode, isIt: (one: OperationRecord) => boolean): OperationRecord | undefined {
+  const history = diskOf(client, STORE_CLIENT)?.history;
+  for (let i = (history?.length ?? 0) - 1; history && i >= 0; i--)
+    if (isIt(history.items[i])) return history.items[i];
+  return undefined;
+}
+
+/**
+ * A value in the lab's words. Clients with one script send the same write to several stores, each under its own request
+ * number. The lowest of these names it in all of them.
+ */
+export function sharedWordsFor({ world, names }: Watched, value: number | undefined): string {
+  if (value === undefined) return wordsFor(names);
+  const clients = world.nodes.filter(({ kind, params }) => kind === STORE_CLIENT && params.script !== 0);
+  const isPast = ({ request }: OperationRecord): boolean => request < value - LOOKED_BACK;
+  const find = (isIt: (one: OperationRecord) => boolean): OperationRecord[] =>
+    clients.flatMap((client) => findLastOf(client, (one) => isIt(one) || isPast(one)) ?? []).filter(isIt);
+  const sentUs = find(({ request }) => request === value).at(0)?.invokedUs;
+  const twins = find(({ invokedUs }) => invokedUs === sentUs);
+  return wordsFor(names, Math.min(value, ...twins.map(({ request }) => request)));
+}
+
+/**
+ * The sides at the newest write that is older than the timeout. That one has ended in every store, so all follow it.
+ * @param store the group of its nodes
+ */
+export function sidesOf({ world, named, nowUs }: Watched, store: unknown): Side[] {
   const all = world.nodes.flatMap((node) => {
     const history = diskOf(node, STORE_CLIENT)?.history;
     const server = history && named(String(node.params.to)).at(0);
     if (!history || !server || server.params.group !== store) return [];
     const ended = history.items.slice(Math.max(0, history.length - LOOKED_BACK), history.length);
-    const told = ended.filter(({ operation, outcome }) => operation.key === KEY && outcome === 'ok');
-    return [{ client: node.id, server, told, isRefused: (ended.at(-1)?.outcome ?? 'ok') !== 'ok' }];
+    const ofKey = ended.filter(({ operation }) => operation.key === KEY);
+    const untilUs = nowUs - Number(node.params.timeoutMs) * US_PER_MS;
+    const writes = ofKey.filter((one) => writtenBy(one) !== undefined && one.invokedUs < untilUs);
+    return [{ client: node.id, server, ofKey, writes, isRefused: (ended.at(-1)?.outcome ?? 'ok') !== 'ok' }];
   });
-  const writes = all.flatMap(({ told }) => told.filter(({ operation }) => operation.kind === 'write'));
-  const sides = all.map(({ client, server, told, isRefused }): Side => {
-    const last = told.at(-1);
-    // Values are the numbers of their requests, so they grow with time.
-    const shown = writes.find((one) => newestIn(one) === newestIn(last));
-    const missed = writes.filter(
+  // Values are the numbers of their requests, so they grow with time.
+  const writes = all.flatMap((one) => one.writes).sort((a, b) => a.request - b.request);
+  const followed = writes.at(-1);
+  const confirmed = writes.filter(({ outcome }) => outcome === 'ok');
+  return all.map(({ client, server, ofKey, isRefused }): Side => {
+    const last = ofKey.findLast(
+      (one) => one.outcome === 'ok' && newestIn(one) <= (followed?.request ?? Infinity),
+    );
+    const shown = confirmed.find((one) => newestIn(one) === newestIn(last));
+    const missed = confirmed.filter(
       (one) =>
         newestIn(one) > newestIn(last) &&
         (isSplit(server) || (one.endedUs < (last?.invokedUs ?? 0) && one.invokedUs > (shown?.endedUs ?? 0))),
     );
-    const newer = missed.length > 0 ? Math.max(...missed.map(newestIn)) : undefined;
-    return { client, server: server.id, last, values: valuesOf(last), newer, isRefused };
+    const wrote = ofKey.find((one) => one === followed);
+    return {
+      client,
+      server: server.id,
+      last,
+      values: valuesOf(last),
+      newer: writtenBy(missed.at(-1)),
+      isRefused,
+      wrote,
+    };
   });
-  if (sides.some(({ newer, isRefused }) => newer !== undefined || isRefused)) return sides;
-  // A side that has not asked since the last write does not disagree, so both are shown at the last value that both know.
-  return sides.map((side, i) => {
-    const isCommon = (record: OperationRecord): boolean =>
-      all.every(({ told }) => told.some((one) => newestIn(one) === newestIn(record)));
-    const last = all[i].told.findLast(isCommon) ?? side.last;
-    return { ...side, last, values: valuesOf(last) };
-  });
+}
+
+/** The value of a node's copy, without the writes after the followed one. */
+export function heldBy(node: SeenNode, sides: readonly Side[]): number | undefined {
+  const own = newestOn(node)?.value;
+  const followed = sides.find(({ wrote }) => wrote)?.wrote;
+  if (own === undefined || !followed || own <= followed.request) return own;
+  const reached = stateOf(node, QUORUM_NODE)?.split?.side ?? [];
+  const told = sides.filter(({ server }) => reached.includes(server)).flatMap(({ values }) => values);
+  return told.length > 0 ? Math.max(...told) : own;
 }

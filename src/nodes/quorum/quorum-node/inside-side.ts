@@ -3,8 +3,7 @@ import { stateOf, type SeenNode } from '../../../kernel/index';
 import type { Watched } from '../../serving/insides/contract';
 import type { LogEntry, LogList, LogStep } from '../../serving/insides/log';
 import { QUORUM_NODE } from '../kinds';
-import { newestOn, wordsFor } from '../read-seen';
-import { detectsSplits, isSplit, sidesOf } from '../sides-seen';
+import { detectsSplits, heldBy, isSplit, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
 import { takenNow } from './splitting';
 import type { QuorumParams } from './state';
 
@@ -12,8 +11,8 @@ type Node = Watched<QuorumParams>;
 
 const RULES: Readonly<Record<QuorumParams['whenSplit'], string>> = {
   unaware: '',
-  goOn: 'Available (AP): it\u00a0always answers|AP: always answers',
-  majority: 'Consistent (CP): it\u00a0needs a majority|CP: needs a majority',
+  goOn: 'Available (AP)|AP',
+  majority: 'Consistent (CP)|CP',
   readOnly: 'Writes need a majority',
   stop: 'CA: needs all copies',
 };
@@ -23,44 +22,59 @@ function takenBy(node: SeenNode) {
   return state ? takenNow(state, node.params as QuorumParams) : 'nothing';
 }
 
-function deedOf({ node, named, params }: Node, isBehind: boolean): LogStep | undefined {
-  const split = stateOf(node, QUORUM_NODE)?.split;
-  if (!split) return undefined;
-  const all = named(params.group);
-  const reach = `${split.side.length} of ${all.length}`;
-  const step = (does: string, state: LogStep['state']): LogStep => ({
-    text: `Reaches ${reach} copies: ${does}|${reach}: ${does}`,
-    state,
-  });
+function deedOf({ node, params }: Node, isMinority: boolean): LogStep {
   const taken = takenBy(node);
-  if (taken === 'markedReads') return step('only reads', 'waits');
+  if (taken === 'markedReads') return { text: 'Only reads', state: 'waits' };
   if (taken === 'nothing')
-    return step('it refuses', all.some((one) => takenBy(one) === 'all') ? 'waits' : 'harm');
-  if (!isSplit(node)) return step('it answers', 'settled');
+    return { text: isMinority ? 'Minority: refuses|It refuses' : 'It refuses', state: 'waits' };
+  if (!isSplit(node)) return { text: 'It answers', state: 'settled' };
   return params.whenSplit === 'goOn'
-    ? step('still answers', isBehind ? 'harm' : 'settled')
-    : step('it answers', 'good');
+    ? { text: 'Answers anyway|It answers', state: 'settled' }
+    : { text: 'Majority: answers|It answers', state: 'good' };
+}
+
+function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
+  const { node } = seen;
+  const own = heldBy(node, sides);
+  const writer = sides.find(({ wrote }) => wrote);
+  const newest = Math.max(0, ...sides.flatMap(({ values }) => values));
+  const isBehind = newest > (own ?? 0);
+  const isServed = isBehind && isSplit(node) && takenBy(node) === 'all';
+  const state = isServed ? 'harm' : isBehind ? 'settled' : 'fresh';
+  const held: LogEntry = {
+    at: 1,
+    text: sharedWordsFor(seen, own),
+    end: isBehind ? 'old copy' : 'its copy',
+    state,
+  };
+  if (writer?.server === node.id && writer.wrote?.outcome !== 'ok') {
+    const text = sharedWordsFor(seen, writtenBy(writer.wrote));
+    const end = writer.wrote?.outcome === 'failed' ? 'refused' : 'in doubt';
+    return [...(isBehind ? [] : [held]), { at: 2, text, end, state: 'waits' }];
+  }
+  if (!isBehind) return [held];
+  const end = isSplit(node) ? 'missing' : 'on its way';
+  return [held, { at: 2, text: sharedWordsFor(seen, newest), end, state: isServed ? 'gap' : 'due' }];
 }
 
 export function side(seen: Node): LogList | null {
-  const { node, named, params, names } = seen;
+  const { node, named, params } = seen;
   if (!detectsSplits(node)) return null;
-  const members = named(params.group);
-  const own = newestOn(node);
-  const newest = members
-    .flatMap((one) => newestOn(one) ?? [])
-    .reduce((a, b) => (a && a.stampUs >= b.stampUs ? a : b), own);
-  const isBehind = newest !== own && isSplit(node);
-  const held = isBehind ? (takenBy(node) === 'all' ? 'harm' : 'settled') : 'fresh';
-  const entries: LogEntry[] = [{ at: 1, text: wordsFor(names, own?.value), end: 'its copy', state: held }];
-  if (newest && newest !== own)
-    entries.push({
-      at: 2,
-      text: wordsFor(names, newest.value),
-      end: isBehind ? 'never came' : 'on its way',
-      state: held === 'harm' ? 'gap' : 'due',
-    });
-  const list = { is: 'log', form: 'list', entries, shows: 'oldest', most: 2 } as const;
-  if (!sidesOf(seen, params.group).some(({ server }) => server === node.id)) return list;
-  return { ...list, above: { text: RULES[params.whenSplit], state: 'late' }, below: deedOf(seen, isBehind) };
+  const sides = sidesOf(seen, params.group);
+  const list = {
+    is: 'log',
+    form: 'list',
+    entries: entriesOf(seen, sides),
+    shows: 'oldest',
+    most: 2,
+  } as const;
+  const reached = stateOf(node, QUORUM_NODE)?.split?.side.length;
+  if (reached === undefined || !sides.some(({ server }) => server === node.id)) return list;
+  const { length } = named(params.group);
+  return {
+    ...list,
+    name: `Reaches ${reached} of ${length}`,
+    above: { text: RULES[params.whenSplit], state: 'late' },
+    below: deedOf(seen, 2 * reached <= length),
+  };
 }

@@ -1,7 +1,8 @@
-/** The inside of a node of a quorum store: its part in one write of a key, and in the read after it. */
+/** The inside of a node of a quorum store: its copy of a key, in the quorums of one write and of the read after it. */
 import { stateOf } from '../../../kernel/index';
 import { neededFor } from '../../../patterns/quorum/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Stress } from '../../serving/insides/instruments';
 import { NO_NUMBER, type LogRow, type LogRows, type LogStep } from '../../serving/insides/log';
 import { QUORUM_NODE } from '../kinds';
 import { followedRead, newestOn, valuesReceived, wordsFor, type SeenRead } from '../read-seen';
@@ -11,56 +12,66 @@ import type { QuorumParams } from './state';
 
 type Node = Watched<QuorumParams>;
 
-function inWrite(seen: Node, { write, read, isStale }: SeenRead): LogStep {
+/** Its copy at the time of the read. */
+function heldIn(seen: Node, { write, read, isStale }: SeenRead): LogStep {
   const { node, names } = seen;
   const own = newestOn(node)?.value;
-  if (!write) return { text: `has ${wordsFor(names, own)}`, state: 'settled' };
+  const has = (value?: number): string => `has ${wordsFor(names, value)}|${wordsFor(names, value)}`;
+  if (!write) return { text: has(own), state: 'settled' };
+  if (write.replicas.includes(node.id)) return { text: has(write.value), state: 'fresh' };
+  if (isStale && read.replicas.includes(node.id)) return { text: `still ${has(read.value)}`, state: 'harm' };
   const value = wordsFor(names, write.value);
-  if (write.replicas.includes(node.id)) return { text: `write: ${value}`, state: 'fresh' };
-  if (isStale && read.replicas.includes(node.id))
-    return { text: `still ${wordsFor(names, read.value)}: missed the write|missed the write`, state: 'gap' };
   return [own, ...valuesReceived(seen)].includes(write.value)
-    ? { text: `got ${value} later`, state: 'settled' }
-    : { text: 'missed the write', state: 'due' };
+    ? { text: `got ${value} later|${value}`, state: 'settled' }
+    : { text: `missed ${value}|missed`, state: 'due' };
 }
 
-function inRead({ node, names, world }: Node, { read, write, isStale }: SeenRead): LogStep {
-  if (read.hasFailed) {
-    if (read.server === node.id) return { text: 'refused the read|refused', state: 'harm' };
-    const server = world.nodes.find(({ id }) => id === read.server);
-    if (server && stateOf(server, QUORUM_NODE)?.silent.has(node.id))
-      return { text: `${read.server} cannot reach it|out of reach`, state: 'gap' };
-  }
-  if (!read.replicas.includes(node.id)) return { text: 'not read', state: 'due' };
-  if (read.hasFailed) return { text: 'answered the read|answered', state: 'settled' };
-  const value = wordsFor(names, read.value);
-  const good = write?.replicas.includes(node.id) ? 'good' : 'fresh';
-  return { text: `read: ${value}`, state: isStale ? 'harm' : good };
+function loopsOf({ node, names }: Node, { read, write, isStale }: SeenRead): LogRow['loops'] {
+  const loops: LogRow['loops'] = {};
+  if (write?.replicas.includes(node.id))
+    loops.left = { text: `write ${wordsFor(names, write.value)}|write`, state: 'fresh' };
+  if (read.replicas.includes(node.id))
+    loops.right = read.hasFailed
+      ? { text: 'read refused|refused', state: 'waits' }
+      : { text: `read ${wordsFor(names, read.value)}|read`, state: isStale ? 'harm' : 'good' };
+  return loops;
 }
 
 function needsOf({ replicas, readLevel, readCount, writeLevel, writeCount }: QuorumParams): string[] {
   return [neededFor(readLevel, readCount, replicas), neededFor(writeLevel, writeCount, replicas)].map(String);
 }
 
-function noteOf({ node, params }: Node, { read, write, isStale }: SeenRead): LogRow['note'] {
+function noteOf({ node, params, world }: Node, { read, write, isStale }: SeenRead): LogRow['note'] {
+  const note = (stress: Stress, ...words: string[]): LogRow['note'] => ({ from: 1, to: 1, words, stress });
   if (read.hasFailed) {
-    const words = [`it cannot reach the ${needsOf(params)[0]} copies that a read needs`, 'too few copies'];
-    return read.server === node.id ? { from: 2, to: 2, words, stress: 'hurts' } : undefined;
+    if (read.server === node.id)
+      return note(
+        'warns',
+        `a read needs ${needsOf(params)[0]} copies, and it reaches too few`,
+        'too few copies',
+      );
+    const server = world.nodes.find(({ id }) => id === read.server);
+    const isSilent = server && stateOf(server, QUORUM_NODE)?.silent.has(node.id);
+    return isSilent ? note('calm', `${read.server} cannot reach this copy`) : undefined;
   }
   if (!read.replicas.includes(node.id)) return undefined;
-  if (isStale)
-    return { from: 1, to: 2, words: ['the read and the write share no copy', 'no overlap'], stress: 'hurts' };
-  const words = ['the read and the write overlap at this copy', 'they overlap here'];
-  return write?.replicas.includes(node.id) ? { from: 1, to: 2, words } : undefined;
+  if (isStale) return note('hurts', 'no overlap: the write is on another copy', 'no overlap');
+  return write?.replicas.includes(node.id)
+    ? note('calm', 'overlap: the read meets the write', 'overlap')
+    : undefined;
 }
 
 function copy(seen: Node): LogRows | null {
   if (detectsSplits(seen.node)) return null;
   const followed = followedRead(seen);
-  const steps = followed ? [inWrite(seen, followed), inRead(seen, followed)] : [];
-  const entries = steps.map((step, i) => ({ ...step, at: i + 1 }));
-  const row = { entries, note: followed && noteOf(seen, followed), empty: 'nobody has read the key of late' };
-  return { is: 'log', form: 'row', group: seen.params.group, rows: [row], most: 2 };
+  const row: LogRow = followed
+    ? {
+        entries: [{ ...heldIn(seen, followed), at: 1 }],
+        loops: loopsOf(seen, followed),
+        note: noteOf(seen, followed),
+      }
+    : { entries: [], empty: 'no read of this user has come of late|no recent read' };
+  return { is: 'log', form: 'row', group: seen.params.group, rows: [row], most: 1 };
 }
 
 function head({ params, node }: Node) {

@@ -1,68 +1,23 @@
 /** The inside of the clients of a store: the phone of one who reads a key. */
-import type { SeenNode } from '../../../kernel/index';
-import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Piece, Wire } from '../../serving/insides/instruments';
+import type { Arrow } from '../../serving/insides/arrows';
+import { defineInside } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { listed } from '../../serving/phrases';
 import { STORE_CLIENT } from '../kinds';
-import { followedRead, wordsFor } from '../read-seen';
-import { detectsSplits, sidesOf, type Side } from '../sides-seen';
-
-type Clients = Watched<{ to: string; script: number }>;
-
-const titleOf = ({ names }: Clients): string => names.words?.title ?? 'Key 0';
-const nounOf = ({ names }: Clients): string => names.words?.noun ?? 'value';
-
-/** The node that it asks, where that detects partitions. */
-function sidedServer({ named, params }: Clients): SeenNode | undefined {
-  return named(params.to).slice(0, 1).find(detectsSplits);
-}
-
-function ownSide(seen: Clients): [own: Side | undefined, all: Side[]] {
-  const server = sidedServer(seen);
-  const all = server ? sidesOf(seen, server.params.group) : [];
-  return [all.find(({ client }) => client === seen.node.id), all];
-}
-
-function shownOn({ values }: Side, { names }: Clients): string {
-  return values.map((value) => wordsFor(names, value)).join(' or ') || wordsFor(names);
-}
-
-function side(seen: Clients): Screen | null {
-  const [own, all] = ownSide(seen);
-  if (!own) return null;
-  const { names, params } = seen;
-  const [small, noun] = [titleOf(seen), nounOf(seen)];
-  const title = names.clients?.[params.script - 1] ?? 'Your app';
-  const empty = { is: 'screen', title, of: '', who: 'one user' } as const;
-  if (own.isRefused) {
-    const isAlone = all.some(({ isRefused }) => !isRefused);
-    const state = isAlone ? 'waits' : 'harm';
-    return {
-      ...empty,
-      items: [{ form: 'value', small, text: 'No answer', end: 'try again later', state, isLarge: true }],
-      verdict: isAlone
-        ? { text: `No wrong ${noun} is shown.`, stress: 'calm' }
-        : { text: 'Nobody gets an answer.', stress: 'hurts' },
-    };
-  }
-  if (!own.last) return { ...empty, items: [] };
-  const shown: ScreenItem = { form: 'value', small, text: shownOn(own, seen), isLarge: true };
-  if (own.newer === undefined)
-    return { ...empty, items: [shown], verdict: { text: `The right ${noun}.`, stress: 'calm' } };
-  return {
-    ...empty,
-    items: [
-      { ...shown, state: 'harm' },
-      { form: 'hole', text: `It was changed to ${wordsFor(names, own.newer)}` },
-    ],
-    verdict: { text: `You see an old ${noun}.`, stress: 'hurts' },
-  };
-}
+import { followedRead, isUnanswered, KEY, wordsFor, type SeenRead } from '../read-seen';
+import { followedWrite, nounOf, side, sideArrows, sidedServer, titleOf, type Clients } from './inside-side';
 
 function screen(seen: Clients): Screen | null {
   if (sidedServer(seen)) return null;
   const empty = { is: 'screen', title: titleOf(seen), of: '', who: 'one user' } as const;
+  if (isUnanswered(seen, seen.node))
+    return {
+      ...empty,
+      items: [
+        { form: 'value', small: 'You ask', text: 'No answer', end: 'no server replies', state: 'harm' },
+      ],
+      verdict: { text: `You get no ${nounOf(seen)}.`, stress: 'hurts' },
+    };
   const followed = followedRead(seen);
   if (!followed) return { ...empty, items: [] };
   const [{ read, write, isStale }, noun] = [followed, nounOf(seen)];
@@ -77,8 +32,8 @@ function screen(seen: Clients): Screen | null {
   if (read.hasFailed)
     return {
       ...empty,
-      items: [...changed, { ...got, text: 'No answer', end: `refused by ${read.server}`, state: 'harm' }],
-      verdict: { text: `You get no ${noun}.`, stress: 'hurts' },
+      items: [...changed, { ...got, text: 'Refused', end: `by ${read.server}`, state: 'waits' }],
+      verdict: { text: `You get no ${noun}.`, stress: 'warns' },
     };
   const value = { ...got, text: wordsFor(seen.names, read.value), end: `from ${listed(read.replicas)}` };
   return {
@@ -90,26 +45,43 @@ function screen(seen: Clients): Screen | null {
   };
 }
 
-function wires(_: readonly Wire[], seen: Clients): Wire[] {
-  const { id } = seen.node;
-  const wire = (from: string, to: string, text: string, look: Piece['look']): Wire => ({
-    from,
-    to,
-    pieces: [{ id: text, text, look }],
-  });
-  const [own] = ownSide(seen);
-  if (own?.isRefused) return [wire(own.server, id, 'refused', 'repeat')];
-  if (own) return own.last ? [wire(own.server, id, shownOn(own, seen), own.newer ? 'wrong' : 'answers')] : [];
+/** One arrow for each replica in the quorum of the write, and of the read. */
+function arrows(seen: Clients): Arrow[] {
+  if (sidedServer(seen)) return sideArrows(seen);
   const followed = followedRead(seen);
   if (!followed) return [];
-  const { read, write, isStale } = followed;
-  const got = read.hasFailed ? 'refused' : `read ${wordsFor(seen.names, read.value)}`;
+  const [{ read, write, isStale }, user] = [followed, seen.node.id];
+  const legs = ({ type, value, server, replicas }: SeenRead['read'], order: number) =>
+    replicas.map((replica) => ({
+      replica,
+      label: {
+        text: `${type} ${wordsFor(seen.names, value)}|${type}`,
+        order,
+        ...(replica !== server && { note: `through ${server}` }),
+      },
+    }));
+  const written = (write?.client === user ? legs(write, 1) : []).map(({ replica, label }): Arrow => ({
+    ...label,
+    from: user,
+    to: replica,
+    look: 'asks',
+  }));
+  const order = written.length > 0 ? 2 : 1;
+  if (read.hasFailed)
+    return [
+      ...written,
+      { from: user, to: read.server, text: 'read', look: 'refused', fate: 'turned-back', order },
+    ];
+  const look = isStale ? 'wrong' : 'answers';
   return [
-    wire(read.server, id, got, isStale || read.hasFailed ? 'wrong' : 'answers'),
-    ...(write?.client === id
-      ? [wire(id, write.server, `write ${wordsFor(seen.names, write.value)}`, 'asks')]
-      : []),
+    ...written,
+    ...legs(read, order).map(({ replica, label }): Arrow => ({ ...label, from: replica, to: user, look })),
   ];
+}
+
+/** Sessions without a script wait for their answers, so two runs share the user and the key, but no request. */
+function follows(seen: Clients): string | undefined {
+  return sidedServer(seen) ? followedWrite(seen) : `${seen.node.id} at key ${KEY}`;
 }
 
 export const inside = defineInside({
@@ -119,5 +91,6 @@ export const inside = defineInside({
     side,
     refusal: (seen: Clients) => (seen.shows.includes('refusal') ? screen(seen) : null),
   },
-  wires,
+  follows,
+  arrows,
 });
