@@ -41,7 +41,7 @@ export const beats: CureBeats = {
           cards: ['c', 'replicas'],
           columns: [1, 1],
           opened: [
-            { id: 'c', wide: 0.28, shows: ['wait'] },
+            { id: 'c', wide: 0.28, apart: 170, shows: ['wait'] },
             { id: 'replicas', shows: ['wait'] },
           ],
         },

@@ -146,7 +146,7 @@ export const lab: Lab = {
   opening: {
     cards: ['c', 'replicas'],
     columns: [1, 1],
-    opened: [{ id: 'c', wide: 0.28 }, { id: 'replicas' }],
+    opened: [{ id: 'c', wide: 0.28, apart: 170 }, { id: 'replicas' }],
   },
   names: {
     keys: ['Auction: a bicycle', 'Auction: a guitar', 'Auction: a lamp'],

@@ -46,13 +46,6 @@ function waitsOf({ recent }: Watched): Map<number, number> {
   return waits;
 }
 
-/** Tells whether the replica that answered still lacks the first operation's write. */
-function isStillMissing({ nodes }: SeenWorld, { first: { place }, then }: Visit): boolean {
-  const replica = nodes.find(({ id }) => id === then.replica);
-  const reach = replica && diskOf(replica, PEER_REPLICA)?.copy.reach;
-  return place !== null && !(reach && place.stamp <= reach[place.site]);
-}
-
 /** One who missed their own write, or else had to wait for it, or else any; for the part `wait`, who waited longest. */
 export function followedVisit(seen: Watched): Visit | undefined {
   const [{ world, nowUs, secondUs }, waits] = [seen, waitsOf(seen)];
@@ -70,9 +63,11 @@ export function followedVisit(seen: Watched): Visit | undefined {
   if (asked) return asked;
   if (seen.shows.includes('wait') && waited.length > 0)
     return waited.reduce((a, b) => (b.waitedUs > a.waitedUs ? b : a));
+  const isFirstKey = ({ then }: Visit): boolean => then.key === 0;
   const some = [
-    own.filter((one) => one.isHarmed && isStillMissing(world, one)),
     own.filter(({ isHarmed }) => isHarmed),
+    waited.filter(isFirstKey),
+    moved.filter((one) => one.waitedUs > 0 && isFirstKey(one)),
     waited,
     moved.filter(({ waitedUs }) => waitedUs > 0),
     moved,
@@ -80,8 +75,11 @@ export function followedVisit(seen: Watched): Visit | undefined {
     own,
     all,
   ]
-    .flatMap((ones) => [ones.filter(({ then }) => then.key === 0), ones])
+    .flatMap((ones) => [ones.filter(isFirstKey), ones])
     .find(({ length }) => length > 0);
+  // A break and its cure drift apart with every wait, so the first case after the trouble is the most alike in both.
+  const first = some?.find(({ then }) => then.toldUs > (seen.troubleUs ?? Infinity));
+  if (first && nowUs - (seen.troubleUs ?? 0) < HELD.times * stepUs) return first;
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
 }
 

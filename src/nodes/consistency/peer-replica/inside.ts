@@ -26,11 +26,16 @@ function noteOf({ node, names, shows }: Watched, visit: Visit, had: number, got:
       return {
         ...over,
         words: [`you waited ${lasting(waitedUs)} until ${mine} came`, 'you waited'],
-        stress: 'hurts',
+        stress: 'warns',
       };
     return { ...over, words: [`it waited for your ${mine}, and only then answered`, `waited for ${mine}`] };
   }
-  const words = [first.kind === 'write' ? `you wrote ${mine} here` : `you read ${mine} here`];
+  const words = [
+    first.kind === 'write'
+      ? `your ${names.words?.write ?? 'write'} of ${mine} was saved here`
+      : `you read ${mine} here`,
+    `${mine} here`,
+  ];
   return node.id === first.replica ? { from: had, to: had, words } : undefined;
 }
 
@@ -49,7 +54,10 @@ function log(seen: Watched<Params>): LogRows {
     const isFollowed = isRead || (at === had && node.id === visit?.first.replica);
     const read = visit?.isHarmed ? 'harm' : visit?.waitedUs ? waited : 'fresh';
     const here = isRead ? read : isFollowed ? 'fresh' : 'settled';
-    return { at, text: valueWords(names, at), state: stamp <= reach[site] ? here : 'due', isFollowed };
+    // The replica that answered is shown as it was then.
+    const cameLater = visit?.isHarmed === true && node.id === visit.then.replica && at > got;
+    const state = cameLater ? (at === had ? 'gap' : 'due') : stamp <= reach[site] ? here : 'due';
+    return { at, text: valueWords(names, at), state, isFollowed };
   });
   const note =
     (visit && noteOf(seen, visit, had, got)) ?? noteOver(entries.slice(-1), 'due', ['not here yet']);

@@ -1,6 +1,6 @@
 /** The inside of roaming clients: the phone of one user who writes a key and then reads it. */
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Wire } from '../../serving/insides/instruments';
 import { valueWords, type Screen } from '../../serving/insides/screen';
 import { counted, lasting } from '../../serving/phrases';
 import { ROAMING_CLIENT } from '../kinds';
@@ -42,7 +42,7 @@ function screen(seen: Clients): Screen {
         state: 'good',
       },
       ...(isSlow
-        ? [{ form: 'value', small: 'You reload, and wait', text: lasting(waitedUs), state: 'harm' } as const]
+        ? [{ form: 'value', small: 'You reload, and wait', text: lasting(waitedUs), state: 'waits' } as const]
         : []),
       {
         form: 'value',
@@ -54,29 +54,36 @@ function screen(seen: Clients): Screen {
     ],
     verdict:
       isHarmed || isSlow
-        ? { text: isHarmed ? bad : 'Right, but slow.', stress: 'hurts' }
+        ? { text: isHarmed ? bad : 'Right, but slow.', stress: isHarmed ? 'hurts' : 'warns' }
         : { text: good, stress: 'calm' },
   };
 }
 
-function wires(_: readonly Wire[], seen: Clients): Wire[] {
+function arrows(seen: Clients): Arrow[] {
   const shown = shownOf(seen);
   if (!shown) return [];
   const { client, first, then, isHarmed, waitedUs, had, got, noun } = shown;
-  const read = { id: then.request, text: `read ${got}`, look: isHarmed ? 'wrong' : 'answers' } as const;
-  const write = { id: first.request, text: `${noun} ${had}`, look: 'asks' } as const;
-  const needs = { id: then.request, text: `at least ${had}`, look: 'asks' } as const;
+  const [reload, note] = waitedUs > 0 ? [`at least ${had}|reload`, `after ${lasting(waitedUs)}`] : ['reload'];
+  const before: Arrow =
+    first.kind === 'write'
+      ? { from: client, to: first.replica, text: `${noun} ${had}|${had}`, look: 'asks', order: 1 }
+      : { from: first.replica, to: client, text: had, look: 'answers', order: 1 };
   return [
-    ...(waitedUs > 0 && then.replica !== first.replica
-      ? [{ from: client, to: then.replica, pieces: [needs] }]
-      : []),
-    { from: then.replica, to: client, pieces: [read] },
-    ...(first.kind === 'write' ? [{ from: client, to: first.replica, pieces: [write] }] : []),
+    before,
+    { from: client, to: then.replica, text: reload, look: 'asks', order: 2 },
+    { from: then.replica, to: client, text: got, look: isHarmed ? 'wrong' : 'answers', note, order: 3 },
   ];
+}
+
+/** Sessions wait for their answers, so two runs share the key, but not every request. */
+function follows(seen: Clients): string | undefined {
+  const visit = followedVisit(seen);
+  return visit && `key ${visit.then.key}`;
 }
 
 export const inside = defineInside({
   kind: ROAMING_CLIENT,
   lasting: { screen, wait: (seen: Clients) => (seen.shows.includes('wait') ? screen(seen) : null) },
-  wires,
+  follows,
+  arrows,
 });
