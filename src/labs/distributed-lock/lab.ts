@@ -142,7 +142,11 @@ export const lab: Lab = {
   opening: {
     cards: ['locks', 'clients', 'storage'],
     columns: [2, 1],
-    opened: [{ id: 'l1', wide: 2 }, { id: 'clients', wide: 2, high: 2.6, asOne: true }, { id: 'storage' }],
+    opened: [
+      { id: 'l1', wide: 2 },
+      { id: 'clients', wide: 2, high: 2.6, asOne: true, apart: 215 },
+      { id: 'storage' },
+    ],
   },
   names: { words: { currency: '€', start: '500', step: '10' } },
   views: ['role-timeline', 'space-time', 'statechart'],

@@ -15,7 +15,7 @@ export const beats: CureBeats = {
       during:
         '{$leader} cannot renew its lease at {store}, but it still writes to {storage}. A lease lasts 5 s.',
       outcome:
-        'The lease of {$leader} ran out, but it goes on. Two leaders work at once: they overwrote {#total write|writes}.',
+        'The lease of {$leader} ran out, but it goes on. Two leaders work at once: they overwrote each other {#total time|times}.',
     },
   },
   harm: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count' },
@@ -35,10 +35,10 @@ export const beats: CureBeats = {
     figure: { says: 'ms without a leader', metric: 'n*.leaderlessMs', stat: 'count' },
     chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
     words: {
-      trouble: 'store is down',
-      during: 'Now {store} is down, so nobody can renew or take the lease.',
+      trouble: 'lease store is down',
+      during: 'Now the lease {store} is down, so nobody can renew or take the lease.',
       outcome:
-        'The price: without {store} the healthy leader steps down too, and nobody writes. So far {#total ms} without a leader.',
+        'The price: with the lease {store} down, a healthy leader steps down too. So far {#total ms} without a leader.',
     },
   },
 };

@@ -104,7 +104,11 @@ export const lab: Lab = {
   opening: {
     cards: ['store', 'nodes', 'storage'],
     columns: [2, 1],
-    opened: [{ id: 'store', wide: 2 }, { id: 'nodes', wide: 2, high: 3, asOne: true }, { id: 'storage' }],
+    opened: [
+      { id: 'store', wide: 2 },
+      { id: 'nodes', wide: 2, high: 3, asOne: true, apart: 150 },
+      { id: 'storage' },
+    ],
   },
   names: { words: { currency: '€' } },
   views: ['role-timeline', 'space-time', 'statechart'],

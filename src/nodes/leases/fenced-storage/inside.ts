@@ -1,11 +1,12 @@
 /** The inside of a storage: its last writes with their tokens, those that were overwritten, and the fence. */
 import { diskOf, type Message } from '../../../kernel/index';
 import type { FencedObject } from '../../../patterns/lease/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Inside, Said, Wire } from '../../serving/insides/instruments';
+import type { Inside, Said } from '../../serving/insides/instruments';
 import type { LogEntry, LogList } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
-import { FENCED_STORAGE, LEASE_CANDIDATE } from '../kinds';
+import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import type { StorageAnswer, StorageRequest } from '../messages';
 import { CASE_SEC, showsTokens } from '../timeline';
 import type { FencedStorageState } from './state';
@@ -19,12 +20,18 @@ type Write = StorageRequest & {
   version: number;
   /** The highest token before it. */
   highest: number;
+  /** The highest token that the storage had seen, also in reads. */
+  fence: number;
+  /** The other writer whose write it has replaced unseen. */
+  victim?: string;
+  /** A request with a higher token came before it. */
+  isOld: boolean;
   fate: 'saved' | 'lost' | 'overwrites' | 'refused';
 };
 
 const LISTED = 12;
 const ENDS = { saved: undefined, lost: 'overwritten', overwrites: 'accepted', refused: 'refused' };
-const STATES = { saved: 'settled', lost: 'gap', overwrites: 'harm', refused: 'late' } as const;
+const STATES = { saved: 'settled', lost: 'gap', overwrites: 'harm', refused: 'waits' } as const;
 
 function objectOf({ node }: Storage): FencedObject | undefined {
   return [...(diskOf(node, FENCED_STORAGE)?.objects.values() ?? [])].at(0);
@@ -32,14 +39,15 @@ function objectOf({ node }: Storage): FencedObject | undefined {
 
 function writesOf({ node, recent }: Storage): Write[] {
   const [all, asked] = [[] as Write[], new Map<string, StorageRequest>()];
-  let newest = 0;
+  let [newest, highestSent] = [0, 0];
   for (const { kind, subject, atUs } of entriesOf(node, recent)) {
     if (kind !== 'send' && kind !== 'deliver') continue;
     const { type, role, from, to, call, body, status } = subject as Message;
+    if (role === 'request') highestSent = Math.max(highestSent, (body as StorageRequest | null)?.token ?? 0);
     if (type !== 'write' || body === null) continue;
     if (role === 'request') asked.set(`${from} ${call}`, body as StorageRequest);
     const request = role === 'reply' && asked.get(`${to} ${call}`);
-    const [{ version }, isRefused] = [body as StorageAnswer, status === 'rejected'];
+    const [{ version, highest: fence }, isRefused] = [body as StorageAnswer, status === 'rejected'];
     if (!request || (!isRefused && version <= newest)) continue;
     const basedOn = isRefused ? version : (request.basedOn ?? version);
     for (const old of all.slice(-LISTED * LISTED))
@@ -48,7 +56,20 @@ function writesOf({ node, recent }: Storage): Write[] {
     // The rightful holder is not to blame for what it overwrites.
     const isToBlame = basedOn < version - 1 && (request.token ?? -1) < highest;
     const fate = isRefused ? 'refused' : isToBlame ? 'overwrites' : 'saved';
-    all.push({ ...request, at: (all.at(-1)?.at ?? version - 1) + 1, from: to, atUs, version, highest, fate });
+    const [last, isOld] = [all.at(-1), (request.token ?? Infinity) < highestSent];
+    const victim = basedOn < version - 1 && last?.from !== to ? last?.from : undefined;
+    all.push({
+      ...request,
+      at: (last?.at ?? version - 1) + 1,
+      from: to,
+      atUs,
+      version,
+      highest,
+      fence,
+      victim,
+      isOld,
+      fate,
+    });
     newest = version;
   }
   return all;
@@ -57,7 +78,8 @@ function writesOf({ node, recent }: Storage): Write[] {
 /** The last write that came too late, for some seconds. */
 function caseIn(writes: readonly Write[], { nowUs, secondUs }: Storage): Write | undefined {
   return writes.findLast(
-    ({ fate, atUs }) => (fate === 'overwrites' || fate === 'refused') && atUs > nowUs - CASE_SEC * secondUs,
+    ({ fate, isOld, atUs }) =>
+      (isOld || fate === 'overwrites' || fate === 'refused') && atUs > nowUs - CASE_SEC * secondUs,
   );
 }
 
@@ -67,11 +89,21 @@ function amount(value: number, { names: { words = {} } }: Storage): string {
   return `${currency}${Number(start) + Number(step) * value}`;
 }
 
+const hasLeaders = ({ world }: Storage): boolean => world.nodes.some(({ kind }) => kind === LEASE_CANDIDATE);
+
+/** Tells whether a lock service names the writer as its holder. */
+function isHolder({ world }: Storage, writer: string): boolean {
+  const locks = world.nodes.flatMap((node) => [...(diskOf(node, LOCK_SERVICE)?.locks.values() ?? [])]);
+  return locks.some(({ owner }) => owner.split('#')[0] === writer);
+}
+
 function entryOf(
-  { at, from, token, value = 0, basedOn = null, fate }: Write,
+  { at, from, token, value = 0, basedOn = null, fate, victim }: Write,
   isFollowed: boolean,
   seen: Storage,
 ): LogEntry {
+  // Two leaders take turns: each write is overwritten by the other, and lives on in its own writer's next one.
+  const isMutual = victim !== undefined && hasLeaders(seen);
   const short = `${from} → ${amount(value, seen)}`;
   return {
     at,
@@ -79,30 +111,34 @@ function entryOf(
       basedOn === null
         ? short
         : `${from}: ${amount(value - 1, seen)} + ${seen.names.words?.step ?? '1'} → ${amount(value, seen)}|${short}`,
-    end: ENDS[fate],
+    end: isMutual ? `overwrites ${victim}` : ENDS[fate],
     token: showsTokens(seen) ? (token ?? undefined) : undefined,
-    state: STATES[fate],
+    state: isMutual ? (isHolder(seen, from) ? 'late' : 'harm') : STATES[fate],
     isFollowed,
   };
 }
 
 /** What has gone wrong so far, or that no leader writes. */
 function troubleOf(seen: Storage, last: Write | undefined): Said | undefined {
-  const { nowUs, secondUs, world, count } = seen;
+  const { nowUs, secondUs, count } = seen;
   const [lost, refused] = [objectOf(seen)?.lost ?? 0, count('fencedOff', nowUs)];
-  const hasLeaders = world.nodes.some(({ kind }) => kind === LEASE_CANDIDATE);
-  if (hasLeaders && last && last.atUs < nowUs - secondUs)
-    return { value: '', says: 'No leader: nobody writes', stress: 'hurts' };
-  if (lost > 0) return { value: lost, says: 'writes overwritten', stress: 'hurts' };
+  if (hasLeaders(seen) && last && last.atUs < nowUs - secondUs)
+    return { value: '', says: 'No leader: nobody writes', stress: 'warns' };
+  if (lost > 0)
+    return {
+      value: lost,
+      says: hasLeaders(seen) ? 'times overwritten' : 'writes overwritten',
+      stress: 'hurts',
+    };
   return refused > 0 ? { value: refused, says: 'refused: work to do again', stress: 'warns' } : undefined;
 }
 
 function fenceOf({ params }: Storage, followed: Write | undefined): Pick<LogList, 'off' | 'below'> {
   if (params.ignoresTokens) return { off: { name: 'No fence', says: 'tokens are not checked' } };
-  const { token = null, highest = 0, fate } = followed ?? {};
-  const isOlder = fate === 'refused' && token !== null && token < highest;
-  const text = isOlder ? `Fence: token ${token} is older than ${highest}` : 'Fence: it refuses old tokens';
-  return { below: { text: `${text}|Fence`, state: 'late' } };
+  if (followed?.fate !== 'refused' || typeof followed.token !== 'number')
+    return { below: { text: 'Fence: it refuses old tokens|Fence', state: 'late' } };
+  const { token, fence } = followed;
+  return { below: { text: `Fence at ${fence}: token ${token} is too old|Fence at ${fence}`, state: 'good' } };
 }
 
 function writes(seen: Storage): LogList {
@@ -133,27 +169,58 @@ function head(seen: Storage): Pick<Inside, 'said'> {
   };
 }
 
-/** The write that came too late, or else each writer's last write while it is new. */
-function wires(_sampled: readonly Wire[], seen: Storage): Wire[] {
+function arrowOf({ from, token, value = 0, fence, isOld, fate }: Write, seen: Storage): Arrow {
+  const hasToken = typeof token === 'number' && showsTokens(seen);
+  const sum = amount(value, seen);
+  const text = hasToken
+    ? `${from}: ${sum}, token ${token}|token ${token}|${token}`
+    : `${from} writes ${sum}|${from} writes|${from}`;
+  const sent = { from, to: seen.node.id, text };
+  if (fate === 'refused')
+    return {
+      ...sent,
+      look: 'refused',
+      fate: 'turned-back',
+      note: `the fence is at ${fence}|fence: ${fence}`,
+    };
+  if (hasLeaders(seen))
+    return isHolder(seen, from)
+      ? { ...sent, look: 'asks', note: 'with the lease' }
+      : { ...sent, look: 'wrong', note: 'without a lease|no lease' };
+  return isOld || fate === 'overwrites'
+    ? { ...sent, look: 'wrong', note: 'too old, but let in|too old' }
+    : { ...sent, look: 'asks' };
+}
+
+/** The writes that came too late, after the one before them; or else each writer's last write while it is new. */
+function arrows(seen: Storage): Arrow[] {
   const all = writesOf(seen);
   const followed = caseIn(all, seen);
-  const isStale = ({ token, highest }: Write): boolean => typeof token === 'number' && token < highest;
-  const recent = all.filter(({ atUs }) => atUs > seen.nowUs - seen.secondUs / 2);
-  const culprit = followed ?? recent.findLast(isStale);
-  const shown = culprit ? [culprit] : recent;
-  return [...new Map(shown.map((one) => [one.from, one])).values()].map(({ from, token, at }) => {
-    const text = typeof token === 'number' && showsTokens(seen) ? `token ${token}` : `${from} writes`;
-    return {
-      from,
-      to: seen.node.id,
-      pieces: [{ id: at, text, look: culprit ? 'wrong' : 'asks' }],
-    };
-  });
+  const lastOfEach = (some: readonly Write[]): Write[] =>
+    [...new Map(some.map((one) => [one.from, one])).values()].sort((a, b) => (a.from < b.from ? -1 : 1));
+  if (!followed || hasLeaders(seen)) {
+    const fresh = all.filter(({ atUs }) => atUs > seen.nowUs - seen.secondUs);
+    return (hasLeaders(seen) ? lastOfEach(fresh) : fresh.slice(-1)).map((one) => arrowOf(one, seen));
+  }
+  const late = lastOfEach(all.filter((one) => caseIn([one], seen)));
+  const before =
+    late.length > 1 ? [] : all.filter(({ at, from }) => at === followed.at - 1 && from !== followed.from);
+  return [...before, ...late].map((one, i) => ({
+    ...arrowOf(one, seen),
+    ...(before.length > 0 && { order: i + 1 }),
+  }));
+}
+
+/** Among leaders no single write is followed. */
+function follows(seen: Storage): string | undefined {
+  const one = hasLeaders(seen) ? undefined : caseIn(writesOf(seen), seen);
+  return one && `${one.from} writes ${amount(one.value ?? 0, seen)} with token ${String(one.token)}`;
 }
 
 export const inside = defineInside<FencedStorageState, Storage['params']>({
   kind: FENCED_STORAGE,
   head,
   lasting: { writes },
-  wires,
+  follows,
+  arrows,
 });

@@ -4,6 +4,7 @@ import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseNote } from '../../serving/insides/lease';
 import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
+import { lasting } from '../../serving/phrases';
 import { LEASE_CANDIDATE } from '../kinds';
 import { beliefsOf, forEach, leaseOf } from '../timeline';
 import type { CandidateState } from './state';
@@ -22,7 +23,7 @@ function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | unde
     else if (status === 'completed' && (type === 'renew' || type === 'acquire')) fromUs = Infinity;
   }
   if (fromUs + params.lockTimeoutMs * US_PER_MS > nowUs) return undefined;
-  const says = [`no answer from ${String(node.params.locks)}: it cannot renew`, 'cannot renew'];
+  const says = ['it cannot renew its lease', 'cannot renew'];
   return { fromUs, untilUs: nowUs, says, is: 'fault' };
 }
 
@@ -38,6 +39,23 @@ function lease(seen: Candidate): Lease {
   });
 }
 
+/** The last time in which no candidate of the card believed that it leads. */
+function vacancyOf({ nowUs, secondUs, count }: Candidate, rows: readonly Lease[]): Lease['vacancy'] {
+  const spans = rows.flatMap((row) => row.spans);
+  const isLed = (us: number): boolean => spans.some(({ fromUs, untilUs }) => fromUs <= us && us < untilUs);
+  const ends = spans.map(({ untilUs }) => untilUs).filter((us) => us < nowUs && !isLed(us));
+  if (ends.length === 0) return undefined;
+  const fromUs = Math.max(...ends);
+  const untilUs = Math.min(nowUs, ...spans.map((one) => one.fromUs).filter((us) => us > fromUs));
+  const time = lasting(count('leaderlessMs', nowUs - fromUs + secondUs) * US_PER_MS);
+  return { fromUs, untilUs, says: [`${time} without a leader`, `${time}: no leader`, time] };
+}
+
+function leases(seen: Candidate): Lease {
+  const all = forEach(seen, lease);
+  return all.others ? { ...all, vacancy: vacancyOf(seen, [all, ...all.others]) } : all;
+}
+
 export const inside = defineInside<CandidateState, Candidate['params']>({
   kind: LEASE_CANDIDATE,
   head: ({ params, members }) => ({
@@ -47,5 +65,5 @@ export const inside = defineInside<CandidateState, Candidate['params']>({
       ? { is: 'off', says: ['No clock check: a leader never steps down by itself', 'No clock check'] }
       : { is: 'on', says: ['Clock check: a leader steps down before its lease ends', 'Clock check'] },
   }),
-  lasting: { lease: (seen) => forEach(seen, lease) },
+  lasting: { lease: leases },
 });
