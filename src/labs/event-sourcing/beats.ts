@@ -14,11 +14,7 @@ export const beats: CureBeats = {
     opening: {
       cards: ['users', 'services', 'store'],
       columns: [1, 2],
-      opened: [
-        { id: 'users', wide: 0.28 },
-        { id: 'services', asOne: true },
-        { id: 'store', high: 1.5 },
-      ],
+      opened: [{ id: 'users', wide: 0.28 }, { id: 'services', asOne: true }, { id: 'store' }],
     },
   },
   invitation: {

@@ -115,7 +115,7 @@ export const ACCOUNT_COLUMNS = { group: 'account', most: STRETCHES, firstWide: 4
 
 export function stretchesOf({ events, snapshot }: SeenAccount): Stretch[] {
   const { length } = events;
-  const old = snapshot?.hasVersion ? snapshot.events : 0;
+  const old = Math.min(length, snapshot?.events ?? 0);
   const singles = length - old < STRETCHES ? length - old : STRETCHES - (old > 0 ? 2 : 1);
   const ends = [
     old,

@@ -17,13 +17,18 @@ export interface OwnChange {
   /** Its number among the payments. */
   at: number;
   request: number;
+  /** The times at which the user sent the change and the read, and the time that the read has taken so far. */
+  changedUs: number;
   askedUs: number;
+  tookUs: number;
   /** The answer lacks the change. */
   isMissing: boolean;
 }
 
 /** A change is followed for so many real seconds, and is at most so many times as old. */
 const HELD = { sec: 1.5, times: 2 };
+/** The first change after a fault is followed for so many real seconds. */
+const FIRST_SEC = 6;
 /** A read that has waited for so many real seconds is stuck. */
 const STUCK_SEC = 1.8;
 /** The columns of the logs of payments. */
@@ -40,6 +45,11 @@ export function lastPayments({ world }: Watched): { at: number; event: StoredEve
   return all.slice(-NEWEST).map((event, i, { length }) => ({ at: all.length - length + i + 1, event }));
 }
 
+/** A read that takes over half a real second was held back. */
+export function hasWaited({ tookUs }: OwnChange, { secondUs }: Watched): boolean {
+  return tookUs > secondUs / 2;
+}
+
 /** The amount of a payment with its sign. */
 export function amountOf(event: DomainEvent): string {
   const cents = movementCents(event);
@@ -49,41 +59,63 @@ export function amountOf(event: DomainEvent): string {
 /** The reads that are answered or still awaited. A user asks for the own change in the very event in which its answer arrives. */
 export function changesOf(seen: Watched): OwnChange[] {
   const moves = lastPayments(seen);
-  const [saves, asks] = [new Map<number, CommandAnswer>(), new Map<number, OwnChange>()];
-  const givenUp = new Set<number>();
+  const [saves, asks] = [new Map<number, [CommandAnswer, number]>(), new Map<number, OwnChange>()];
+  const [givenUp, sentUs] = [new Set<number>(), new Map<number, number>()];
   for (const { kind, subject, atUs, event: number } of seen.recent()) {
     if (kind !== 'send' && kind !== 'deliver') continue;
     const message = subject as Sent<UserMessages>;
+    if (message.type === 'command' && !sentUs.has(message.request)) sentUs.set(message.request, atUs);
     if (
       message.type === 'command' &&
       message.role === 'reply' &&
       kind === 'deliver' &&
       message.body?.accepted
     )
-      saves.set(number, message.body);
+      saves.set(number, [message.body, sentUs.get(message.request) ?? atUs]);
     if (message.type !== 'query') continue;
-    const [{ request, from: user, to: model }, saved] = [message, saves.get(number)];
+    const { request, from: user, to: model } = message;
+    const [saved, changedUs = atUs] = saves.get(number) ?? [];
     const move =
       saved && moves.find(({ event }) => event.stream === saved.stream && event.version === saved.version);
     if (saved && move && kind === 'send') {
-      asks.set(request, { ...move, request, user, model, saved, askedUs: atUs, isMissing: false });
+      asks.set(request, {
+        ...move,
+        request,
+        user,
+        model,
+        saved,
+        changedUs,
+        askedUs: atUs,
+        tookUs: seen.nowUs - atUs,
+        isMissing: false,
+      });
       if (isGone(message, seen.nowUs)) givenUp.add(request);
     }
     const asked = asks.get(request);
     if (asked && kind === 'deliver' && message.role === 'reply' && message.body)
-      Object.assign(asked, { answer: message.body, isMissing: message.body.version < asked.saved.version });
+      Object.assign(asked, {
+        answer: message.body,
+        tookUs: atUs - asked.askedUs,
+        isMissing: message.body.version < asked.saved.version,
+      });
   }
   return [...asks.values()].filter(({ answer, request }) => answer !== undefined || !givenUp.has(request));
 }
 
-/** One whose read is stuck, or else one that has fared like most recent ones. */
+/** One whose read is stuck, or the first after a fault, which a break and its cure share, or else a typical one. */
 export function followedChange(seen: Watched): OwnChange | undefined {
-  const { nowUs, secondUs, asked } = seen;
+  const { nowUs, secondUs, asked, troubleUs } = seen;
   const changes = changesOf(seen);
   const own =
     changes.find(({ request }) => request === asked) ??
     changes.find(({ answer, askedUs }) => !answer && askedUs < nowUs - STUCK_SEC * secondUs);
   if (own) return own;
+  const sinceUs = troubleUs !== null && nowUs < troubleUs + FIRST_SEC * secondUs ? troubleUs : Infinity;
+  const first = changes
+    .filter(({ changedUs }) => changedUs >= sinceUs)
+    .sort((a, b) => a.at - b.at)
+    .at(0);
+  if (first) return first;
   const stepUs = HELD.sec * secondUs;
   const all = changes.filter(({ answer }) => answer);
   const late = all.filter(({ askedUs }) => askedUs > nowUs - HELD.times * stepUs);

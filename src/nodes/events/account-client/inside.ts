@@ -1,4 +1,5 @@
 /** The inside of account users: the phone of one who moves money, and waits for the new balance. */
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { euros, lasting } from '../../serving/phrases';
@@ -13,7 +14,7 @@ function endOf({
 }: SeenAccount): [ScreenItem[], Screen['verdict']] {
   const balance = { form: 'value', small: 'Your balance' } as const;
   if (!answer)
-    return [[{ ...balance, text: 'Loading…', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
+    return [[{ ...balance, text: 'Nothing yet', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
   const shown = { ...balance, text: balanceOf(answer.balanceCents) };
   if (isWrong)
     return [
@@ -42,4 +43,23 @@ function screen(seen: Watched): Screen {
   return { ...empty, items: [{ form: 'value', small, text }, ...items], verdict };
 }
 
-export const inside = defineInside({ kind: 'account-client', lasting: { screen } });
+function arrows(seen: Watched): Arrow[] {
+  const account = accountSeen(seen);
+  if (account?.user !== seen.node.id || !('cents' in account.body)) return [];
+  const { user, service, body, answer, askedUs, isWrong, isSlow } = account;
+  const text = body.kind === 'deposit' ? `+${euros(body.cents)}` : euros(-body.cents);
+  const sent: Arrow = { from: user, to: service, text, look: 'asks' };
+  if (!answer) return [sent];
+  const [look, note] = [
+    isWrong || isSlow ? 'wrong' : 'answers',
+    `after ${lasting(answer.atUs - askedUs)}`,
+  ] as const;
+  return [sent, { from: service, to: user, text: balanceOf(answer.balanceCents), look, note }];
+}
+
+function follows(seen: Watched): string | undefined {
+  const body = accountSeen(seen)?.body;
+  return body && 'cents' in body ? `${body.kind} ${euros(body.cents)} on ${body.stream}` : undefined;
+}
+
+export const inside = defineInside({ kind: 'account-client', lasting: { screen }, follows, arrows });

@@ -1,6 +1,7 @@
 /** The inside of a service: the events that it has added up to know the balance of one account. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
+import { grouped } from '../../serving/phrases';
 import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount } from '../account-seen';
 import { AGGREGATE_SERVICE } from '../kinds';
 import { amountOf, followedChange } from '../own-change';
@@ -15,7 +16,6 @@ function wordsOf({
   snapshot,
   answer,
   isSlow,
-  sumCents,
 }: SeenAccount): Omit<NonNullable<LogRow['note']>, 'from' | 'to'> {
   if (!load) return { words: ['the sum is in memory: it adds only the new event', 'adds one event'] };
   if (snapshot?.hasVersion) {
@@ -23,14 +23,6 @@ function wordsOf({
       words: ['it began at the snapshot, and replayed only the newer events', 'began at the snapshot'],
     };
   }
-  if (snapshot)
-    return {
-      words: [
-        `${balanceOf(snapshot.cents)} from the snapshot + ${balanceOf(sumCents)} from all events: they count twice`,
-        'counted twice',
-      ],
-      stress: 'hurts',
-    };
   const replays = answer ? 'replayed' : 'replays';
   const words = [
     `its memory was empty, so it ${replays} every event from the first`,
@@ -46,16 +38,39 @@ function rowOf(account: SeenAccount): LogRow {
     if (snapshot?.hasVersion && to <= snapshot.events)
       return { at: cell.at, text: 'not replayed: taken from the snapshot|snapshot|saved', state: 'good' };
     if (from > replayed) return { ...cell, state: 'due' };
-    const isHarm = isSlow || snapshot?.hasVersion === false;
-    return { ...cell, state: isHarm && from <= load.version ? 'harm' : 'fresh' };
+    return { ...cell, state: isSlow && from <= load.version ? 'harm' : 'fresh' };
   });
   return { name: 'added up', entries, note: { from: 1, to: entries.length, ...wordsOf(account) } };
 }
 
+/** A snapshot without a version, above the events that it has already and that are replayed all the same. */
+function doubledRows(
+  account: SeenAccount,
+  { events, cents }: NonNullable<SeenAccount['snapshot']>,
+): LogRow[] {
+  const [sum, count] = [balanceOf(cents), grouped(events)];
+  const entries = stretchesOf(account).map(({ from, to, ...cell }): LogEntry => {
+    const text = to <= events ? `the same ${count} events again|${count}` : cell.text;
+    return { ...cell, text, state: from > account.replayed ? 'due' : to <= events ? 'harm' : 'fresh' };
+  });
+  const words = [`counted twice: ${sum} too much`, 'counted twice'];
+  return [
+    {
+      name: 'snapshot',
+      entries: [{ at: 1, text: `${sum}: the sum of ${count} events|${sum}|sum`, state: 'harm' }],
+    },
+    { name: '+ replay', entries, note: { from: 1, to: 1, words, stress: 'hurts' } },
+  ];
+}
+
+function rowsOf(account: SeenAccount | undefined): LogRow[] {
+  if (!account) return [{ name: 'added up', entries: [] }];
+  const { load, snapshot } = account;
+  return load && snapshot?.hasVersion === false ? doubledRows(account, snapshot) : [rowOf(account)];
+}
+
 function sum(seen: Watched): LogRows {
-  const account = ownAccount(seen);
-  const row = account ? rowOf(account) : { name: 'added up', entries: [] };
-  return { is: 'log', form: 'row', rows: [row], ...ACCOUNT_COLUMNS };
+  return { is: 'log', form: 'row', rows: rowsOf(ownAccount(seen)), ...ACCOUNT_COLUMNS };
 }
 
 /** Where read models answer the reads, it only takes changes. */

@@ -31,14 +31,14 @@ function snapshotRow({ world }: Watched, snapshot: SeenAccount['snapshot']): Log
   const entries = [
     {
       at: 1,
-      text: `${sum}, up to event ${snapshot.hasVersion ? grouped(snapshot.events) : '?'}|${sum}|sum`,
+      text: `${sum}, ${snapshot.hasVersion ? `up to event ${grouped(snapshot.events)}` : 'without a version'}|${sum}|sum`,
       state: snapshot.hasVersion ? 'good' : 'harm',
     },
   ] as const;
   const note = snapshot.hasVersion
     ? { words: ['the stored sum of the old events', 'their sum'] }
     : ({
-        words: ['no version: it does not say which events it includes', 'no version'],
+        words: ['it does not say which events it includes', 'no version'],
         stress: 'hurts',
       } as const);
   return { name, entries, note: { from: 1, to: 1, ...note } };

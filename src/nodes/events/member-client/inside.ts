@@ -1,17 +1,17 @@
 /** The inside of members: the phone of one who has moved money, and looks at the balance. */
 import { movementCents } from '../../../patterns/event-sourcing/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Wire } from '../../serving/insides/instruments';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { lasting, euros } from '../../serving/phrases';
-import { followedChange, amountOf, type OwnChange } from '../own-change';
+import { followedChange, amountOf, hasWaited, type OwnChange } from '../own-change';
 
-function readOf({ answer, isMissing, askedUs }: OwnChange, nowUs: number): [ScreenItem, Screen['verdict']] {
+function readOf({ answer, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['verdict']] {
   const item = { form: 'value', small: 'Your balance shows' } as const;
   if (!answer)
     return [
-      { ...item, text: 'Loading…', end: `for ${lasting(nowUs - askedUs)} now`, state: 'harm' },
-      { text: 'You wait, and see nothing.', stress: 'hurts' },
+      { ...item, text: 'Nothing yet', end: `for ${lasting(tookUs)} now`, state: 'waits' },
+      { text: 'You wait, and see nothing.', stress: 'warns' },
     ];
   const text = euros(Number(answer.value));
   return isMissing
@@ -36,27 +36,40 @@ function screen(seen: Watched): Screen {
     end: `saved: now ${euros(own.saved.balanceCents)}`,
     state: 'good',
   };
-  const [read, verdict] = readOf(own, seen.nowUs);
-  return { ...empty, items: [change, read], verdict };
+  const [read, verdict] = readOf(own);
+  const wait: ScreenItem = { form: 'row', text: 'You waited', end: lasting(own.tookUs), state: 'waits' };
+  return { ...empty, items: [change, ...(own.answer && hasWaited(own, seen) ? [wait] : []), read], verdict };
 }
 
-function wires(_: readonly Wire[], seen: Watched<{ to: string }>): Wire[] {
+function arrows(seen: Watched<{ to: string }>): Arrow[] {
   const own = followedChange(seen);
   if (own?.user !== seen.node.id) return [];
-  const { user, model, event, answer, isMissing } = own;
-  const id = event.position;
-  const write: Wire = {
-    from: user,
-    to: seen.params.to,
-    pieces: [{ id, text: `write ${amountOf(event)}`, look: 'asks' }],
-  };
-  if (!answer) return [write, { from: user, to: model, pieces: [{ id, text: 'read', look: 'asks' }] }];
-  const text = `read ${euros(Number(answer.value))}`;
-  return [write, { from: model, to: user, pieces: [{ id, text, look: isMissing ? 'wrong' : 'answers' }] }];
+  const { user, model, event, answer, isMissing, tookUs } = own;
+  const asked: Arrow[] = [
+    { from: user, to: seen.params.to, text: amountOf(event), look: 'asks', order: 1 },
+    {
+      from: user,
+      to: model,
+      text: 'balance?|read',
+      look: 'asks',
+      order: 2,
+      ...(!answer && { note: 'no answer yet' }),
+    },
+  ];
+  if (!answer) return asked;
+  const note = hasWaited(own, seen) ? `after ${lasting(tookUs)}` : 'at once';
+  const text = euros(Number(answer.value));
+  return [...asked, { from: model, to: user, text, look: isMissing ? 'wrong' : 'answers', note, order: 3 }];
+}
+
+function follows(seen: Watched): string | undefined {
+  const own = followedChange(seen);
+  return own && `${amountOf(own.event)} on ${own.event.stream}, now ${euros(own.saved.balanceCents)}`;
 }
 
 export const inside = defineInside<unknown, { to: string }>({
   kind: 'member-client',
   lasting: { screen },
-  wires,
+  follows,
+  arrows,
 });

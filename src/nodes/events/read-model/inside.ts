@@ -2,8 +2,17 @@
 import { diskOf } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
+import { lasting } from '../../serving/phrases';
 import { READ_MODEL } from '../kinds';
-import { amountOf, changesOf, followedChange, lastPayments, PAYMENTS, type OwnChange } from '../own-change';
+import {
+  amountOf,
+  changesOf,
+  followedChange,
+  hasWaited,
+  lastPayments,
+  PAYMENTS,
+  type OwnChange,
+} from '../own-change';
 
 function appliedRow(seen: Watched, own: OwnChange | undefined): LogRow {
   const versions = diskOf(seen.node, READ_MODEL)?.model.entries;
@@ -20,18 +29,24 @@ function appliedRow(seen: Watched, own: OwnChange | undefined): LogRow {
   return { name: 'applied', entries, note };
 }
 
-function readsRow(seen: Watched, own: OwnChange | undefined): LogRow {
+function readsRow(seen: Watched, own: OwnChange | undefined, applied: LogRow): LogRow {
   const name = 'reads';
   if (!seen.world.nodes.some(({ params }) => params.ownReads === 'waitForVersion'))
     return { name, entries: [], off: ['No waiting: a read gets what is here', 'No waiting'] };
+  // A read whose change is applied waits no longer: its answer is on the way.
+  const isDue = (at: number): boolean => applied.entries.some((one) => one.at === at && one.state === 'due');
   const entries = changesOf(seen)
-    .filter(({ model, answer, at }) => model === seen.node.id && (!answer || at === own?.at))
-    .map(({ at, answer }): LogEntry =>
-      answer ? { at, text: 'got it', state: 'good' } : { at, text: 'waits', state: 'waits' },
+    .filter(({ model, answer, at }) => model === seen.node.id && ((!answer && isDue(at)) || at === own?.at))
+    .map(({ at }): LogEntry =>
+      isDue(at) ? { at, text: 'waits', state: 'waits' } : { at, text: 'done', state: 'good' },
     )
     .sort((a, b) => a.at - b.at);
+  const done =
+    own && hasWaited(own, seen)
+      ? [`your read waited ${lasting(own.tookUs)} for your change`, 'it waited']
+      : ['your change was here in time', 'in time'];
   const note =
-    noteOver(entries, 'good', ['your read waits here until your change has come', 'it waits for it']) ??
+    noteOver(entries, 'good', done) ??
     noteOver(entries, 'waits', ['each read waits as long as its change is missing', 'they wait'], 'warns');
   return { name, entries, note };
 }
@@ -39,7 +54,8 @@ function readsRow(seen: Watched, own: OwnChange | undefined): LogRow {
 function events(seen: Watched): LogRows {
   const followed = followedChange(seen);
   const own = followed?.model === seen.node.id ? followed : undefined;
-  const rows = [appliedRow(seen, own), readsRow(seen, own)];
+  const applied = appliedRow(seen, own);
+  const rows = [applied, readsRow(seen, own, applied)];
   return { is: 'log', form: 'row', group: 'events', rows, most: PAYMENTS };
 }
 
