@@ -41,7 +41,7 @@ export const beats: CureBeats = {
       during:
         'Runs that are caught up come late. So far: {#total.before late without catch-up}, {#total with it}.',
       outcome:
-        'The price: after a long gap, new runs wait behind old ones. Late so far: {#total.before without catch-up}, {#total with it}.',
+        'The price: overdue runs come late, and new runs wait behind them. Late runs: {#total.before without catch-up}, {#total with it}.',
     },
   },
 };

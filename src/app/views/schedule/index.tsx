@@ -4,7 +4,7 @@ import { counted } from '../../../scenario/wording';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
-import { bracketOf, CATCH_UP, isBehind, leadSpans, sayDaily } from './words';
+import { bracketsOf, CATCH_UP, leadSpans, sayDaily } from './words';
 
 /** `word` stands in the cell, and `sign` in one that is too narrow for it. */
 const FATES: Readonly<Record<Fate, { says: string; word?: string; sign?: string }>> = {
@@ -25,17 +25,12 @@ export function View() {
   const board = usePromisePicture<Schedule>('schedule');
   if (!board) return <Empty label="Schedule">There is no schedule to show yet.</Empty>;
   const { clock, minutes, now, rows, catchUp } = board;
-  const bracket = bracketOf(board);
   return (
     <Aside
       label="Schedule"
       title={`It is ${clock.slice(0, 5)} in Berlin. A minute passes in a second. ${sayDaily(board)}`}
     >
-      <div
-        className={styles.board}
-        data-behind={isBehind(rows) || undefined}
-        style={{ '--minutes': minutes.length } as CSSProperties}
-      >
+      <div className={styles.board} style={{ '--minutes': minutes.length } as CSSProperties}>
         <div className={styles.row} aria-hidden>
           <span />
           {minutes.map(({ time, isAfterChange }, index) => (
@@ -64,15 +59,17 @@ export function View() {
             <Row key={row.job} row={row} minutes={minutes} now={now} />
           ))}
         <div className={`${styles.row} ${styles.below}`}>
-          {bracket && (
+          {bracketsOf(board).map((bracket) => (
             <span
+              key={bracket.from}
               className={styles.bracket}
               data-harm={bracket.isHarm || undefined}
               style={{ gridColumn: `${bracket.from + 2} / ${bracket.to + 3}` }}
             >
               {bracket.says}
+              <span className={styles.word}>{bracket.more}</span>
             </span>
-          )}
+          ))}
         </div>
         <p className={styles.rule} data-off={catchUp === 'none' || undefined}>
           <b>{CATCH_UP[catchUp][0]}:</b> {CATCH_UP[catchUp][1]}

@@ -31,11 +31,6 @@ export const CATCH_UP = {
   all: ['Catch-up', 'a new leader launches every overdue run'],
 } as const;
 
-/** Tells whether runs still wait although their time is over. */
-export function isBehind(rows: Schedule['picture']['rows']): boolean {
-  return rows.some(({ overdue }) => overdue > 0);
-}
-
 /** The worst first. */
 const TOLD: readonly (readonly [Fate, string, boolean])[] = [
   ['double', 'ran twice', true],
@@ -47,30 +42,37 @@ const TOLD: readonly (readonly [Fate, string, boolean])[] = [
   ['replaced', 'replaced', false],
 ];
 
-/** The columns with the worst fate on the board, and how many runs have met it. */
-export function bracketOf({
-  rows,
-}: Schedule['picture']): { from: number; to: number; says: string; isHarm: boolean } | null {
-  const hasLate = rows.some(({ cells }) => cells.some((cell) => cell?.fate === 'late'));
-  for (const [fate, what, isHarm] of TOLD) {
-    const found = rows.flatMap(({ cells }) =>
-      cells.flatMap((cell, column) => (cell?.fate === fate ? { column, runs: cell.runs } : [])),
-    );
-    if (found.length === 0) continue;
-    const columns = found.map(({ column }) => column);
-    // A cell of several runs has only the fate of its worst.
-    const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
-    return {
-      from: Math.min(...columns),
-      to: Math.max(...columns),
-      says:
-        fate === 'late' && !isBehind(rows)
-          ? 'All have run: none is missed'
-          : fate === 'overdue' && hasLate
-            ? 'New runs wait'
-            : `${count} ${what}`,
-      isHarm,
-    };
-  }
-  return null;
+interface Bracket {
+  from: number;
+  to: number;
+  says: string;
+  /** The words that follow where the board is wide. */
+  more: string;
+  isHarm: boolean;
+}
+
+function bracketOver({ rows }: Schedule['picture'], [fate, what, isHarm]: (typeof TOLD)[number]): Bracket[] {
+  const found = rows.flatMap(({ job, cells }) =>
+    cells.flatMap((cell, column) => (cell?.fate === fate ? { job, column, runs: cell.runs } : [])),
+  );
+  if (found.length === 0) return [];
+  const columns = found.map(({ column }) => column);
+  const jobs = [...new Set(found.map(({ job }) => job))];
+  // A cell of several runs has only the fate of its worst.
+  const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
+  const more = fate === 'missed' && jobs.length <= 4 ? `: users got no ${jobs.join(', ')}` : '';
+  return [{ from: Math.min(...columns), to: Math.max(...columns), says: `${count} ${what}`, more, isHarm }];
+}
+
+/** The columns with the worst fate on the board, and how many runs have met it. Late runs stand beside those that wait. */
+export function bracketsOf(board: Schedule['picture']): Bracket[] {
+  const all = TOLD.map((told) => ({ fate: told[0], brackets: bracketOver(board, told) }));
+  const worst = all.find(({ brackets }) => brackets.length > 0);
+  const late = all.find(({ fate }) => fate === 'late')?.brackets.at(0);
+  if (!worst || !late) return worst?.brackets ?? [];
+  if (worst.fate === 'late') return [{ ...late, more: ', but none is missed' }];
+  const from = worst.brackets[0]?.from ?? 0;
+  if (worst.fate !== 'overdue' || from - late.from < 4) return worst.brackets;
+  const waiting = worst.brackets.map((one) => ({ ...one, says: '', more: 'New runs wait' }));
+  return [{ ...late, to: Math.min(late.to, from - 1) }, ...waiting];
 }
