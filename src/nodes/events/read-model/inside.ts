@@ -22,10 +22,15 @@ function appliedRow(seen: Watched, own: OwnChange | undefined): LogRow {
     const has = event.version <= (versions?.get(event.stream)?.version ?? 0);
     return { at, text: amountOf(event), state: has ? here : 'due', isFollowed };
   });
+  // After an old change the middle of the row is folded, and the fold has applied events too.
+  const isFolded = entries.some(
+    ({ at, isFollowed, state }) =>
+      isFollowed && state !== 'due' && entries.some((one) => one.at >= at + PAYMENTS - 1),
+  );
   const words = ['it answered before your change was here', 'came too late'];
   const note = own?.isMissing
     ? ({ from: own.at, to: own.at, words, stress: 'hurts' } as const)
-    : noteOver(entries, 'due', ['not here yet']);
+    : noteOver(isFolded ? entries.slice(-3) : entries, 'due', ['not here yet']);
   return { name: 'applied', entries, note };
 }
 

@@ -57,7 +57,9 @@ function arrows(seen: Clients): Arrow[] {
       label: {
         text: `${type} ${wordsFor(seen.names, value)}|${type}`,
         order,
-        ...(replica !== server && { note: `through ${server}` }),
+        ...(replica !== server && {
+          note: `through ${replicas.includes(server) ? server : 'another server'}`,
+        }),
       },
     }));
   const written = (write?.client === user ? legs(write, 1) : []).map(({ replica, label }): Arrow => ({

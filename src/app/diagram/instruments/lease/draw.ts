@@ -67,7 +67,7 @@ function pastWords({ token, says, end }: Span, from: number, to: number, middle:
   const marks: Mark[] = [];
   let [left, right] = [from + 6, to - 6];
   const wide = Math.max(22, widthOf(String(token), TOKEN) + 6);
-  if (token !== undefined && wide + 4 <= to - from) {
+  if (token !== undefined && wide + 1 <= to - from) {
     const at = { x: from + Math.min(5, (to - from - wide) / 2) + wide / 2, y: middle };
     marks.push(box(around(at, wide, 22), 11, { fill: 'ground' }), text(String(token), at, TOKEN));
     left = at.x + wide / 2 + 5;
@@ -170,13 +170,13 @@ function vacancyMarks(lease: Lease, place: Place<Lease>, left: number): [behind:
   const [x = 0, right = 0] = [lease.vacancy.fromUs, lease.vacancy.untilUs].map(
     (us) => left + (place.width - left) * Math.max(0, Math.min(1, (us - fromUs) / lengthUs)),
   );
-  const [width, y] = [right - x, place.height / 2];
+  const [width, y] = [right - x, place.height / 2 - (place.height >= 160 ? NOTE / 2 + 1 : 0)];
   if (width < 4) return [[], []];
   const words = fitted(lease.vacancy.says, { x: x + width / 2, y }, width - 6, {
     ...ON_BRIGHT,
     align: 'middle',
   });
-  const bar = box({ x, y: y - 13, width, height: 26 }, 5, { fill: 'warn' });
+  const bar = box({ x, y: y - 15, width, height: 30 }, 5, { fill: 'warn' });
   return [
     [box({ x, y: 0, width, height: place.height - 3 }, 5, { fill: 'warn', tint: 0.18 })],
     words.length > 0 && place.height >= 72 ? [bar, ...words] : [],
