@@ -116,8 +116,7 @@ export function followedRead(seen: Watched): SeenRead | undefined {
       return { read, write, isStale };
     });
   // Those are easiest to follow that the client sends straight to a replica.
-  const isDirect = (one?: Answered): boolean =>
-    one?.client === reader && !!one?.replicas.includes(one.server);
+  const isDirect = (one?: Answered): boolean => one?.client === reader && one.replicas.includes(one.server);
   const holders = seen.world.nodes.flatMap((node) => (newestOn(node) ? node.id : []));
   const isAtHolder = ({ read }: SeenRead): boolean => holders.includes(read.server) || writes.length === 0;
   const good = all.filter(({ read }) => !read.hasFailed);
