@@ -158,7 +158,9 @@ export function showInsides(session: Session, { cards, ...wish }: InsidesAsk): S
     const [lender, name] = lentIn(shows);
     const lent = session.catalogue.inside?.(lender)?.lends?.[name];
     if (lent) {
-      shown[id] = lent(asked);
+      const { arrows: own = [], ...inside } = lent(asked);
+      shown[id] = inside;
+      arrows.push(...own.map((arrow) => ({ ...arrow, isFaulty: hasFault(session, arrow) })));
       continue;
     }
     const parts = partsOf(kind, node, asked);

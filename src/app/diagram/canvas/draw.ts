@@ -164,6 +164,8 @@ const LOOKS = Object.keys(LOOK).length;
 /** The least distance of two marks, and the length of a link that has no room for arrowheads. */
 const APART = 10;
 const SHORT_TRACK = 110;
+/** On a shorter track, messages would cover each other and both cards. */
+const NO_ROOM = 14;
 /** Nearer to a card, half of a mark would be under it. */
 const AT_CARD = 4;
 
@@ -176,7 +178,7 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     const link = frame.messages[base] ?? 0;
     const track = scene.tracks[link];
     const strength = besideArrows(link, view);
-    if (!track || strength === 0) continue;
+    if (!track || strength === 0 || track.length < NO_ROOM) continue;
     context.globalAlpha = strength;
     const share = shareOfWay(frame, row);
     placeOnTrack(track, share, at);

@@ -19,6 +19,8 @@ const ROW = { least: 24, noted: 44, most: 84 };
 const REACH = { 'on-its-way': 0.82, lost: 0.8, 'turned-back': 1 };
 /** The mark of a fault needs so much room on each side of its link. */
 const FAULT = 30;
+/** The most width of an upright arrow with its words. */
+const UPRIGHT = 420;
 
 const along = (from: Point, to: Point, share: number): Point => ({
   x: from.x + (to.x - from.x) * share,
@@ -138,7 +140,7 @@ function between(a: Box, b: Box, arrows: readonly (Shown & { isBack: boolean })[
   const whole = Math.min(...spans.map(([first, last]) => last - first));
   const kept = isLevel && arrows.some(({ isFaulty }) => isFaulty) ? FAULT : 0;
   const shown = arrows.slice(-Math.max(1, Math.floor((whole - 2 * kept) / ROW.least)));
-  const pitch = Math.min(isLevel ? ROW.most : Infinity, (whole - 2 * kept) / shown.length);
+  const pitch = Math.min(isLevel ? ROW.most : UPRIGHT, (whole - 2 * kept) / shown.length);
   const isPlaced = isLevel && kept === 0 && whole > ROW.most * shown.length;
   return shown.map((arrow, i) => {
     const even = (i - (shown.length - 1) / 2) * pitch;

@@ -73,7 +73,7 @@ function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: n
       [lanes[i], lane].every((side) => slots.some((slot) => side?.includes(slot))),
     );
     const apart = Math.max(0, ...(lanes[i] ?? []).map((slot) => openedIn(slot)?.apart ?? 0));
-    if (isJoined && apart > 0) return [atOpened[0], apart] as const;
+    if (apart > 0) return [atOpened[0], apart] as const;
     return !isJoined ? LINKS.none : shares[i] || shares[i + 1] ? atOpened : LINKS.other;
   });
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));

@@ -53,6 +53,9 @@ export interface Seen<S = unknown, P = unknown> extends Watched<P> {
   state: Readonly<S>;
 }
 
+/** An inside for a card of another kind, with the messages of the case that it follows. */
+export type Lent = Inside & { arrows?: readonly Arrow[] };
+
 /** Null when it does not apply with these parameters. */
 type Part<T> = (seen: T) => Instrument | readonly Instrument[] | null;
 
@@ -65,7 +68,7 @@ export interface KindInside<S = unknown, P = unknown> {
   /** Parts that are shown also while the node is down: its disk, or what the observer knows. */
   lasting?: Readonly<Record<string, Part<Watched<P>>>>;
   /** Whole insides for the cards of other kinds, which see too little themselves. A lab names one as `kind:name`. */
-  lends?: Readonly<Record<string, (seen: Watched) => Inside>>;
+  lends?: Readonly<Record<string, (seen: Watched) => Lent>>;
   /** A message that the node has sent or will get, as it is shown beside its wire. Null leaves it out. */
   piece?: (message: Message, seen: Watched<P>) => Pick<Piece, 'text' | 'look' | 'who'> | null;
   /** Changes the wires that `piece` has filled: for a case that is followed, or for a number. */
