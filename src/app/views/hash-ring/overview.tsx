@@ -4,7 +4,7 @@ import { formatNumber } from '../../../ui/format';
 import { useOutOfReach } from '../cluster/use-out-of-reach';
 import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
-import { INNER, keyPlaces, OUTER } from './geometry';
+import { arcsOf, INNER, keyPlaces, OUTER, placeAt } from './geometry';
 import styles from './overview.module.css';
 import { movedFrom, ownerOf, sayFormula, spotOf, type Spot } from './picture';
 import { Arcs, type Looks } from './ring';
@@ -36,6 +36,7 @@ export function Overview({ picture, looks, router }: Props & { router: string })
               <circle key={r} r={r} fill="none" stroke="var(--you)" strokeWidth="2" strokeDasharray="7 7" />
             ))
           )}
+          <Owners picture={picture} />
           {!isOff && <Keys picture={picture} spot={spot} />}
         </svg>
         {isOff ? (
@@ -67,6 +68,25 @@ function spotted(looks: Looks, { nodes, tone }: Spot): Looks {
       ? `var(--${tone})`
       : `color-mix(in srgb, var(--ink2) ${22 + ((place * 3) % 7) * 7}%, var(--ground))`;
   return new Map([...looks].map(([id, look], place) => [id, { ...look, colour: colourOf(id, place) }]));
+}
+
+/** A shorter part of the ring has no room for a name. */
+const NAMED = 2 ** 32 / 16;
+
+function Owners({ picture: { points, pointOwners, ids } }: { picture: RingPicture }) {
+  const arcs = points && pointOwners ? arcsOf(points, pointOwners) : [];
+  return arcs
+    .filter(({ from, to }) => to - from >= NAMED)
+    .map(({ from, to, owner }) => {
+      const { x, y } = placeAt((from + to) / 2, INNER - 14);
+      // Names in the lower half are turned over, so that none is upside down.
+      const turn = (180 * (from + to)) / 2 ** 32 + (y > 0 ? 180 : 0);
+      return (
+        <text key={from} className={styles.owner} transform={`translate(${x} ${y}) rotate(${turn})`}>
+          {ids[owner]}
+        </text>
+      );
+    });
 }
 
 function Keys({ picture, spot }: { picture: RingPicture; spot: Spot }) {

@@ -68,10 +68,15 @@ export function lookOf(place: number): NodeLook {
 const EXAMPLE = 26;
 
 /** How a key finds its owner without a ring, in lines. */
-export function sayFormula({ scheme, ids }: RingPicture): string {
+export function sayFormula({ scheme, ids, before }: RingPicture): string {
   if (scheme !== 'modulo' || ids.length === 0) return 'A formula picks\nthe owner of each key';
-  const rest = EXAMPLE % ids.length;
-  return `A key with hash ${EXAMPLE}:\n${EXAMPLE} modulo ${ids.length} = ${rest},\nso ${ids[rest] ?? ''} owns it`;
+  const sumOf = (all: readonly string[]): string =>
+    `${EXAMPLE} modulo ${all.length} = ${EXAMPLE % all.length}`;
+  const ownerIn = (all: readonly string[]): string => all[EXAMPLE % all.length] ?? '';
+  const was = before?.ids ?? [];
+  if (was.length === 0 || was.length === ids.length)
+    return `A key with hash ${EXAMPLE}:\n${sumOf(ids)},\nso ${ownerIn(ids)} owns it`;
+  return `A key with hash ${EXAMPLE}\nwas on ${ownerIn(was)}:\n${sumOf(was)}\nis now on ${ownerIn(ids)}:\n${sumOf(ids)}`;
 }
 
 /** The nodes that stand out, and the one number of the ring. */

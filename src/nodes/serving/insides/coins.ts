@@ -6,6 +6,8 @@ export type Purse = { name: string; place: string; isDown: boolean };
 export type Coins = {
   is: 'coins';
   amount: number;
+  /** How the purses are stored. */
+  shape: 'table' | 'document' | 'pairs' | 'row';
   /** The one that gives, and the one that gets. */
   purses: readonly [Purse, Purse];
   /** Where the coins are at the end. */

@@ -13,6 +13,13 @@ type Params = FrontContext['params'];
 /** These families write one row at a time, unless they are told otherwise. A transaction is extra work for them. */
 const SINGLE_WRITERS: readonly Family[] = ['keyValue', 'wideColumn'];
 
+const SHAPES: Readonly<Record<Family, Coins['shape']>> = {
+  relational: 'table',
+  document: 'document',
+  keyValue: 'pairs',
+  wideColumn: 'row',
+};
+
 function transfersOf({ world }: Watched): Transfers {
   return (world.notes.get(TRANSFERS) ?? new Map()) as Transfers;
 }
@@ -93,6 +100,7 @@ function transfer(seen: Watched<Params>): Coins {
   return {
     is: 'coins',
     amount: AMOUNT,
+    shape: SHAPES[seen.params.family],
     purses: [purse('payer', shards.at(0)), purse('receiver', shards.at(1))],
     are: one?.status === 'completed' ? 'given' : one?.trips ? 'lost' : 'kept',
     frame: {

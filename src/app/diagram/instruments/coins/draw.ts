@@ -5,11 +5,13 @@ import type { Drawer, Named } from '../drawers';
 import { box, group, line, ORIGIN, text, type Ink, type Mark, type Type } from '../marks';
 import { cross, pieceMarks, pieceWidth } from '../signs';
 import { fitted, saidMarks, saidWidth, saidWords, STRESS } from '../type';
+import { SHAPE_HEIGHT, shapeMarks } from './shape';
 
 type Coins = Named<'coins'>;
 
 /** In a lower place the words stand beside the purses, and the steps are left out. */
 const LOW = 220;
+const WITH_SHAPE = 360;
 const BOLD: Type = { size: 15, ink: 'ink', isBold: true };
 
 /** A stack that stands on the origin. */
@@ -151,16 +153,22 @@ function drawLow(data: Coins, { width, height }: Size): Mark[] {
   ];
 }
 
-function draw(data: Coins, { width, height }: Size): Mark[] {
-  if (height < LOW) return drawLow(data, { width, height });
+function drawHigh(data: Coins, { width, height }: Size): Mark[] {
   const steps = Math.min(140, height * 0.53);
-  const lost = Math.max(30, Math.min(76, height - steps - 146));
+  const lost = Math.max(30, Math.min(76, height - steps - 136));
   const purses = Math.min(150, height - steps - lost - 16);
   return [
     group('purses', ORIGIN, purseMarks(data, { width, height: purses })),
     ...frameMarks(data, { x: 1, y: purses + 8, width: width - 2, height: steps }),
     ...lostMarks(data, { x: 0, y: purses + steps + 16, width, height: lost }),
   ];
+}
+
+function draw(data: Coins, { width, height }: Size): Mark[] {
+  if (height < LOW) return drawLow(data, { width, height });
+  if (height < WITH_SHAPE) return drawHigh(data, { width, height });
+  const below = drawHigh(data, { width, height: height - SHAPE_HEIGHT });
+  return [...shapeMarks(data.shape, width), group('below', { x: 0, y: SHAPE_HEIGHT }, below)];
 }
 
 export const drawer: Drawer<Coins> = {

@@ -1,0 +1,52 @@
+/** A small picture of how a database holds its data, with its name. */
+import type { Named } from '../drawers';
+import { box, type Mark } from '../marks';
+import { fitted } from '../type';
+
+type Shape = Named<'coins'>['shape'];
+/** A key is filled brightly. */
+type Cell = readonly [x: number, row: number, width: number, isKey?: true];
+
+const ROWS = [0, 1, 2];
+const SHAPES: Readonly<Record<Shape, { words: string[]; cells: Cell[] }>> = {
+  table: {
+    words: ['rows in tables', 'tables'],
+    cells: ROWS.flatMap((row) =>
+      [0, 19, 38].map((x): Cell => (row === 0 ? [x, row, 17, true] : [x, row, 17])),
+    ),
+  },
+  document: {
+    words: ['nested documents', 'documents'],
+    cells: [
+      [0, 0, 26, true],
+      [10, 1, 36],
+      [20, 2, 35],
+    ],
+  },
+  pairs: {
+    words: ['a value for each key', 'values'],
+    cells: ROWS.flatMap((row): Cell[] => [
+      [0, row, 12, true],
+      [20, row, 35],
+    ]),
+  },
+  row: {
+    words: ['rows of any width', 'wide rows'],
+    cells: [6, 2, 4].flatMap((count, row): Cell[] => [
+      [0, row, 8, true],
+      ...Array.from({ length: count }, (_, i): Cell => [10 + 8 * i, row, 6]),
+    ]),
+  },
+};
+
+export const SHAPE_HEIGHT = 32;
+
+export function shapeMarks(shape: Shape, width: number): Mark[] {
+  const { words, cells } = SHAPES[shape];
+  return [
+    ...cells.map(([x, row, wide, isKey]) =>
+      box({ x, y: row * 8, width: wide, height: 6 }, 1.5, { fill: isKey ? 'ink' : 'link' }),
+    ),
+    ...fitted(words, { x: 66, y: 11 }, width - 66),
+  ];
+}
