@@ -77,7 +77,7 @@ test('every lab invites to break something, and says what followed', async ({ pa
 test('cards explain themselves, and show what the button will hit and who broke a promise', async ({
   page,
 }) => {
-  await openReleased(page, 'graphql-n-plus-one');
+  await openReleased(page, 'cache-eviction');
   await node(page, 'db').hover();
   await expect(page.getByRole('tooltip')).toContainText('Its number:');
   await openReleased(page, 'cache-stampede');
@@ -86,7 +86,7 @@ test('cards explain themselves, and show what the button will hit and who broke 
   await expect(marked('blamed')).toHaveCount(0);
   await line(page).getByRole('button', { name: 'Crash cache' }).click();
   await page.getByRole('button', { name: /^Promise broken/ }).hover();
-  for (const name of [/reader/, /^db/])
+  for (const name of [/^apps/, /^db/])
     await expect(marked('blamed').filter({ hasText: name }).first()).toBeVisible();
   await line(page).getByRole('button', { name: 'Undo' }).click();
   await expect(marked('blamed')).toHaveCount(0);

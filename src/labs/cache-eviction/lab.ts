@@ -57,7 +57,14 @@ export const lab: Lab = {
     try: 'Crash db and see which reads are still answered.',
   },
   firstBreak: 'crash db',
-  opening: { cards: ['cache'], columns: [1], opened: [{ id: 'cache' }] },
+  opening: {
+    cards: ['readers', 'cache', 'db'],
+    columns: [1, 2],
+    opened: [
+      { id: 'readers', shows: ['cache:reader'], wide: 0.2, apart: 112, isSpare: true },
+      { id: 'cache' },
+    ],
+  },
   names: { keys: [...PAGES.slice(0, 6), 'skis', 'gloves', 'coats', 'sleds', 'boots', 'socks'] },
   scenario: {
     version: 1,

@@ -11,12 +11,13 @@ export const lab: Lab = {
   },
   firstBreak: 'crash bus',
   opening: {
-    cards: ['bus', 'apps', 'db', 'clients'],
-    columns: [1, 1, 1, 1],
+    cards: ['clients', 'apps', 'db', 'bus'],
+    columns: [1, 1, 2],
     opened: [
-      { id: 'apps', wide: 2.6 },
-      { id: 'db', shows: ['values'], wide: 0.8 },
-      { id: 'clients', shows: ['reader'], isSpare: true },
+      { id: 'clients', shows: ['cache-level:price'], wide: 1, apart: 108, isSpare: true },
+      { id: 'apps', wide: 2.9, apart: 190 },
+      { id: 'db', shows: ['values'], wide: 0.9 },
+      { id: 'bus', wide: 0.9, isSpare: true },
     ],
   },
   names: { keys: GOODS, values: PRICES, words: { thing: 'price' } },

@@ -1,4 +1,5 @@
 import type { CureBeats } from '../../scenario/beats';
+import { lab } from './lab';
 
 export const beats: CureBeats = {
   opening: {
@@ -8,6 +9,7 @@ export const beats: CureBeats = {
     'cache.ttlMs': 0,
     'db.workers': 16,
   },
+  picture: { opening: { ...lab.opening, unused: [['app', 'db']] } },
   invitation: {
     is: 'The cache confirms each new price at once, and saves it to db later: write-behind.',
     try: 'Crash the cache in between.',

@@ -23,7 +23,7 @@ export const lab: Lab = {
     cards: ['app', 'cache', 'db'],
     columns: [1, 2],
     opened: [
-      { id: 'app', shows: ['writer'], wide: 0.32, isSpare: true },
+      { id: 'app', shows: ['application:writer'], wide: 0.32, apart: 176, isSpare: true },
       { id: 'cache', high: 1.15 },
       { id: 'db', shows: ['values'] },
     ],

@@ -18,10 +18,11 @@ export const lab: Lab = {
   },
   firstBreak: 'crash cache',
   opening: {
-    cards: ['apps', 'cache', 'db'],
-    columns: [1, 2],
+    cards: ['clients', 'apps', 'cache', 'db'],
+    columns: [1, 1, 2],
     opened: [
-      { id: 'apps', shows: ['reader'], asOne: true, wide: 0.32, high: 0.5 },
+      { id: 'clients', shows: ['application:reader'], wide: 0.32, high: 0.5, apart: 112 },
+      { id: 'apps', shows: ['servers'], asOne: true, wide: 0.25, apart: 160, isSpare: true },
       { id: 'cache', high: 1.6 },
       { id: 'db', shows: ['failures', 'seats'], high: 2.2 },
     ],

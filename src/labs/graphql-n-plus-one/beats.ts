@@ -36,9 +36,10 @@ export const beats: CureBeats = {
     figure: { says: 'wrong pages', metric: 'api.wrongAnswers', stat: 'count' },
     words: {
       trouble: 'api trusts the order',
+      now: 'matched by order',
       during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',
       outcome:
-        'The price: the rows of a batch come in any order, and get mixed up. Wrong pages: {#total.before without batches}, {#total with them}.',
+        'The price: {api} trusts the order of a batch, and mixes its rows up. Wrong pages: {#total.before without batches}, {#total matched by order}.',
     },
   },
 };

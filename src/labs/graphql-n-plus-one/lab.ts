@@ -110,7 +110,15 @@ export const lab: Lab = {
     },
   ],
   figure: { chart: 'waiting', title: 'Queries waiting' },
-  opening: { cards: ['db', 'api'], columns: [1, 1], opened: [{ id: 'api' }] },
+  opening: {
+    cards: ['feed', 'api', 'db'],
+    columns: [1, 1, 1],
+    opened: [
+      { id: 'feed', shows: ['graphql-server:phone'], wide: 0.42, high: 0.5, apart: 110, isSpare: true },
+      { id: 'api', wide: 0.62, apart: 126 },
+      { id: 'db', shows: ['graphql-server:line'], high: 1.5 },
+    ],
+  },
   views: ['query-rounds', 'space-time'],
   invariants: ['each-gets-its-own'],
   experiments,

@@ -1,4 +1,21 @@
 import type { CureBeats } from '../../scenario/beats';
+import type { Opening } from '../../scenario/types';
+import { lab } from './lab';
+
+/** The apps go round the shared level only when it is down. */
+const funnel: Opening = {
+  ...lab.opening,
+  unused: [
+    ['app1', 'buffer'],
+    ['app2', 'buffer'],
+  ],
+};
+const versions: Opening = {
+  ...funnel,
+  opened: funnel.opened?.map((card) =>
+    card.id === 'clients' ? card : { ...card, shows: ['cache-level:versions'] },
+  ),
+};
 
 export const beats: CureBeats = {
   opening: {
@@ -9,6 +26,7 @@ export const beats: CureBeats = {
     'shared.on': false,
     'buffer.on': false,
   },
+  picture: { opening: funnel },
   invitation: {
     is: 'A read passes six caches on its way to the disk. All six are switched off.',
     try: 'Send five times as many readers.',
@@ -47,6 +65,7 @@ export const beats: CureBeats = {
     figure: { says: 'reads of an old page', metric: 'staleReads', stat: 'count' },
     words: {
       trouble: 'pages are changed',
+      picture: { opening: versions },
       during: 'Now some requests change a page. A change does not reach every cache.',
       outcome:
         'The price: a change does not reach every cache. Reads of an old page: {#total.before without the caches}, {#total with them}.',

@@ -37,7 +37,7 @@ export const lab: Lab = {
     cards: ['clients', ...LEVELS.map(({ id }) => id), 'disk'],
     columns: [1, LEVELS.length + 1],
     opened: [
-      { id: 'clients', shows: ['reader'], wide: 0.26, high: 0.6 },
+      { id: 'clients', shows: ['cache-level:page'], wide: 0.26, high: 0.6 },
       ...LEVELS.map(({ id }) => ({
         id,
         shows: ['funnel'],

@@ -106,9 +106,14 @@ export const lab: Lab = {
   figure: 'behind',
   views: ['capacity', 'matrix', 'follow-plane', 'waterfall'],
   opening: {
-    cards: ['w4', 'f1'],
-    columns: [1, 1],
-    opened: [{ id: 'w4', wide: 0.46 }, { id: 'f1' }],
+    cards: ['readers', 'f1', 'w4', 'posts'],
+    columns: [1, 1, 2],
+    opened: [
+      { id: 'readers', shows: ['feed-store:phone'], wide: 0.44, high: 0.6, apart: 100, isSpare: true },
+      { id: 'f1', high: 2, apart: 176 },
+      { id: 'w4', wide: 0.78, high: 2.5 },
+      { id: 'posts', shows: ['feed-store:photo'], wide: 0.78, isSpare: true },
+    ],
   },
   folded: ['users', 'feeds', 'writers', 'resizers'],
   parts: [

@@ -21,7 +21,7 @@ export function usersOf({ world, node }: Watched): SeenNode[] {
 }
 
 /** In real seconds: from when on a writer notices that it waits. */
-const SLOW_WRITE_SEC = 0.4;
+export const SLOW_WRITE_SEC = 0.4;
 
 /** The writes that these applications have not confirmed yet after such a time, the oldest first. */
 export function slowWrites({ nowUs, secondUs }: Watched, applications: readonly SeenNode[]): Task[] {

@@ -93,7 +93,8 @@ function turned(told: Case): Caption {
   if (hop.end === 'rejected') {
     const isFull = isAtOnce && crowd?.isFull === true;
     const full = arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} wait` : 'all its workers are busy';
-    return caption(answered, 'refused', isFull ? `${me} refuses it: ${full}.` : `${me} refuses it.`);
+    const refuses = isFull ? `${me} refuses it: ${full}.` : `${me} refuses it.`;
+    return caption(answered, 'refused', misses && `${misses}. ${refuses}`, refuses);
   }
   if (hop.end === 'failed' && hop.answeredUs !== null)
     return caption(answered, 'error', `${me} answers with an error.`);

@@ -1,86 +1,118 @@
-/** The phone of somebody who writes: what was confirmed to them, what has become of it, and the write that they wait for. */
-import { stateOf, type Message } from '../../../kernel/index';
+/** The phone of somebody who writes: the last write of a few keys, and the way of one of them to the database. */
+import { stateOf } from '../../../kernel/index';
 import { unflushed } from '../../../patterns/caching-strategies/index';
-import { clientFields } from '../../serving/client-fields';
-import type { Seen } from '../../serving/insides/contract';
+import type { Arrow } from '../../serving/insides/arrows';
+import type { Lent, Watched } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
-import { keyWord, rowOf as storedRow, valueWord } from '../../serving/insides/slots';
+import { hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/insides/sent';
+import { keyWord, valueWord } from '../../serving/insides/slots';
+import { lasting } from '../../serving/phrases';
 import { LOSSES, type Losses } from '../cache/state';
-import { slowWrites } from '../copies';
+import { SLOW_WRITE_SEC } from '../copies';
 import { CACHE } from '../kinds';
-import type { ApplicationContext, ApplicationState } from './state';
+import { bodyOf } from '../reader';
+import type { ApplicationContext } from './state';
 
-type Application = Seen<ApplicationState, ApplicationContext['params']>;
-type Write = { key: number; value: number };
+type Params = ApplicationContext['params'];
+type End = 'lost' | 'slow' | 'open' | 'failed' | 'cached' | 'saved';
+type Write = { sent: Sent; key: number; price: string; end: End };
 
-const SHOWN = 3;
+const SHOWN = 4;
 
-/** The last confirmed write of each key. */
-function confirmedWrites({ recent, node }: Application): Write[] {
-  const [asked, confirmed] = [new Map<number, Write>(), new Map<number, Write>()];
-  for (const { kind, subject } of recent()) {
-    if (kind !== 'send' && kind !== 'deliver') continue;
-    const message = subject as Message;
-    const { type, role, from, to, request, status } = message;
-    const { key = 0, value = 0 } = clientFields(message);
-    if (type === 'write' && role === 'request' && to === node.id) asked.set(request, { key, value });
-    const write = role === 'reply' && from === node.id && status === 'completed' && asked.get(request);
-    if (write && kind === 'send') confirmed.set(write.key, write);
-  }
-  return [...confirmed.values()].sort((a, b) => a.key - b.key);
+const cacheOf = (seen: Watched) =>
+  seen
+    .named((seen.params as Params).cache)
+    .flatMap((node) => stateOf(node, CACHE) ?? [])
+    .at(0);
+
+function endOf(seen: Watched, sent: Sent): End {
+  const [cache, key, { value }] = [cacheOf(seen), keyOf(sent), bodyOf(sent.message)];
+  const lost = (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(sent.message.to)?.writes ?? [];
+  if (lost.some((one) => one.key === key && one.value === value)) return 'lost';
+  if (hasFailed(seen, sent)) return 'failed';
+  if (sent.reply) return cache && unflushed(cache.buffer, key) ? 'cached' : 'saved';
+  if (!cache && sent.message.to === (seen.params as Params).cache) return 'failed';
+  return seen.nowUs - sent.message.sentAtUs > SLOW_WRITE_SEC * seen.secondUs ? 'slow' : 'open';
 }
 
-/** Only where a lab asks for it. */
-export function writer(seen: Application): Screen | null {
-  const { params, world, shows, names } = seen;
-  if (shows.length === 0) return null;
-  const node = seen.named(params.cache).at(0);
-  const cache = node && stateOf(node, CACHE);
-  const lost = (world.notes.get(LOSSES) as Losses | undefined)?.get(params.cache)?.writes ?? [];
-  const rowOf = ({ key, value }: Write): ScreenItem => ({
-    id: key,
-    form: 'row',
-    text: keyWord(seen, key),
-    end: valueWord(seen, key, value),
-  });
-  const database = seen.named(params.database).at(0);
-  // Each row has the newest value that was written for its key.
-  const items = confirmedWrites(seen).flatMap((write): ScreenItem | [] => {
-    if (lost.some(({ key, value }) => key === write.key && value === write.value))
-      return { ...rowOf(write), small: '“saved”, but lost', state: 'harm' };
-    const unsaved = cache && unflushed(cache.buffer, write.key);
-    if (unsaved) return { ...rowOf({ ...write, value: unsaved.value }), small: '“saved”, only in the cache' };
-    const stored = database && storedRow(database, write.key);
-    return stored
-      ? { ...rowOf({ ...write, value: stored.value }), small: `saved in ${params.database}`, state: 'good' }
-      : [];
-  });
-  const waiting = cache ? slowWrites(seen, [seen.node]).at(0) : undefined;
-  const harmed = items.filter(({ state }) => state === 'harm');
-  const thing = names.words?.thing ?? 'value';
-  const screen = {
-    is: 'screen',
-    title: `Your new ${thing}s`,
-    of: '',
-    who: names.words?.writer ?? 'one who writes',
-  } as const;
-  if (harmed.length > 0)
-    return {
-      ...screen,
-      items: harmed.slice(0, SHOWN + 1),
-      verdict: { text: `These new ${thing}s are lost.`, stress: 'hurts' },
-    };
-  if (!waiting)
-    return {
-      ...screen,
-      items: items.slice(0, SHOWN + 1),
-      verdict: { text: cache ? 'Confirmed.' : 'Nothing is lost.', stress: 'calm' },
-    };
-  const row: ScreenItem = {
-    ...rowOf({ key: waiting.key, value: waiting.writes }),
-    small: 'saving …',
-    state: 'waits',
+/** The followed write comes first. After a crash these are the last writes before it, whatever has become of them. */
+function writesOf(seen: Watched): Write[] {
+  const last = new Map<number, Write>();
+  for (const sent of sentOf(seen)) {
+    const [{ from, type }, key] = [sent.message, keyOf(sent)];
+    if (from !== seen.node.id || !type.startsWith('write') || sent.fate || last.get(key)?.end === 'slow')
+      continue;
+    last.delete(key);
+    last.set(key, {
+      sent,
+      key,
+      price: valueWord(seen, key, bodyOf(sent.message).value ?? 0),
+      end: endOf(seen, sent),
+    });
+  }
+  const all = [...last.values()];
+  if (!cacheOf(seen)) return all.slice(-SHOWN);
+  const isHarmed = ({ end }: Write): boolean => end === 'lost' || end === 'slow';
+  return [
+    ...all.filter(isHarmed),
+    ...all.filter((one) => !isHarmed(one)).sort((a, b) => a.key - b.key),
+  ].slice(0, SHOWN);
+}
+
+function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
+  const words: Record<End, Partial<ScreenItem>> = {
+    lost: { small: '“saved”, but lost', state: 'harm' },
+    slow: { small: `saving for ${lasting(seen.nowUs - sent.message.sentAtUs)} …`, state: 'waits' },
+    open: { small: 'saving …' },
+    failed: { small: 'not confirmed: try again', state: 'waits' },
+    cached: { small: '“saved”, only in the cache' },
+    saved: { small: `saved in ${(seen.params as Params).database}`, state: 'good' },
   };
-  const others = items.filter(({ id }) => id !== waiting.key).slice(0, SHOWN);
-  return { ...screen, items: [row, ...others], verdict: { text: 'Has to wait.', stress: 'warns' } };
+  return { id: key, form: 'row', text: keyWord(seen, key), end: price, ...words[end] };
+}
+
+function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Screen['verdict'] {
+  const has = (end: End): boolean => writes.some((one) => one.end === end);
+  if (has('lost')) return { text: `These new ${thing}s are lost.`, stress: 'hurts' };
+  if (has('slow')) return { text: 'Has to wait.', stress: 'warns' };
+  if (!cacheOf(seen)) return { text: `No confirmed ${thing} is lost.`, stress: 'calm' };
+  return has('failed')
+    ? { text: 'Has to try again.', stress: 'warns' }
+    : { text: 'Confirmed.', stress: 'calm' };
+}
+
+function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
+  const [{ from, to }, { database }, { reply }] = [sent.message, seen.params as Params, sent];
+  const name = `${keyWord(seen, key)} ${price}`;
+  const arrows: Arrow[] = [{ from, to, text: `save ${name}|${name}|${price}`, look: 'asks' }];
+  const onward = { from: to, to: database, text: `save ${name}|${price}`, look: 'asks' } as const;
+  const through = tripOf(seen, sent).find(({ message }) => message.from === to && message.to === database);
+  if (end === 'lost')
+    arrows.push({ ...onward, look: 'wrong', fate: 'lost', note: 'never sent: it crashed first|never sent' });
+  else if (through) {
+    const waits = end === 'slow' && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
+    arrows.push({ ...onward, fate: through.fate, note: 'before it confirms', ...waits });
+  } else if (end === 'cached') arrows.push({ ...onward, look: 'repeat', fate: 'on-its-way', note: 'later' });
+  if (reply?.message.status !== 'completed') return arrows;
+  const note = through
+    ? `once ${database} has it`
+    : end === 'saved'
+      ? undefined
+      : `before ${database} has it|at once`;
+  return [...arrows, { from: to, to: from, text: 'saved', look: 'answers', fate: reply.fate, note }];
+}
+
+export function writer(seen: Watched): Lent {
+  const [writes, { thing = 'value', writer: who = 'one who writes' } = {}] = [
+    writesOf(seen),
+    seen.names.words,
+  ];
+  const [first, rows] = [writes.at(0), writes.toSorted((a, b) => a.key - b.key)];
+  const items = rows.map((write) => itemOf(seen, write));
+  const verdict = first && verdictOf(seen, writes, thing);
+  return {
+    instruments: [{ is: 'screen', title: `Your new ${thing}s`, of: '', who, items, verdict }],
+    follows: writes.map(({ key, price }) => `${keyWord(seen, key)} for ${price}`).join(', '),
+    arrows: first && arrowsOf(seen, first),
+  };
 }

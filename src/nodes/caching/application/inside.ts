@@ -1,14 +1,13 @@
 /** The inside of an application: the readers that load a key, and those that wait for them. */
+import { stateOf } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
-import { defineInside, type Seen } from '../../serving/insides/contract';
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
-import type { Screen } from '../../serving/insides/screen';
 import { keyWord, type Slot, type Slots } from '../../serving/insides/slots';
-import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
-import { reader as readerOf } from '../../serving/traffic-source/inside-reader';
 import { APPLICATION } from '../kinds';
 import { lostLoads } from '../lost-loads';
+import { reader } from './inside-reader';
 import { writer } from './inside-writer';
 import { LOADING } from './params';
 import type { ApplicationContext, ApplicationState } from './state';
@@ -56,22 +55,38 @@ function readers(seen: Application): Slots | null {
   return { is: 'slots', slots: [loadsOf(seen), waitersOf(seen)], more: 0 };
 }
 
-/** The phone of a reader whom these applications serve. */
-function reader(seen: Application): Screen | null {
-  const node = seen.world.nodes.find(
-    ({ kind, params }) => kind === TRAFFIC_SOURCE && seen.named(String(params.to)).includes(seen.node),
-  );
-  return node ? readerOf({ ...seen, node }) : null;
+/** Each application of a group, with the readers that it has not answered yet. */
+function servers({ members, shows }: Watched): Slots | null {
+  if (shows.length === 0) return null;
+  const slots = members.map((node): Slot => {
+    const [{ id }, state] = [node, stateOf(node, APPLICATION)];
+    if (!state) return { id, title: id, state: 'off', note: ['down'] };
+    const count = state.tasks.size + state.sharing;
+    const hasLock = [...state.tasks.values()].some(({ locks }) => locks);
+    const note = [counted(count, 'reader waits', 'readers wait'), counted(count, 'waits', 'wait')];
+    return {
+      id,
+      title: hasLock ? `${id} has the lock` : id,
+      short: id,
+      state: hasLock ? 'loading' : 'held',
+      note,
+    };
+  });
+  return { is: 'slots', slots, more: 0 };
 }
 
 export const inside = defineInside<ApplicationState, ApplicationContext['params']>({
   kind: APPLICATION,
   head: ({ params: { strategy, loading }, state, members }) => ({
     setting:
-      strategy === 'cacheAside' && loading !== 'everyone'
-        ? LOADING[loading].title
-        : STRATEGIES[strategy].title,
+      members.length > 1
+        ? ''
+        : strategy === 'cacheAside' && loading !== 'everyone'
+          ? LOADING[loading].title
+          : STRATEGIES[strategy].title,
     said: members.length > 1 ? NO_NUMBER : { value: state.tasks.size + state.sharing, says: 'requests open' },
   }),
-  parts: { readers, reader, writer },
+  parts: { readers },
+  lasting: { servers },
+  lends: { reader, writer },
 });

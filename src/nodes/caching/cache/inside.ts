@@ -35,6 +35,7 @@ import {
 } from '../copies';
 import { APPLICATION, CACHE } from '../kinds';
 import { evictionOptions } from './eviction-options';
+import { reader } from './inside-reader';
 import { lockOf } from './lock';
 import type { cacheParams } from './params';
 import { SHELF_PLACES, shelfOf } from './shelf';
@@ -88,7 +89,7 @@ function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot 
   const waiting = slowWrites(seen, usersOf(seen)).find(
     (task) => task.key === key && task.strategy === 'writeThrough',
   );
-  if (waiting && database) {
+  if (waiting && database && rowOf(database, key).value !== waiting.writes) {
     const value = valueWord(seen, key, waiting.writes);
     return {
       id: key,
@@ -190,5 +191,6 @@ export const inside = defineInside<CacheNodeState, Params>({
   kind: CACHE,
   head,
   lasting: { slots },
+  lends: { reader },
   piece,
 });

@@ -35,7 +35,7 @@ export function lockOf(seen: Watched): Slot[] {
   const isStuck = users.some((user) => lostLoads(user, seen) > 0);
   const note = isStuck
     ? ['the one load is lost: all these wait', 'its load is lost: all wait', 'load lost']
-    : ['one reader loads, and these wait', 'one loads, these wait', 'these wait'];
+    : ['one reader loads, these wait', 'one loads, these wait', 'these wait'];
   return [
     {
       ...place,
@@ -43,7 +43,7 @@ export function lockOf(seen: Watched): Slot[] {
       hasLock: true,
       state: isStuck ? 'stale' : 'loading',
       note,
-      dots: [{ look: isStuck ? 'wrong' : 'asks', count }],
+      dots: [{ look: isStuck ? 'wrong' : 'repeat', count }],
     },
   ];
 }

@@ -1,9 +1,11 @@
 /** The inside of a GraphQL server: the SQL queries of its last request, and the page that they gave. */
-import { defineInside, type Seen } from '../../serving/insides/contract';
+import { stateOf, US_PER_MS, type SeenNode } from '../../../kernel/index';
+import type { Arrow } from '../../serving/insides/arrows';
+import { defineInside, type Lent, type Seen, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
-import type { List, Slots } from '../../serving/insides/slots';
-import { counted } from '../../serving/phrases';
+import type { List, Slot, Slots } from '../../serving/insides/slots';
+import { counted, lasting } from '../../serving/phrases';
 import { GRAPHQL_SERVER } from '../kinds';
 import { nameOf, SELECTS, type Source } from './blog';
 import type { ServerParams } from './params';
@@ -23,7 +25,7 @@ const WORDS: Readonly<Record<Source, { rows: string; of?: 'user' | 'post' | 'aut
 };
 const MOST_PIECES = 200;
 const POSTS_SHOWN = 4;
-const KEYS_SHOWN = 5;
+const KEYS_SHOWN = 4;
 
 function keyText(source: Source, key: number): string {
   return WORDS[source].of === 'post' ? `post ${key}` : nameOf(key);
@@ -40,24 +42,17 @@ function textOf({ source, keys }: Statement): string {
   return keyText(source, keys[0]);
 }
 
-function listOf(run: Run, statements: readonly Statement[], round: number): List {
-  const { rows, of } = WORDS[statements[0].source];
-  const hasFailed = (place: number): boolean =>
-    run.error !== '' && typeof run.rounds.at(round)?.sent.at(place)?.toUs !== 'number';
-  const pieces = statements
-    .slice(0, MOST_PIECES)
-    .map((one, place) => ({ text: textOf(one), look: hasFailed(place) ? 'wrong' : 'asks' }) as const);
-  const title = counted(statements.length, 'query', 'queries');
-  const note = statements.length > 1 && of ? `for the ${rows}: one for each ${of}` : `for the ${rows}`;
-  if (pieces.some(({ look }) => look === 'wrong'))
-    return {
-      title: `${title}: ${run.error.includes('too long') ? 'time ran out' : 'failed'}`,
-      note,
-      stress: 'hurts',
-      pieces,
-    };
-  return { title, note, pieces };
+/** The SQL queries of a run in the order in which they stand in line. */
+function queriesOf({ plan, rounds, error }: Run): { text: string; isAnswered: boolean }[] {
+  return plan.rounds.flatMap((statements, round) =>
+    statements.map((one, place) => ({
+      text: textOf(one),
+      isAnswered: error === '' || typeof rounds.at(round)?.sent.at(place)?.toUs === 'number',
+    })),
+  );
 }
+
+const queries = (count: number): string => counted(count, 'query', 'queries');
 
 /** The keys of a batch whose rows went astray, above the keys of these rows in the order in which they came. */
 function mixUp({ plan, error }: Run): List[] {
@@ -77,19 +72,69 @@ function mixUp({ plan, error }: Run): List[] {
       .slice(0, KEYS_SHOWN)
       .map((key, i) => ({ text: keyText(source, key), look: key === keys[i] ? 'answers' : 'wrong' }));
   return [
-    { title: 'It asks in this order', pieces: piecesOf(keys) },
+    { title: 'The batch asks in this order', pieces: piecesOf(keys) },
     { title: 'The rows come in another order', stress: 'hurts', pieces: piecesOf(came) },
   ];
 }
 
-function rounds({ state: { last }, params }: Server): Slots {
-  const lists = last?.plan.rounds.map((statements, round) => listOf(last, statements, round)) ?? [];
-  if (last && params.trustsOrder) lists.push(...mixUp(last));
-  const matched = params.trustsOrder ? 'by their order' : 'by their key';
-  const caption: Slots['caption'] = params.batches
-    ? { words: [`Batching: one query for each level; rows are matched ${matched}`, 'Batching'], frame: 'on' }
-    : { words: ['No batching: each row sends a query of its own', 'No batching'], frame: 'off' };
-  return { is: 'slots', slots: [], more: 0, lists, caption };
+function levels({ state: { last }, params }: Server): Slots {
+  const slots = (last?.plan.rounds ?? []).map((statements, id): Slot => {
+    const [{ rows, of }, count] = [WORDS[statements[0].source], statements.length];
+    const isEach = count > 1 && of !== undefined;
+    return {
+      id,
+      title: `${rows}: ${queries(count)}`,
+      state: isEach ? 'warns' : 'held',
+      note: of && (isEach ? [`one for each ${of}`] : [`for all ${counted(statements[0].keys.length, of)}`]),
+      dots: [{ look: isEach ? 'repeat' : 'asks', count: Math.min(count, MOST_PIECES) }],
+    };
+  });
+  const words = params.batches
+    ? params.trustsOrder
+      ? ['Batches, matched by order', 'Batches']
+      : ['Batches, matched by key', 'Batches']
+    : ['No batches: a query for each row', 'No batches'];
+  return {
+    is: 'slots',
+    slots,
+    more: 0,
+    isChain: true,
+    caption: { words, stress: params.trustsOrder ? 'hurts' : 'calm' },
+  };
+}
+
+/** The server and its last page, for the cards of other nodes. */
+function lastOf({ world }: Watched): { server?: SeenNode; last?: Run | null } {
+  const server = world.nodes.find(({ kind }) => kind === GRAPHQL_SERVER);
+  return { server, last: server && stateOf(server, GRAPHQL_SERVER)?.last };
+}
+
+/** The queries of the last page as they stood in line, cut by its deadline. The card is that of the database. */
+function line(seen: Watched): Lent {
+  const [{ server, last }, { node }] = [lastOf(seen), seen];
+  const all = last ? queriesOf(last) : [];
+  const [done, left] = [all.filter((one) => one.isAnswered), all.filter((one) => !one.isAnswered)];
+  const piecesOf = (some: typeof all, look: 'asks' | 'wrong') =>
+    some.slice(0, MOST_PIECES).map(({ text }) => ({ text, look }));
+  const deadline = `Deadline of ${lasting(Number(server?.params.timeoutMs) * US_PER_MS)}`;
+  const mixed = last && server?.params.trustsOrder ? mixUp(last) : [];
+  const rest: List =
+    left.length > 0
+      ? {
+          title: `${last?.error.includes('too long') ? deadline : 'Failed'}: ${left.length} not answered`,
+          stress: 'hurts',
+          isCut: true,
+          pieces: piecesOf(left, 'wrong'),
+        }
+      : { title: `${deadline}: met`, isCut: true, pieces: [] };
+  const first: List = { title: `${queries(done.length)} answered`, pieces: piecesOf(done, 'asks') };
+  return {
+    setting: 'the database',
+    said: { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms a query' },
+    instruments: [
+      { is: 'slots', slots: [], more: 0, lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [] },
+    ],
+  };
 }
 
 /** Each object of the answer that has a title or a name, with the first text inside it. */
@@ -107,10 +152,10 @@ function postsOf(value: unknown, path: string, wrong: readonly string[]): Screen
   return [{ id: path, form: 'row', text, small: comments?.at(0)?.text, ...(isWrong && { state: 'harm' }) }];
 }
 
-function page({ state: { last } }: Server): Screen {
+function screenOf({ server, last }: ReturnType<typeof lastOf>): Screen {
   const screen = { is: 'screen', title: 'The feed', of: '', who: 'one of the readers' } as const;
-  if (!last) return { ...screen, items: [] };
-  if (last.error !== '')
+  if (!last && server?.up) return { ...screen, items: [] };
+  if (last?.error !== '')
     return {
       ...screen,
       items: [{ form: 'hole', text: 'The page did not load' }],
@@ -125,11 +170,40 @@ function page({ state: { last } }: Server): Screen {
   return { ...screen, items, verdict };
 }
 
+/** The card is that of the clients. All their pages ask the same query, so the phone follows the last one. */
+function phone(seen: Watched): Lent {
+  const { server, last } = lastOf(seen);
+  const instruments = [screenOf({ server, last })];
+  if (!server || !last) return { instruments };
+  const [from, api, db, all] = [seen.node.id, server.id, String(server.params.database), queriesOf(last)];
+  const [late, isMixed] = [all.filter((one) => !one.isAnswered).length, last.plan.mistakes.length > 0];
+  const page = last.error !== '' ? 'error' : isMixed ? 'wrong page|wrong' : 'page';
+  const arrows: Arrow[] = [
+    { from, to: api, text: '1 query', look: 'asks' },
+    {
+      from: api,
+      to: db,
+      text: queries(all.length),
+      look: all.length > last.plan.rounds.length ? 'repeat' : 'asks',
+    },
+    {
+      from: db,
+      to: api,
+      text: counted(all.length - late, 'answer'),
+      look: 'answers',
+      note: late > 0 ? `${late} are missing` : undefined,
+    },
+    { from: api, to: from, text: page, look: page === 'page' ? 'answers' : 'wrong' },
+  ];
+  return { instruments, follows: last.plan.text, arrows };
+}
+
 export const inside = defineInside<ServerState, ServerParams>({
   kind: GRAPHQL_SERVER,
   head: ({ state: { last } }) => ({
     setting: 'a GraphQL server',
-    said: last ? { value: last.plan.rounds.flat().length, says: 'SQL queries for one page' } : NO_NUMBER,
+    said: last ? { value: last.plan.rounds.flat().length, says: 'queries for one page' } : NO_NUMBER,
   }),
-  parts: { rounds, page },
+  parts: { levels },
+  lends: { line, phone },
 });

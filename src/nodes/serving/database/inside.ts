@@ -1,12 +1,5 @@
 /** The inside of a database: the keys of the queries that it works on, and the values that it has. */
-import {
-  diskOf,
-  US_PER_MS,
-  US_PER_S,
-  type LostMessage,
-  type Message,
-  type ParamsOf,
-} from '../../../kernel/index';
+import { diskOf, US_PER_MS, US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
 import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../insides/contract';
@@ -51,11 +44,12 @@ function refusedSince({ recent, node }: Database, key: number, fromUs: number): 
 }
 
 /** The key with the most reads in the database, their number, and that of its reads that were refused meanwhile. */
-function hottest(seen: Database): { key: number; inside: number; refused: number } {
+function hottest(seen: Database): { key: number; inside: number; refused: number; fromUs: number } {
   const [key, reads] = [...readsOf(seen)].reduce((a, b) => (b[1].length > a[1].length ? b : a), [0, []]);
   return {
     key,
     inside: reads.length,
+    fromUs: reads.at(0)?.sentAtUs ?? seen.nowUs,
     refused: reads.length > 0 ? refusedSince(seen, key, reads[0].sentAtUs) : 0,
   };
 }
@@ -68,9 +62,11 @@ function head(seen: Database): Pick<Inside, 'setting' | 'said'> {
   if (!shows.includes('seats'))
     return shows.includes('values') ? { setting: 'the database', said: NO_NUMBER } : { setting, said };
   if (state.station.busy === 0) return { setting, said: { value: '', says: 'idle' } };
-  const { key, inside, refused } = hottest(seen);
+  const { key, inside, refused, fromUs } = hottest(seen);
   if (inside === 0 || (inside === 1 && state.station.busy > 1)) return { setting, said };
-  const says = `${inside + refused === 1 ? 'load' : 'loads'} of ${keyWord(seen, key)}`;
+  // The chart counts from the fault on, so this number names its own period.
+  const period = refused > 0 ? `in ${((seen.nowUs - fromUs) / US_PER_S).toFixed(1)} s` : 'now';
+  const says = `${inside + refused === 1 ? 'load' : 'loads'} of ${keyWord(seen, key)} ${period}`;
   return {
     setting,
     said: { value: inside + refused, says, stress: inside > params.workers ? 'hurts' : 'calm' },
@@ -93,18 +89,9 @@ function failures(seen: Database): Slots | null {
   };
 }
 
-/** The wires of many callers lie close to each other, and one says enough: first one that has lost an awaited read. */
-function wires(sampled: readonly Wire[], seen: Watched): Wire[] {
-  const { node, nowUs, recent, shows } = seen;
-  const lost = recent()
-    .flatMap(({ kind, subject }) => (kind === 'drop' ? (subject as LostMessage).message : []))
-    .findLast(({ to, type, deadlineUs }) => to === node.id && type === 'read' && deadlineUs > nowUs);
-  if (!lost || !shows.includes('seats'))
-    return sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) }));
-  // The link may be whole again, so the words say when.
-  const says = `lost ${((nowUs - lost.sentAtUs) / US_PER_S).toFixed(1)} s ago`;
-  const pieces = [{ id: lost.number, text: textOf(lost, seen), look: 'wrong' } as const];
-  return [{ from: lost.from, to: lost.to, pieces, said: { value: '', says, stress: 'hurts' } }];
+/** The wires of many callers lie close to each other, and one says enough. */
+function wires(sampled: readonly Wire[]): Wire[] {
+  return sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) }));
 }
 
 function textOf(message: Message, seen: Watched): string {
@@ -145,7 +132,7 @@ function values(seen: Watched<Params>): Slots {
 }
 
 /** The end of a chain of caches. */
-function funnel({ rate, shows, params, world, node }: Database): Slots | null {
+function funnel({ rate, shows, params }: Database): Slots | null {
   if (shows.length === 0) return null;
   const [reach, limit] = [
     rate('requests.arrived'),
@@ -155,13 +142,13 @@ function funnel({ rate, shows, params, world, node }: Database): Slots | null {
   const slot: Slot =
     reach > limit
       ? { id: 'limit', title: `overloaded: can serve ${most}`, short: 'overloaded', state: 'stale' }
-      : { id: 'limit', title: `can serve ${most}`, state: 'dim' };
-  const isQuiet = world.nodes.some((above) => above.params.next === node.id && above.params.on === false);
+      : { id: 'limit', title: `keeps up: can serve ${most}`, short: 'keeps up', state: 'dim' };
+  // The chart has the rate of its reads.
   return {
     is: 'slots',
     slots: [slot],
     more: 0,
-    funnel: { reach, passed: Math.min(reach, limit), limit, isQuiet },
+    funnel: { reach, passed: Math.min(reach, limit), limit, isQuiet: true },
   };
 }
 

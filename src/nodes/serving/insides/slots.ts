@@ -17,6 +17,8 @@ export type Slot = {
    */
   state: 'held' | 'hit' | 'dim' | 'warns' | 'stale' | 'missed' | 'loading' | 'absent' | 'off';
   value?: string;
+  /** The value before it, which is struck out. */
+  was?: string;
   /** Wordings of one remark, the longest first. */
   note?: readonly string[];
   /** The part of its time to live that is left. */
@@ -44,7 +46,7 @@ export type Shelf = {
 };
 
 /** The requests a second that reach a level, and those that go on to the next one. `limit`: the most that it can serve.
- * `isQuiet`: its number would repeat that of the level above. */
+ * `isQuiet`: its number stands elsewhere already. */
 export type Funnel = { reach: number; passed: number; limit?: number; isQuiet?: boolean };
 
 /** Pieces side by side under a heading. Those that do not fit are counted. */
@@ -52,6 +54,8 @@ export type List = {
   title: string;
   note?: string;
   stress?: Stress;
+  /** A dashed line parts it from the list above. */
+  isCut?: boolean;
   pieces: readonly Pick<Piece, 'text' | 'look'>[];
 };
 
@@ -63,10 +67,12 @@ export type Slots = {
   slots: readonly Slot[];
   /** So many further keys are held. */
   more: number;
-  /** A line above the slots, in wordings from long to short. `frame` encloses them, or shows the place for that. */
-  caption?: { words: readonly string[]; stress?: Stress; frame?: 'on' | 'off' };
+  /** A line above the slots, in wordings from long to short. */
+  caption?: { words: readonly string[]; stress?: Stress };
   /** The slots stand in so many columns, which several cards share. In a narrow card the first are left out. */
   columns?: number;
+  /** Each slot leads to the next one. */
+  isChain?: boolean;
   /** The first slot stands above them and reads their outsides. The others stand below. */
   envelopes?: readonly Envelope[];
   /** In place of slots. */

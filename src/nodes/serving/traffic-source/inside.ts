@@ -10,7 +10,6 @@ import { TRAFFIC_SOURCE } from '../kinds';
 import { counted, lasting } from '../phrases';
 import type { RetryPolicyState } from '../policies/retry/index';
 import type { SourceContext, SourceState } from './index';
-import { reader } from './inside-reader';
 
 type Clients = Seen<SourceState, SourceContext['params']>;
 
@@ -87,7 +86,7 @@ function saidOf({ from, to, pieces }: Wire, { node, recent, nowUs, secondUs }: W
 export const inside = defineInside<SourceState, SourceContext['params']>({
   kind: TRAFFIC_SOURCE,
   head,
-  parts: { attempts, budget, reader },
+  parts: { attempts, budget },
   piece: (message, seen) => (seen.params.retry ? tryPiece(message, seen) : null),
   wires: (sampled, seen) => sampled.map((wire) => ({ ...wire, said: saidOf(wire, seen) })),
 });

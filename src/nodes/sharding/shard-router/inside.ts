@@ -1,48 +1,82 @@
-/** The inside of a router: how it has found the shard of one key. */
+/** The inside of a router: how it has found the shards of the last requests. */
 import { kindName } from '../../../kernel/index';
 import { keepsOrder } from '../../../patterns/sharding/index';
-import { defineInside, type Seen } from '../../serving/insides/contract';
+import type { Arrow } from '../../serving/insides/arrows';
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import type { Slot, Slots } from '../../serving/insides/slots';
-import { listed } from '../../serving/phrases';
+import { counted } from '../../serving/phrases';
 import { lastRouted, refusersOf, rowWord, type Routed } from '../routed';
 import type { RouterState } from './state';
 
-const weightOf = (one: Routed): number => one.ends.size + (refusersOf(one).length > 0 ? 100 : 0);
+/** The widest report of the sample, or else all its requests. Their answers play no part, so two runs follow the same. */
+function followed(seen: Watched): Routed[] {
+  const all = lastRouted(seen);
+  const scans = all.filter(({ type }) => type === 'scan').sort((a, b) => a.ends.size - b.ends.size);
+  return scans.length > 0 ? scans.slice(-1) : all;
+}
 
-/** The newest request of the sample that was refused, or else that has asked the most shards. */
+const shardsOf = (some: readonly Routed[]): string[] =>
+  [...new Set(some.flatMap(({ ends }) => [...ends.keys()]))].sort();
+
+function askedOf(seen: Watched, some: readonly Routed[]): Slot {
+  const [word, keys, place] = [
+    rowWord(seen),
+    some.map(({ key }) => key),
+    { id: 'asked', state: 'held' } as const,
+  ];
+  if (some[0].type === 'scan')
+    return { ...place, title: 'report', note: [`reads neighbouring ${word}s`, 'reads neighbours'] };
+  return {
+    ...place,
+    title: counted(some.length, word),
+    note: [`${Math.min(...keys)} to ${Math.max(...keys)}`],
+  };
+}
+
 function lookup(seen: Seen<RouterState>): Slots {
-  const [{ map }, word] = [seen.state, rowWord(seen)];
-  const one = lastRouted(seen)
-    .sort((a, b) => weightOf(a) - weightOf(b))
-    .at(-1);
-  if (!map || !one)
+  const [{ map }, some] = [seen.state, followed(seen)];
+  if (!map || some.length === 0)
     return { is: 'slots', slots: [{ id: 'asked', title: 'no request yet', state: 'absent' }], more: 0 };
-  const [isScan, shards] = [one.type === 'scan', [...one.ends.keys()].sort()];
-  const asked: Slot = isScan
-    ? {
-        id: 'asked',
-        title: 'report',
-        note: [`reads neighbouring ${word}s`, 'reads neighbours'],
-        state: 'held',
-      }
-    : { id: 'asked', title: `${word} ${one.key}`, state: 'held' };
+  const [shards, refused] = [shardsOf(some), some.filter((one) => refusersOf(one).length > 0).length];
   const rule: Slot = keepsOrder(map)
     ? { id: 'rule', title: 'no hash', note: [`the ${map.scheme} decides`], state: 'off' }
     : { id: 'rule', title: 'hash', note: ['scatters neighbours'], state: 'loading' };
   const found: Slot =
-    isScan && !keepsOrder(map) && shards.length > 1
+    some[0].type === 'scan' && !keepsOrder(map) && shards.length > 1
       ? { id: 'found', title: `asks all ${shards.length} shards`, state: 'warns' }
-      : { id: 'found', title: `goes to ${listed(shards)}`, state: 'held' };
-  const refused: Partial<Slot> | false = refusersOf(one).length > 0 && {
+      : {
+          id: 'found',
+          title: shards.length > 1 ? `to ${shards.length} shards` : `all to ${shards[0]}`,
+          state: 'held',
+        };
+  const harm: Partial<Slot> | false = refused > 0 && {
     state: 'stale',
-    note: ['its client gets an error', 'refused'],
+    note: [`${counted(refused, 'client gets', 'clients get')} an error`, `${refused} refused`],
   };
-  return { is: 'slots', slots: [asked, rule, { ...found, ...refused }], more: 0 };
+  return { is: 'slots', slots: [askedOf(seen, some), rule, { ...found, ...harm }], more: 0, isChain: true };
+}
+
+function arrows(seen: Watched): Arrow[] {
+  const some = followed(seen);
+  return shardsOf(some).map((to): Arrow => {
+    const own = some.filter(({ ends }) => ends.has(to));
+    const refused = own.filter((one) => refusersOf(one).includes(to)).length;
+    const [from, isScan] = [seen.node.id, own[0].type === 'scan'];
+    const text = isScan ? 'report' : `${counted(own.length, rowWord(seen))}|${own.length}`;
+    const fate = seen.named(to).some(({ up }) => up) ? undefined : 'lost';
+    if (refused > 0) return { from, to, text, look: 'wrong', fate, note: `${refused} refused` };
+    return { from, to, text, look: isScan && own[0].ends.size > 1 ? 'repeat' : 'asks', fate };
+  });
 }
 
 export const inside = defineInside<RouterState, unknown>({
   kind: kindName<RouterState>('shard-router'),
   head: () => ({ said: NO_NUMBER }),
   parts: { lookup },
+  follows: (seen) =>
+    followed(seen)
+      .map(({ key }) => `${rowWord(seen)} ${key}`)
+      .join(', '),
+  arrows,
 });

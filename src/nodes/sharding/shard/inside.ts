@@ -29,7 +29,9 @@ function requests(seen: Watched): Slots {
   const slots = lastRouted(seen).flatMap((one, column) =>
     one.ends.has(seen.node.id) ? { ...slotOf(seen, one), column } : [],
   );
-  return { is: 'slots', slots, more: 0, columns: ROUTED_SHOWN };
+  const isFirst = seen.world.nodes.find(({ kind }) => kind === SHARD) === seen.node;
+  const words = ['A column is one request, from the oldest at the left to the newest', 'oldest to newest'];
+  return { is: 'slots', slots, more: 0, columns: ROUTED_SHOWN, ...(isFirst && { caption: { words } }) };
 }
 
 function head(seen: Seen<ShardState, Params>): Pick<Inside, 'setting' | 'said'> {

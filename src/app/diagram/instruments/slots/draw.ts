@@ -2,44 +2,41 @@
 import type { Box } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
 import type { Drawer, Named, Place } from '../drawers';
-import { box, type Mark } from '../marks';
+import { group, type Mark } from '../marks';
 import { fitted, STRESS } from '../type';
 import { envelopesMarks } from './envelopes';
 import { funnelMarks } from './funnel';
-import { columnMarks, gridMarks } from './grid';
+import { chainMarks, columnMarks, gridMarks } from './grid';
 import { listsMarks } from './lists';
 import { shelfMarks } from './shelf';
 import { slotWords } from './slot';
 
 type Slots = Named<'slots'>;
 
-const CAPTION = { height: 22, needs: 50, pad: 10 };
+const CAPTION = { height: 22, needs: 50 };
+const HEADING = { height: 18, needs: 80 };
 
 function draw(data: Slots, place: Place<Slots>): Mark[] {
   const { slots, more, caption, shelf, funnel, lists } = data;
   const { width, height } = place;
   if (shelf) return shelfMarks(data, shelf, place);
-  if (data.columns !== undefined) return columnMarks(slots, data.columns, place);
+  if (data.columns !== undefined) {
+    if (!caption || height < HEADING.needs) return columnMarks(slots, data.columns, place);
+    const columns = columnMarks(slots, data.columns, { width, height: height - HEADING.height });
+    return [
+      ...fitted(caption.words, { x: width / 2, y: 8 }, width, { align: 'middle' }),
+      group('columns', { x: 0, y: HEADING.height }, columns),
+    ];
+  }
   if (data.envelopes) return envelopesMarks(slots, data.envelopes, place);
   if (funnel) return funnelMarks(data, funnel, place);
-  const fill = (room: Box, widest?: number): Mark[] =>
-    lists ? listsMarks(lists, room) : gridMarks(slots, more, room, widest);
+  const fill = (room: Box): Mark[] =>
+    lists ? listsMarks(lists, room) : data.isChain ? chainMarks(slots, room) : gridMarks(slots, more, room);
   if (!caption || height < CAPTION.needs) return fill({ x: 0, y: 0, width, height });
-  const { words, stress = 'calm', frame } = caption;
-  const type = {
-    size: 15,
-    isBold: true,
-    ink: frame === 'off' && stress === 'calm' ? 'you' : STRESS[stress],
-  } as const;
-  const whole = { x: 0, y: CAPTION.height, width, height: height - CAPTION.height };
-  const pad = frame ? CAPTION.pad : 0;
-  const room = { x: pad, y: whole.y + pad, width: width - 2 * pad, height: whole.height - 2 * pad };
-  const paint =
-    frame === 'on' ? ({ stroke: 'ink', thick: 2 } as const) : ({ stroke: 'you', dash: [5, 4] } as const);
+  const type = { size: 15, isBold: true, ink: STRESS[caption.stress ?? 'calm'] };
   return [
-    ...fitted(words, { x: 0, y: 9 }, width, type),
-    ...(frame ? [box(whole, 12, paint)] : []),
-    ...fill(room, frame ? Infinity : undefined),
+    ...fitted(caption.words, { x: 0, y: 9 }, width, type),
+    ...fill({ x: 0, y: CAPTION.height, width, height: height - CAPTION.height }),
   ];
 }
 

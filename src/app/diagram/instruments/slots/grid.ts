@@ -2,6 +2,7 @@
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';
+import { arrowMarks } from '../arrows';
 import { around, box, group, type Mark } from '../marks';
 import { fitted } from '../type';
 import { leastWidth, slotMarks, type Slot } from './slot';
@@ -11,6 +12,8 @@ const CELL = { width: 260, height: 150, lowest: 64 };
 /** The room for the number of further keys. */
 const MORE = 48;
 const LEAST_COLUMN = 64;
+/** The length of an arrow in a chain. */
+const LINK = 20;
 
 const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
 
@@ -59,6 +62,19 @@ export function gridMarks(slots: readonly Slot[], more: number, room: Box, wides
     return hidden > 0 ? [...marks, ...fitted([`+ ${formatNumber(hidden)}`], at, MORE - 8)] : marks;
   }
   return [];
+}
+
+/** One below the other, with arrows between them. In a low place they are a grid. */
+export function chainMarks(slots: readonly Slot[], room: Box): Mark[] {
+  const pitch = Math.min(CELL.height, (room.height + LINK) / slots.length);
+  if (pitch < CELL.lowest || room.width > 2 * CELL.width) return gridMarks(slots, 0, room);
+  const [x, size] = [room.x + room.width / 2, { width: room.width, height: pitch - LINK }];
+  return slots.flatMap((slot, i) => {
+    const y = room.y + i * pitch;
+    const arrow =
+      i > 0 ? arrowMarks({ x, y: y - LINK + 2 }, { x, y: y - 2 }, { text: '', look: 'note' }) : [];
+    return [...arrow, group(`slot ${slot.id}`, { x, y: y + size.height / 2 }, slotMarks(slot, size))];
+  });
 }
 
 /** The last columns that fit. One without a slot has a short stroke. */

@@ -2,7 +2,7 @@
 import type { Box } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
 import type { Named } from '../drawers';
-import { group, type Mark, type Type } from '../marks';
+import { group, line, type Mark, type Type } from '../marks';
 import { pieceMarks, pieceWidth } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
 import { fitted, STRESS } from '../type';
@@ -34,6 +34,17 @@ function listMarks(list: List, size: number, rows: number, { x, y, width }: Box)
   const beside = widthOf(title, type) + 8;
   const more = { x: x + width - MORE + 4, y: middleOf(rows - 1) };
   return [
+    ...(list.isCut
+      ? [
+          line(
+            [
+              [x, y - 3],
+              [x + width, y - 3],
+            ],
+            { stroke: type.ink, thick: 2, dash: [8, 5] },
+          ),
+        ]
+      : []),
     ...fitted([title], { x, y: y + 10 }, width, type),
     ...fitted([note], { x: x + beside, y: y + 11 }, width - beside, { size: width > 360 ? 15 : 13 }),
     ...pieces.slice(0, places.length).map((piece, i) => {

@@ -63,7 +63,7 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
       : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
   const told = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
   const both = lineOf(
-    [...told, ...(slot.column === undefined ? [title, short] : [value ?? title])],
+    [...told, ...(slot.column === undefined ? [title, short] : [value ?? title, short])],
     room,
     15,
     bold,
@@ -72,7 +72,11 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
     value === undefined
       ? [[...first, ...remark], [...whole, ...small], [...both, ...small], both]
       : [
-          [...name(15), ...lineOf([value], room, /\d$/.test(value) ? 24 : 17, bold), ...remark],
+          [
+            ...name(15),
+            ...lineOf([value], room, /\d$/.test(value) ? (room < 70 ? 20 : 24) : 17, bold),
+            ...remark,
+          ],
           [...name(13), ...lineOf([value], room, 17, bold), ...small],
           small.length > 0 ? [...both, ...small] : [...name(13), ...lineOf([value], room, 15, bold)],
           both,
@@ -127,6 +131,23 @@ export function slotMarks(slot: Slot, size: Size): Mark[] {
   return [body, ...padlock({ x: 32 - width / 2, y: 0 }, ink), content];
 }
 
+/** An old value that ends at a point, where the slot has room for it. */
+function struck(was: string | undefined, { x, y }: Point, width: number): Mark[] {
+  const type: Type = { size: 15, ink: 'ink2', align: 'end' };
+  const left = x - widthOf(was ?? '', type) - 2;
+  if (was === undefined || left < 4 - width / 2) return [];
+  return [
+    text(was, { x, y }, type),
+    line(
+      [
+        [left, y + 3],
+        [x + 2, y - 3],
+      ],
+      { stroke: 'ok', thick: 2 },
+    ),
+  ];
+}
+
 function contentOf(slot: Slot, { width, height }: Size): Mark[] {
   const { life, dots } = slot;
   const hasBar = life !== undefined && height >= 72;
@@ -138,6 +159,8 @@ function contentOf(slot: Slot, { width, height }: Size): Mark[] {
   const marks: Mark[] = [];
   for (const { words: one, ...type } of lines) {
     marks.push(text(one, { x: 0, y: y + type.size / 2 }, { ...type, align: 'middle' }));
+    if (one === slot.value)
+      marks.push(...struck(slot.was, { x: -widthOf(one, type) / 2 - 8, y: y + type.size / 2 }, width));
     y += type.size + LEAD;
   }
   if (under > 0) marks.push(...dotMarks(slot, { width: width - 16, height: under }, y));

@@ -27,7 +27,10 @@ const dotsOf = ({ slots }: Named<'slots'>, look?: string): number =>
 it('the database counts every load of the expired key, also those that it refuses', async () => {
   const { cards, of, value } = await seenIn('cache-stampede', 0, 1);
   expect(of('cache').slots[0]).toMatchObject({ title: 'home', state: 'missed' });
-  expect(cards.db?.said).toMatchObject({ value, says: 'loads of home' });
+  expect(cards.db?.said).toMatchObject({
+    value,
+    says: expect.stringMatching(/^loads of home in [\d.]+ s$/) as string,
+  });
   // Four workers and a queue of 16 have the others.
   expect(of('db').lists?.[0]?.pieces).toHaveLength(value - 20);
 });

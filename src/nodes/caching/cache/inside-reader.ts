@@ -1,0 +1,64 @@
+/** One read of a popular key through a small cache: a hit, or a miss that waits for the database. */
+import type { Arrow } from '../../serving/insides/arrows';
+import type { Lent, Watched } from '../../serving/insides/contract';
+import type { Screen } from '../../serving/insides/screen';
+import { answerOf, keyOf, steadyUs, tripOf, type Sent } from '../../serving/insides/sent';
+import { keyWord, scanNumber } from '../../serving/insides/slots';
+import { lasting } from '../../serving/phrases';
+import { phoneOf, readArrows, readsOf, readWords } from '../reader';
+
+const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
+const CANDIDATES = 4;
+
+/** Among scans it is the read whose key was unused longest, which is the same under every policy. Else it is a miss. */
+function followed(seen: Watched): Sent | undefined {
+  const untilUs = steadyUs(seen, CHOSEN);
+  const reads = readsOf(seen).filter(
+    (one) => one.message.sentAtUs <= untilUs && scanNumber(seen, keyOf(one)) === 0,
+  );
+  const weightOf = (read: Sent): number => {
+    if (seen.node.params.keyOrder !== 'scans') return tripOf(seen, read).length;
+    const before = reads.slice(0, reads.indexOf(read)).findLast((one) => keyOf(one) === keyOf(read));
+    return read.message.sentAtUs - (before?.message.sentAtUs ?? 0);
+  };
+  return reads
+    .slice(-CANDIDATES)
+    .sort((a, b) => weightOf(a) - weightOf(b))
+    .at(-1);
+}
+
+export function reader(seen: Watched): Lent {
+  const read = followed(seen);
+  const phone = phoneOf(seen, read);
+  if (!read) return { instruments: [phone] };
+  const name = keyWord(seen, keyOf(read));
+  const load = tripOf(seen, read).find(
+    ({ message }) => message.from === read.message.to && message.role === 'request',
+  );
+  const first = readsOf(seen).find((one) => keyOf(one) === keyOf(read));
+  const note = (first?.reply?.arrivedUs ?? Infinity) < read.message.sentAtUs ? 'it was evicted' : undefined;
+  const arrows: Arrow[] = readArrows(
+    seen,
+    read,
+    undefined,
+    load ? { text: 'miss', look: 'wrong', note } : { text: 'hit' },
+  );
+  if (load) {
+    const { from, to } = load.message;
+    arrows.push({ from, to, text: `load ${name}`, look: 'wrong', fate: load.fate });
+  }
+  const follows = readWords(seen, read);
+  if (answerOf(read)?.status !== 'completed') return { instruments: [phone], follows, arrows };
+  const text = `after ${lasting((read.reply?.arrivedUs ?? 0) - read.message.sentAtUs)}`;
+  const timed: Screen = {
+    ...phone,
+    items: [
+      ...phone.items,
+      { form: 'row', text, small: `from ${(load ?? read).message.to}`, state: load ? 'harm' : 'good' },
+    ],
+    verdict: load
+      ? { text: 'Had to wait for the database.', stress: 'hurts' }
+      : { text: 'Gets it at once.', stress: 'calm' },
+  };
+  return { instruments: [timed], follows, arrows };
+}

@@ -1,0 +1,118 @@
+/** The phone of one reader, with the arrows of its read. The card is that of the clients. */
+import type { Message } from '../../kernel/index';
+import { versionsAt } from '../serving/acknowledged';
+import type { Arrow } from '../serving/insides/arrows';
+import type { Watched } from '../serving/insides/contract';
+import type { Screen, ScreenItem } from '../serving/insides/screen';
+import { answerOf, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../serving/insides/sent';
+import { ago, keyWord, rowOf, valueWord } from '../serving/insides/slots';
+import { DATABASE } from '../serving/kinds';
+
+/** In real seconds: from when a read is too slow. */
+const LONG_SEC = 1.5;
+
+type Answer = { value?: number; version?: number; hit?: boolean; locked?: boolean };
+
+export const bodyOf = (message?: Message): Answer => (message?.body ?? {}) as Answer;
+
+/** The reads of these clients, the oldest first. */
+export function readsOf(seen: Watched): Sent[] {
+  return sentOf(seen).filter(({ message: { from, type } }) => from === seen.node.id && type === 'read');
+}
+
+export const storeOf = ({ world }: Watched) => world.nodes.find(({ kind }) => kind === DATABASE);
+
+/** Tells whether a newer version than that of the answer was confirmed before the read began. */
+export function isStale(seen: Watched, read: Sent): boolean {
+  const [store, answer] = [storeOf(seen), answerOf(read)];
+  if (!store || answer?.status !== 'completed') return false;
+  const isConfirmedLater = (version: number): boolean =>
+    sentOf(seen).some(
+      ({ message, reply }) =>
+        message.from === seen.node.id &&
+        message.type === 'write' &&
+        bodyOf(reply?.message).version === version &&
+        (reply?.arrivedUs ?? Infinity) > read.message.sentAtUs,
+    );
+  return versionsAt(seen.world, store.id, keyOf(read)).some(
+    (one) => one > (bodyOf(answer).version ?? 0) && !isConfirmedLater(one),
+  );
+}
+
+/** The node that has answered a read first. */
+export function sourceOf(seen: Watched, read: Sent): string {
+  return tripOf(seen, read).findLast(({ reply }) => reply)?.message.to ?? read.message.to;
+}
+
+function valueItem(seen: Watched, read: Sent): ScreenItem {
+  const [key, store, { value = 0, version = 0 }] = [keyOf(read), storeOf(seen), bodyOf(answerOf(read))];
+  const row = store && rowOf(store, key);
+  const small = `${keyWord(seen, key)}, from ${sourceOf(seen, read)}`;
+  const item = { form: 'value', small, text: valueWord(seen, key, value) } as const;
+  if (!row || row.version <= version) return item;
+  return {
+    ...item,
+    end: isStale(seen, read) ? `it is ${valueWord(seen, key, row.value)} now` : 'changed since',
+  };
+}
+
+function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
+  const [name, answer, waitedUs] = [
+    keyWord(seen, keyOf(read)),
+    answerOf(read),
+    seen.nowUs - read.message.sentAtUs,
+  ];
+  if (hasFailed(seen, read)) {
+    const small = answer ? 'an error came back' : 'no answer in time';
+    return {
+      items: [{ form: 'hole', text: `“${name}” did not load`, small }],
+      verdict: { text: 'Gets an error.', stress: 'hurts' },
+    };
+  }
+  if (!answer)
+    return {
+      items: [{ form: 'hole', text: `Loading “${name}” …`, small: `asked ${ago(waitedUs)}`, state: 'waits' }],
+      verdict:
+        waitedUs > LONG_SEC * seen.secondUs
+          ? { text: 'Waits far too long.', stress: 'hurts' }
+          : { text: 'Waits a moment.', stress: 'warns' },
+    };
+  const item: ScreenItem = seen.names.values ? valueItem(seen, read) : { form: 'photo', text: name };
+  const thing = seen.names.words?.thing ?? 'page';
+  if (!isStale(seen, read)) return { items: [item], verdict: { text: `Gets the ${thing}.`, stress: 'calm' } };
+  return {
+    items: [{ end: 'old', ...item, state: 'harm' }],
+    verdict: { text: `Gets an old ${thing}.`, stress: 'hurts' },
+  };
+}
+
+export function phoneOf(seen: Watched, read?: Sent): Screen {
+  const screen = { is: 'screen', title: 'Browser', of: '', who: 'one of the readers' } as const;
+  return { ...screen, items: [], ...(read && shown(seen, read)) };
+}
+
+/** The name of a read, which is the same in two runs with the same traffic. */
+export function readWords(seen: Watched, read: Sent): string {
+  return `the read of ${keyWord(seen, keyOf(read))} at ${read.message.sentAtUs} µs`;
+}
+
+/**
+ * The question of a read and its answer.
+ * @param to the card that is asked, where a balancer is not drawn
+ * @param answer what a good answer shows in place of its page or value
+ */
+export function readArrows(
+  seen: Watched,
+  read: Sent,
+  to = read.message.to,
+  answer: Partial<Arrow> = {},
+): Arrow[] {
+  const [key, from, { reply }] = [keyOf(read), seen.node.id, read];
+  const name = keyWord(seen, key);
+  const asked: Arrow = { from, to, text: `get ${name}|get`, look: 'asks', fate: read.fate };
+  if (!reply) return [asked];
+  const back = { from: to, to: from, fate: reply.fate };
+  if (reply.message.status !== 'completed') return [asked, { ...back, text: 'error', look: 'wrong' }];
+  const text = seen.names.values ? valueWord(seen, key, bodyOf(reply.message).value ?? 0) : name;
+  return [asked, { ...back, text, look: isStale(seen, read) ? 'wrong' : 'answers', ...answer }];
+}

@@ -1,0 +1,20 @@
+/** The inside of a topic. It keeps nothing, so it only says what it does. */
+import { kindName } from '../../../kernel/index';
+import { defineInside } from '../../serving/insides/contract';
+import { NO_NUMBER } from '../../serving/insides/notes';
+import type { Slots } from '../../serving/insides/slots';
+
+function rule(): Slots {
+  const note = ['to all but its sender', 'to the others'];
+  return {
+    is: 'slots',
+    slots: [{ id: 'rule', title: 'passes messages on', state: 'loading', note }],
+    more: 0,
+  };
+}
+
+export const inside = defineInside<object, unknown>({
+  kind: kindName<object>('topic'),
+  head: () => ({ said: NO_NUMBER }),
+  parts: { rule },
+});
