@@ -38,7 +38,7 @@ it.each([
 it('in a split, one user of AP sees an old price, and the northern user of CP none', async () => {
   const [ap, cp] = [await told('cap', 0), await told('cap', 1)];
   expect(ap.says('north-ap') + ap.says('south-ap')).toContain('You see an old price.');
-  expect(cp.says('north-cp')).toContain('No answer');
+  expect(cp.says('north-cp')).toContain('Refused');
   expect(cp.says('south-cp')).toContain('The right price.');
 });
 
