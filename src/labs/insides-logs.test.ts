@@ -39,7 +39,8 @@ it('in a split, one user of AP sees an old price, and the northern user of CP no
   const [ap, cp] = [await told('cap', 0), await told('cap', 1)];
   expect(ap.says('north-ap') + ap.says('south-ap')).toContain('You see an old price.');
   expect(cp.says('north-cp')).toContain('Refused');
-  expect(cp.says('south-cp')).toContain('The right price.');
+  // The newest write of this run is from the south.
+  expect(cp.says('south-cp')).toContain('Your change is saved.');
 });
 
 it('a balance is wrong only after a snapshot without a version', async () => {
