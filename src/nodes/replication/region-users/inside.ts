@@ -57,7 +57,6 @@ function arrows({ node, members, named, params }: Watched<Users['params']>): Arr
       to: node.id,
       text: `call ${other.id}|${other.id}`,
       look: 'answers',
-      note: 'new address',
     },
   ];
 }
