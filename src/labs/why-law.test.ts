@@ -89,7 +89,7 @@ function checkClaims(session: Session, replay: Replay): void {
       ([id, n]) => gauge(`${id}.queueLength`) === Number(n.replace(',', '')) + 1,
     ],
     [
-      /^\{(\S+)\} refuses it/,
+      /(?:^|\. )\{(\S+)\} refuses it/,
       ([id]) => has('send', ({ from, status }) => from === id && status === 'rejected'),
     ],
     [

@@ -72,7 +72,6 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
     text: `${verb} ${name}|${verb}`,
     look: 'note',
     fate,
-    note: fate === 'lost' ? 'lost' : undefined,
   }));
 }
 

@@ -5,7 +5,7 @@ import { NO_NUMBER } from '../../serving/insides/notes';
 import type { Slots } from '../../serving/insides/slots';
 
 function rule(): Slots {
-  const note = ['to all but its sender', 'to the others'];
+  const note = ['to all but the sender', 'to the others'];
   return {
     is: 'slots',
     slots: [{ id: 'rule', title: 'passes messages on', state: 'loading', note }],
