@@ -6,15 +6,16 @@ import type { FastWindow, Metrics } from './metrics';
 import { firstWindowAfter } from './readings';
 
 /**
- * Three numbers for each window of `Metrics.fast` and for the open one after them: asked, answered, given up. It ends
- * at the last window in which something was asked, or later.
+ * Four numbers for each window of `Metrics.fast` and for the open one after them: asked, answered, given up, and
+ * the fallbacks among the answers. It ends at the last window in which something was asked, or later.
  */
 export type AskedCounts = Uint32Array;
 
-const STRIDE = 3;
+const STRIDE = 4;
 const ASKED = 0;
 const ANSWERED = 1;
 const GIVEN_UP = 2;
+const FALLBACKS = 3;
 /** Room is made for so many windows at a time. */
 const WINDOWS_ADDED = 64;
 
@@ -40,12 +41,19 @@ function withRoom(counts: AskedCounts | null, windows: number): AskedCounts {
 }
 
 /** A request that was asked then has its answer, or will not get one any more. */
-export function countDecided(m: Metrics, node: number, askedAtUs: number, answered: boolean): void {
+export function countDecided(
+  m: Metrics,
+  node: number,
+  askedAtUs: number,
+  answered: boolean,
+  isFallback = false,
+): void {
   const counts = m.asked[node];
   if (counts === null) return;
   // Most requests end in the window in which they were asked, which needs no search.
   const window = askedAtUs >= m.fromUs ? m.fast.length : firstWindowAfter(m.fast, askedAtUs);
   counts[window * STRIDE + (answered ? ANSWERED : GIVEN_UP)]++;
+  if (isFallback) counts[window * STRIDE + FALLBACKS]++;
 }
 
 /** Nobody waits any more for what a node has asked. */
@@ -89,6 +97,29 @@ export function askedBetween(m: Metrics, fromUs: number, toUs: number, node?: nu
     }
   }
   return sums;
+}
+
+/** The answers of a fallback among those that `askedBetween` counts. @param nodes all when left out */
+export function fallbacksBetween(
+  m: Metrics,
+  fromUs: number,
+  toUs: number,
+  nodes?: readonly number[],
+): number {
+  const [first, end] = [firstWindowFrom(m, fromUs) * STRIDE, firstWindowFrom(m, toUs) * STRIDE];
+  let sum = 0;
+  for (const counts of nodes?.map((node) => m.asked[node]) ?? m.asked)
+    for (let i = first; counts && i < Math.min(end, counts.length); i += STRIDE) sum += counts[i + FALLBACKS];
+  return sum;
+}
+
+/** The time by which the oldest undecided request of some nodes was asked; Infinity when there is none. */
+export function undecidedSinceUs(m: Metrics, nodes: readonly number[]): number {
+  let first = m.fast.length;
+  for (const counts of nodes.map((node) => m.asked[node]))
+    for (let i = 0; counts && i < Math.min(first * STRIDE, counts.length); i += STRIDE)
+      if (counts[i + ASKED] > counts[i + ANSWERED] + counts[i + GIVEN_UP]) first = i / STRIDE;
+  return first < m.fast.length ? m.fast[first].toUs : Infinity;
 }
 
 /** Place of the first window that begins at a time or later; the open one comes after the closed ones. */

@@ -114,8 +114,8 @@ export class NodeContext implements Context {
     return countLogicalStart(this.sim, this.node);
   }
 
-  endRequest(status: Status, startedAtUs: number): void {
-    countLogicalEnd(this.sim, this.node, status, startedAtUs);
+  endRequest(status: Status, startedAtUs: number, isAside?: boolean): void {
+    countLogicalEnd(this.sim, this.node, status, startedAtUs, isAside);
   }
 
   setTimer(name: string, delayUs: number, data: Plain = null): EventHandle {

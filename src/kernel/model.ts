@@ -74,7 +74,6 @@ export interface Model extends ModelParts {
   runRequests: number;
   responseTime: number;
   answerTime: number;
-  timeoutTime: number;
 }
 
 export interface NodeMetrics {
@@ -100,12 +99,6 @@ const ANSWER_TIME: MetricSpec = {
   type: 'histogram',
   unit: 'ms',
   help: 'time from a request to its end, including errors, refusals and timeouts',
-  better: 'less',
-};
-const TIMEOUT_TIME: MetricSpec = {
-  type: 'histogram',
-  unit: 'ms',
-  help: 'time from a request to its timeout, when the client gives up',
   better: 'less',
 };
 
@@ -142,7 +135,6 @@ export function createModel(parts: ModelParts): Model {
   const runRequests = registerRequests(catalog, '');
   const responseTime = registerMetric(catalog, 'responseTimeMs', RESPONSE_TIME);
   const answerTime = registerMetric(catalog, 'answerTimeMs', ANSWER_TIME);
-  const timeoutTime = registerMetric(catalog, 'timeoutTimeMs', TIMEOUT_TIME);
   const { seed, nodes, links, policies, invariants, warmUpUs } = parts;
   // The fields are named one by one, because the engine compiles the busiest code for one shape of the model.
   return {
@@ -163,7 +155,6 @@ export function createModel(parts: ModelParts): Model {
     runRequests,
     responseTime,
     answerTime,
-    timeoutTime,
   };
 }
 

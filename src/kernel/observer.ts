@@ -4,7 +4,19 @@ import type { Model } from './model';
 import type { ParamValues } from './params';
 import type { Plain } from './plain';
 import { talkedTo } from './talks';
+import { ENDED, noteWait } from './waits';
 import type { World } from './world';
+
+/** One count of a counter, for harm that was suffered before it was found. */
+type Backdated = { readonly $shared: true; metric: string; sufferedUs: number; foundUs: number };
+
+const BACKDATED = 'backdated counts';
+const BACKDATED_KEPT = 500;
+
+/** The newest counts that were backdated. */
+export function backdatedIn({ notes }: World): readonly Backdated[] {
+  return (notes.get(BACKDATED) as Backdated[] | undefined) ?? [];
+}
 
 /** The part of a kind in reads and writes. By default its nodes pass both on to all that their parameters name. */
 export interface DataWay<P = ParamValues> {
@@ -62,6 +74,24 @@ export class Observer {
     const made = init();
     notes.set(name, made);
     return made;
+  }
+
+  /** Something other than a request, such as a job, has waited so long for a node. */
+  waited(id: string, tookUs: number, ended: keyof typeof ENDED = 'answered'): void {
+    const { model, world } = this.run;
+    noteWait(
+      world.metrics.waits,
+      model.nodeIndex.get(id) ?? 0,
+      Math.max(0, Math.round(tookUs)),
+      ENDED[ended],
+    );
+  }
+
+  /** A node has just counted one harm that was suffered earlier. The story chart draws it at that time. */
+  backdate(id: string, counter: string, sufferedUs: number): void {
+    const all = this.notes<Backdated[]>(BACKDATED, () => []);
+    all.push({ $shared: true, metric: `${id}.${counter}`, sufferedUs, foundUs: this.run.world.nowUs });
+    if (all.length > BACKDATED_KEPT) all.shift();
   }
 
   /**

@@ -4,7 +4,7 @@ import type { BeatAsk, StagedBeat } from '../run/beats/stage';
 import type { ChartData } from '../run/metrics/charts';
 import type { HarmAsk, HarmColumns } from '../run/metrics/harm-columns';
 import type { RunSpec } from '../run/session';
-import type { ChartSpec } from '../scenario/types';
+import type { LaneSpec } from '../scenario/chart-spec';
 
 export type { BeatAsk, StagedBeat, Track } from '../run/beats/stage';
 
@@ -17,14 +17,16 @@ export interface ChartStretch {
 
 export interface StoryAsk extends ChartStretch, HarmAsk {
   columnUs: number;
-  lanes: readonly ChartSpec[];
+  lanes: readonly LaneSpec[];
   /** Null for all. */
   clients: readonly string[] | null;
 }
 
 /** The fate of the requests of some clients by the time they were asked, the harm, and the lines below them. */
 export interface Story {
+  /** Without the requests that a fallback has answered. */
   columns: AskedColumns;
+  fallbacks: number[];
   harm: HarmColumns;
   lanes: ChartData[];
 }

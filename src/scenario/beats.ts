@@ -3,6 +3,9 @@ import type { KnobValues } from './build';
 import type { Measure } from './measure';
 import type { Invitation, Lab } from './types';
 
+/** The real seconds after which the window of a figure ends by default. */
+export const WATCHED_SEC = 8;
+
 /** A measure in a window that counts from the press. `broken` names a promise, and is 1 when it breaks after the press. */
 export interface Figure extends Measure<'count' | 'max' | 'last' | 'mean' | 'p95' | 'broken'> {
   /** What is counted, as it stands behind the number: `requests failed`. */
@@ -49,9 +52,20 @@ export interface BeatWords {
   now?: string;
 }
 
+type Named = Pick<Figure, 'says' | 'metric'>;
+
 /** What the large chart counts downwards, from the press on, and what it counts upwards in place of answers. */
 export interface Counted extends Figure {
-  opposite?: Pick<Figure, 'says' | 'metric'>;
+  /** `less` is taken off, such as the answers to a thief. */
+  opposite?: Named & { less?: string };
+  /** Refusals or the like, which stand in amber below the harm. */
+  beside?: Named;
+  /** A trouble that acts later than its input is marked when this counter counts: `c1 pauses`. */
+  acts?: Named;
+  /** A wider gauge that rises at once, where the counted one notices late. The band reaches back along it. */
+  earlier?: string;
+  /** The fault does all harm at once, though it is found later. */
+  isAtFault?: true;
 }
 
 interface Pressed {
@@ -96,6 +110,8 @@ export interface CureBeats extends Opened {
     pitfall?: KnobValues;
     /** The cure does nothing against the second trouble. */
     isLimit?: true;
+    /** The price is a wrong result or an outage, and not a wait, a refusal or more work. */
+    isHarm?: true;
     /** What differs in the chart from the figure. */
     chart?: Partial<Counted>;
   };
@@ -150,7 +166,7 @@ function pressed({ button, words }: Pressed): Pressed {
  */
 export function countedOf(beats: Beats, id: Beat['id'], figure: Counted): Counted | null {
   const isCure = 'harm' in beats;
-  const own = id === 'price' ? (isCure ? beats.price : beats).chart : isCure ? beats.chart : undefined;
+  const own = id === 'price' ? (isCure ? priceChart(beats) : beats.chart) : isCure ? beats.chart : undefined;
   const isRival = isCure && id !== 'break' && figure === beats[id].rival;
   const says = figure.says.replace(/ (in the last|in|after) ([\d.]+ s|second)$/, '');
   // Words such as "after it is well" are true of the figure's window only.
@@ -158,6 +174,18 @@ export function countedOf(beats: Beats, id: Beat['id'], figure: Counted): Counte
   const { metric, stat, opposite } = figure;
   const counted = { says, metric, stat, fromSec, ...(isRival ? opposite && { opposite } : own) };
   return counted.stat !== 'broken' && (isCure || own?.metric !== undefined) ? counted : null;
+}
+
+/** The third step keeps what the first two show around their harm. */
+function priceChart({ chart: { opposite, beside, acts } = {}, price }: CureBeats): Partial<Counted> {
+  return { opposite, beside, acts, ...price.chart };
+}
+
+/** Tells whether the figure of a step is a cost, which is amber. Failures are harm in every step. */
+export function isCost(beats: Beats, id: Beat['id']): boolean {
+  if (id !== 'price' || !('harm' in beats)) return false;
+  const { pitfall, isLimit, isHarm, figure } = beats.price;
+  return !pitfall && !isLimit && !isHarm && !/failed|errors/.test(figure.metric);
 }
 
 function ofCure({ opening = {}, break: trouble, harm, cure, price }: CureBeats): Beat[] {

@@ -27,9 +27,36 @@ export interface ChartSeries {
   over?: string;
   /** The trailing window of a histogram or a ratio, 5 s when left out. */
   overSec?: number;
-  /** The counters of its events. While they stand still, the line has a gap. */
-  endsWith?: readonly string[];
+  /** A rate or ratio is read since its last change, so that it follows an event at once. `over` may be a pattern. */
+  isPrompt?: boolean;
   colour?: 'calm' | 'good' | 'warn' | 'bad' | 'muted';
+}
+
+/** A row of the story chart. */
+export interface LaneSpec extends ChartSpec {
+  /** The row shows waits in place of its series: of these nodes and groups, or else of the clients in the picture. */
+  waits?: { of?: readonly string[] };
+}
+
+/** What a lab says of the rows of its story chart. */
+export interface LabRows {
+  /**
+   * Whose time the first row shows, where that is not every request of the clients in the picture. The nodes are
+   * clients, whose requests that are aside then do not count, or report their waits to the observer.
+   */
+  waits?: { title: string; of: readonly string[] };
+  /** The name of the hit ratio, and the lookups that it is a share of. */
+  hits?: { title: string; over?: string };
+  /**
+   * The lab's own figure, in the last row: the first series of the chart with this id, a series by its label with a
+   * title of its own, a series that no chart has, or `false` for none. Else it is the first chart that is neither of
+   * times nor of rates.
+   */
+  figure?:
+    | string
+    | false
+    | { chart: string; series?: string; title: string }
+    | (Pick<ChartSeries, 'metric' | 'stat'> & { title: string });
 }
 
 export interface ChartSpec {

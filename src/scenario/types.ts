@@ -7,7 +7,7 @@ import type { Names } from '../nodes/serving/insides/contract';
 import type { ServiceTables } from '../nodes/serving/operations';
 import type { Capacity } from './capacity';
 import type { Outcome } from './outcome';
-import type { ChartSpec } from './chart-spec';
+import type { ChartSpec, LabRows } from './chart-spec';
 
 export * from './chart-spec';
 
@@ -285,7 +285,7 @@ export interface Trial {
 }
 
 /** Everything of a lab that is loaded when it is opened. Pure data. */
-export interface Lab {
+export interface Lab extends LabRows {
   scenario: Scenario;
   /** The summary of its card stands there when it is left out. */
   invitation?: Invitation;
@@ -305,11 +305,6 @@ export interface Lab {
   mainKnobs?: readonly string[];
   presets?: readonly LabPreset[];
   charts: readonly ChartSpec[];
-  /**
-   * The lab's own figure, below the requests: the first series of the chart with this id, or a series by its label with
-   * a title of its own. Else it is the first chart that is neither of times nor of rates.
-   */
-  figure?: string | { chart: string; series?: string; title: string };
   /** Names of folders under `app/views/`. */
   views: readonly string[];
   /** The picture as the lab opens. All cards and no other view when left out. */

@@ -13,6 +13,10 @@ export const beats: CureBeats = {
     is: 'api always answers 200 OK, also when it fails. The monitor reads only that status.',
     try: 'Crash db.',
   },
+  chart: {
+    opposite: { says: 'answered', metric: 'shoppers.requests.completed', less: 'shoppers.hiddenFailures' },
+    beside: { says: 'got 503', metric: 'shoppers.requests.{failed,rejected}' },
+  },
   break: {
     button: 'Crash the database',
     inputs: ['0s crash db'],

@@ -169,6 +169,7 @@ export const lab: Lab = {
       ],
     },
   ],
+  waits: { title: 'Time for users', of: ['users'] },
   figure: { chart: 'auth', series: 'no room', title: 'Refused by auth' },
   opening: {
     cards: ['auth', 'gateway'],

@@ -159,7 +159,12 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['reader.policy', 'inner.policy', 'clients.ratePerSec', 'clients.arrivals'],
-  figure: { chart: 'memory', series: 'writer', title: 'Memory of writer' },
+  waits: { title: 'Time to writer', of: ['writer'] },
+  figure: {
+    title: 'Workers held back',
+    metric: ['reader.blockedWorkers', 'parser.blockedWorkers'],
+    stat: 'last',
+  },
   views: ['space-time'],
   invariants: ['bounded-buffer', 'no-more-than-requested'],
   outcomes: [

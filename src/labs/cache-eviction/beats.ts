@@ -1,7 +1,5 @@
 import type { CureBeats } from '../../scenario/beats';
 
-const HITS = { says: 'hits', metric: 'cache.hits' };
-
 export const beats: CureBeats = {
   opening: {
     'readers.keys': 6,
@@ -16,7 +14,7 @@ export const beats: CureBeats = {
     is: 'Readers want six popular pages, and the cache has eight places.',
     try: 'Start scans, which read other keys only once.',
   },
-  chart: { opposite: HITS },
+  chart: { opposite: { says: 'hits', metric: 'cache.hits' } },
   break: {
     button: 'Start scans',
     inputs: ['0s set readers.keyOrder scans'],
@@ -41,10 +39,10 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: true,
     button: 'Make other keys popular',
     inputs: ['0s set readers.firstKey 6'],
     figure: { says: 'misses', metric: 'db.reads', stat: 'count' },
-    chart: { opposite: HITS },
     words: {
       trouble: 'other pages become popular',
       during: 'Now six other pages are popular. The old ones still have their high counts.',

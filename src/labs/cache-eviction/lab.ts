@@ -155,7 +155,9 @@ export const lab: Lab = {
   ],
   charts,
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
-  figure: { chart: 'cache-hits', title: 'Hit ratio' },
+  waits: { title: 'Popular page time', of: ['readers'] },
+  hits: { title: 'Hit ratio, popular pages', over: 'cache.{hits,missedAgain}' },
+  figure: false,
   views: ['race', 'space-time'],
   invariants: ['cache-within-capacity', 'hits-were-stored', 'optimum-unbeaten'],
   outcomes: [

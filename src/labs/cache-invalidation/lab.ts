@@ -138,7 +138,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: 'stale',
+  figure: false,
   mainKnobs: ['apps.onNews', 'apps.versioned', 'apps.ttlMs'],
   views: ['space-time'],
   invariants: ['no-stale-read', 'no-copy-too-old'],

@@ -184,7 +184,7 @@ export const lab: Lab = {
   ],
   views: ['scoreboard', 'space-time'],
   opening: { view: { id: 'scoreboard', share: 0.44 } },
-  figure: { chart: 'north', series: 'AP', title: 'AP answers in the north' },
+  figure: false,
   names: {
     clients: ['In the north', 'In the south'],
     words: { title: 'Price of a ticket', noun: 'price', value: '€#' },

@@ -94,7 +94,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: 'offline',
+  figure: { chart: 'arrivals', series: 'attempts', title: 'Attempts to connect' },
   opening: {
     cards: ['writers', 'gateway1', 'gateway2'],
     columns: [1, 2],

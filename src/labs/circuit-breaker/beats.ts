@@ -39,7 +39,6 @@ export const beats: CureBeats = {
     button: 'Let it fail for one second',
     inputs: ['0s..1s set dependency.failureRatio 1'],
     figure: { says: 'fallback answers', metric: 'requests.degraded', stat: 'count', toSec: 5 },
-    chart: { opposite: { says: 'real answers', metric: 'goodputPerSec' } },
     words: {
       trouble: 'failed for 1 s',
       during:

@@ -142,7 +142,7 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['c.model', 'c.means', 'c.writeRatio', 'c.keys'],
-  figure: { chart: 'waiting', title: 'Users waiting' },
+  figure: { title: 'Users waiting', metric: ['s1.waiting', 's2.waiting', 's3.waiting'], stat: 'last' },
   opening: {
     cards: ['c', 'replicas'],
     columns: [1, 1],

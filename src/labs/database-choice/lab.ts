@@ -99,7 +99,7 @@ export const lab: Lab = {
       series: [{ label: 'half done', metric: 'app.halfDone', stat: 'last', colour: 'bad' }],
     },
   ],
-  figure: 'half-done',
+  figure: false,
   views: ['matrix', 'adviser'],
   opening: {
     cards: DATABASES.map(({ id }) => id),

@@ -6,7 +6,10 @@ export const beats: CureBeats = {
     is: 'Three clients each add €10 to one balance. A lock lets one work at a time, for 2 s.',
     try: 'Pause c1 when it next holds the lock.',
   },
-  chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
+  chart: {
+    opposite: { says: 'updates', metric: 'storage.writes' },
+    acts: { says: 'pauses', metric: 'c*.stalls' },
+  },
   break: {
     button: 'Pause the lock holder',
     inputs: ['0s do c1 stall'],
@@ -37,7 +40,7 @@ export const beats: CureBeats = {
       metric: 'storage.fencedOff',
       stat: 'count',
     },
-    chart: { says: 'writes refused', opposite: { says: 'updates', metric: 'storage.writes' } },
+    chart: { says: 'writes refused' },
     words: {
       trouble: 'each pauses once',
       during: 'The fence does not stop a client from working with an old lock. It only refuses the result.',

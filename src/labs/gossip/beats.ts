@@ -22,7 +22,7 @@ export const beats: CureBeats = {
         'm7 has only paused, but one missed probe was enough. The rumour spread, and {#total members} declared it dead.',
     },
   },
-  harm: { says: 'say m7 is dead', metric: 'turnedDead', stat: 'count' },
+  harm: { says: 'members say m7 is dead', metric: 'turnedDead', stat: 'count' },
   cure: {
     button: 'Suspect first',
     knobs: { 'members.suspectsFirst': true },

@@ -114,7 +114,7 @@ export const lab: Lab = {
       series: [{ label: 'know it', metric: ofAll('knowsRumour'), stat: 'last', colour: 'calm' }],
     },
   ],
-  figure: { chart: 'news', series: 'dead', title: 'Marked as dead' },
+  figure: { chart: 'probes', series: 'failed', title: 'Failed probes' },
   opening: { cards: ['members'], columns: [1], opened: [{ id: 'members', asOne: true }] },
   views: ['board', 'statechart', 'space-time'],
   invariants: [

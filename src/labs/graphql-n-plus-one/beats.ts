@@ -31,6 +31,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: true,
     button: 'Trust the order of the rows',
     inputs: ['0s set api.trustsOrder true'],
     figure: { says: 'wrong pages', metric: 'api.wrongAnswers', stat: 'count' },

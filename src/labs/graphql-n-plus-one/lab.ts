@@ -109,7 +109,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'waiting', title: 'Queries waiting' },
+  figure: { title: 'Queries waiting', metric: 'api.waiting', stat: 'last' },
   opening: {
     cards: ['feed', 'api', 'db'],
     columns: [1, 1, 1],

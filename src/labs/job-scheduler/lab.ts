@@ -154,7 +154,8 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'launches', of: 'schedulers', stat: 'rate' }],
     },
   ],
-  figure: 'age',
+  waits: { title: 'Delay of runs', of: ['results', 'job-store'] },
+  figure: false,
   views: ['schedule', 'role-timeline', 'space-time', 'capacity'],
   opening: {
     cards: ['schedulers'],

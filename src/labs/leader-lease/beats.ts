@@ -30,10 +30,10 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: true,
     button: 'Crash the lease store',
     inputs: ['0s crash store'],
     figure: { says: 'ms without a leader', metric: 'n*.leaderlessMs', stat: 'count' },
-    chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
     words: {
       trouble: 'lease store is down',
       during: 'Now the lease {store} is down, so nobody can renew or take the lease.',

@@ -99,7 +99,8 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'jobs', series: 'done', title: 'Writes' },
+  waits: { title: 'Time of a write', of: ['nodes'] },
+  figure: false,
   mainKnobs: ['nodes.ttlMs', 'nodes.trustMs', 'nodes.renewMs', 'nodes.ignoresClock'],
   opening: {
     cards: ['store', 'nodes', 'storage'],

@@ -65,7 +65,7 @@ export const lab: Lab = {
       series: ['A', 'B', 'C', 'D'].map((label) => ({ label, metric: `display.shown${label}`, stat: 'last' })),
     },
   ],
-  figure: { chart: 'lag', title: 'Votes that wait' },
+  figure: { chart: 'flow', series: 'counted', title: 'Votes counted' },
   views: ['capacity', 'topic-partitions', 'space-time'],
   opening: {
     cards: ['log', 'tallies', 'display'],

@@ -60,6 +60,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: true,
     button: 'Change some pages',
     inputs: ['0s set clients.writeRatio 0.1'],
     figure: { says: 'reads of an old page', metric: 'staleReads', stat: 'count' },

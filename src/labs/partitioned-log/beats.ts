@@ -23,6 +23,7 @@ export const beats: CureBeats = {
     is: 'Consumer c2 reads orders from a log. It marks a batch as done, or commits it, before the work.',
     try: 'Crash it in between.',
   },
+  chart: { opposite: { says: 'handled', metric: 'results.effects' }, isAtFault: true },
   break: {
     button: 'Crash c2 amid a batch',
     inputs: ['0s crash c2'],
@@ -51,6 +52,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: true,
     button: 'Crash c2 before it can commit',
     inputs: ['0s..1.5s cut c2->group', '1.5s crash c2'],
     figure: { says: 'records read twice', metric: 'results.repeats', stat: 'count' },

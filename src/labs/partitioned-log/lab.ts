@@ -120,7 +120,8 @@ export const lab: Lab = {
     'group.sessionTimeoutMs',
     'producers.ratePerSec',
   ],
-  figure: { chart: 'flow', series: 'took effect', title: 'Records handled' },
+  waits: { title: 'Time to handle', of: ['results'] },
+  figure: false,
   opening: {
     cards: ['consumers'],
     isColumn: true,

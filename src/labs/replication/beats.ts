@@ -12,6 +12,7 @@ export const beats: CureBeats = {
     is: 'db1 is the primary. It tells users “saved” at once, and copies their writes to db2 and db3 later.',
     try: 'Crash db1. Is every saved write still there?',
   },
+  chart: { isAtFault: true },
   break: {
     button: 'Crash the primary',
     inputs: ['0s crash db1'],

@@ -153,7 +153,7 @@ export const lab: Lab = {
       })),
     },
   ],
-  figure: { chart: 'calls', series: 'bank', title: 'Load on the bank' },
+  figure: false,
   views: ['beliefs', 'statechart', 'space-time'],
   invariants: ['last-good-kept', 'only-known-peers'],
   experiments: [

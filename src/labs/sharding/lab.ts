@@ -158,7 +158,7 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
     },
   ],
-  figure: 'waiting',
+  figure: { title: 'Requests under way', metric: 'router.inFlight', stat: 'last' },
   opening: {
     cards: ['router', 'shards'],
     columns: [1, 1],

@@ -103,6 +103,7 @@ export const lab: Lab = {
       ],
     },
   ],
+  hits: { title: 'Hit ratio of user profiles' },
   figure: 'behind',
   views: ['capacity', 'matrix', 'follow-plane', 'waterfall'],
   opening: {

@@ -30,6 +30,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: true,
     button: 'Let stock sell out',
     inputs: ['0s set stock.declineRatio 1'],
     figure: { says: 'orders declined later', metric: '{sync,async}.declinedLater', stat: 'count' },

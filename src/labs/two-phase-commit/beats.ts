@@ -6,6 +6,7 @@ export const beats: CureBeats = {
     is: 'Flight, hotel and car vote, and the coordinator decides.',
     try: 'Crash it just then. Who must wait?',
   },
+  chart: { earlier: '*.inDoubt' },
   break: {
     button: 'Crash it as it decides',
     inputs: ['0s set coordinator.crashAt afterRecord'],

@@ -91,7 +91,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'attacks', series: 'got through', title: 'Tries that got through' },
+  figure: false,
   views: ['matrix', 'sql-bench', 'sanitiser'],
   matrix,
   opening: {

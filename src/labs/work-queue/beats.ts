@@ -6,6 +6,7 @@ export const beats: CureBeats = {
     is: 'A queue hands jobs to three consumers, and forgets each job that it sends.',
     try: 'Crash a busy consumer.',
   },
+  chart: { opposite: { says: 'jobs done', metric: 'ledger.effects' } },
   break: {
     button: 'Crash a busy consumer',
     inputs: ['0s crash c1'],
@@ -34,6 +35,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: true,
     button: 'Lose the acknowledgements',
     inputs: ['0s cut c1->queue'],
     figure: { says: 'jobs done twice', metric: 'ledger.repeatsKeptOut', stat: 'count' },

@@ -6,6 +6,10 @@ export const beats: CureBeats = {
     is: 'gateway checks the token of every request. A token from auth lasts an hour.',
     try: 'Steal the token of ann. Which check stops the thief?',
   },
+  chart: {
+    opposite: { says: 'user answers', metric: 'requests.completed', less: 'ann.stolenAnswers' },
+    beside: { says: 'thief refused', metric: 'ann.requests.{failed,rejected}' },
+  },
   break: {
     button: 'Steal ann’s token',
     inputs: ['0s do ann steal'],

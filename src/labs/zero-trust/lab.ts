@@ -117,7 +117,8 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'gateway.records', stat: 'mean', colour: 'warn' }],
     },
   ],
-  figure: { chart: 'thief', series: 'answers', title: 'Stolen tokens let in' },
+  waits: { title: 'Time for users', of: ['ann', 'staff'] },
+  figure: false,
   opening: {
     cards: ['auth', 'gateway'],
     columns: [2],

@@ -6,8 +6,8 @@ import { stateOf, type Context } from '../../kernel/index';
 import type { Delivery } from '../../patterns/work-queue/index';
 import { CONSUMER } from './kinds';
 
-type Watching = Pick<Context, 'id' | 'observer'>;
-type Job = { queue: string; id: number; consumer: string; isDone: boolean };
+type Watching = Pick<Context, 'id' | 'observer' | 'nowUs'>;
+type Job = { queue: string; id: number; consumer: string; isDone: boolean; sentUs: number };
 
 /** The jobs whose fate is open, by queue and position. */
 function jobsOf({ observer }: Watching): Map<string, Job> {
@@ -15,7 +15,13 @@ function jobsOf({ observer }: Watching): Map<string, Job> {
 }
 
 export function noteDelivered(ctx: Watching, consumer: string, { message, position }: Delivery): void {
-  jobsOf(ctx).set(`${ctx.id} ${position}`, { queue: ctx.id, id: message.id, consumer, isDone: false });
+  jobsOf(ctx).set(`${ctx.id} ${position}`, {
+    queue: ctx.id,
+    id: message.id,
+    consumer,
+    isDone: false,
+    sentUs: ctx.nowUs,
+  });
 }
 
 export function noteJobDone(ctx: Watching, queue: string, position: number): void {
@@ -46,7 +52,11 @@ export function takeLost(
     if (job.queue !== ctx.id || leases.has(job.id)) continue;
     const isUndone = lost.has(job.id) && !job.isDone;
     if (isUndone && isHeld(ctx, job)) continue;
-    if (isUndone) gone.push(job.id);
+    if (isUndone) {
+      gone.push(job.id);
+      ctx.observer.backdate(ctx.id, 'losses', job.sentUs);
+      ctx.observer.waited(ctx.id, ctx.nowUs - job.sentUs, 'gaveUp');
+    }
     jobs.delete(key);
   }
   return gone;

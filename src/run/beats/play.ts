@@ -2,7 +2,7 @@
 import type { Input } from '../../kernel/input';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { copyWorld, type SimNode } from '../../kernel/world';
-import type { Play } from '../../scenario/beats';
+import { WATCHED_SEC, type Play } from '../../scenario/beats';
 import type { Catalogue } from '../../scenario/catalogue';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Lab } from '../../scenario/types';
@@ -41,7 +41,6 @@ export interface Watched {
   watch?: (session: Session, us: number | null) => void;
 }
 
-const WATCHED_SEC = 8;
 const WAITS_US = 3 * US_PER_S;
 const WAITS_FOR_LEADER_US = 10 * US_PER_S;
 export const LOOK_EVERY_US = 100 * US_PER_MS;

@@ -141,7 +141,7 @@ function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
     200 +
       mean(
         fast.slice(-WINDOWS_WEIGHED),
-        (one) => one.counters.length + one.gauges.length + one.unknownUs.length,
+        (one) => one.counters.length + one.gauges.length + one.unknownUs.length + one.waits.length,
       ),
     150 + mean(slow.slice(-WINDOWS_WEIGHED), ({ histograms }) => histograms.length),
   ];

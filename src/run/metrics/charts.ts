@@ -6,8 +6,8 @@ import { firstWindowAfter, meanOver, windowsBetween } from '../../kernel/reading
 import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/types';
-import { withGaps } from './gaps';
-import { DERIVED, placeOf } from './metrics-of';
+import { DERIVED, metricsOf, placeOf } from './metrics-of';
+import { endsStep, STEADY_US, steadySums } from './steady';
 
 /** Length of the trailing window for percentiles, means of samples and ratios. */
 function trailingUs({ overSec = 5 }: ChartSeries): number {
@@ -41,15 +41,11 @@ export function chartData(
     const names = metricNames(model, series);
     return names.map(({ label, metrics: parts, id }) => {
       const colour = series.colour ?? '';
-      const line =
-        placeOfFirst(model, parts)?.type === 'histogram'
-          ? sampleLine(model, metrics, label, colour, parts, series, fromUs, toUs)
-          : windowLine(model, metrics, { label, colour, parts, id, series }, fromUs, toUs, stepUs);
-      if (!series.endsWith) return line;
-      const counters = series.endsWith.map(
-        (name) => placeOf(model, id === '' ? name : `${id}.${name}`).index,
-      );
-      return { ...line, points: withGaps(line.points, metrics, counters, toUs) };
+      if (placeOfFirst(model, parts)?.type === 'histogram')
+        return sampleLine(model, metrics, label, colour, parts, series, fromUs, toUs);
+      const isPrompt = series.isPrompt && (series.stat === 'rate' || series.stat === 'ratio');
+      const line = { label, colour, parts, id, series };
+      return (isPrompt ? promptLine : windowLine)(model, metrics, line, fromUs, toUs, stepUs);
     });
   });
   return { id: spec.id, lines };
@@ -96,6 +92,40 @@ function countersOf(model: Model, names: readonly string[]): { plus: number[]; m
   return { plus, minus };
 }
 
+function count(windows: readonly FastWindow[], of: ReturnType<typeof countersOf>): number {
+  return windows.reduce((sum, { counters }) => {
+    const added = of.plus.reduce((total, index) => total + valueAt(counters, index), 0);
+    return sum + added - of.minus.reduce((total, index) => total + valueAt(counters, index), 0);
+  }, 0);
+}
+
+/** A rate or a ratio since its last change. A ratio has a gap while its base stands still. */
+function promptLine(
+  model: Model,
+  metrics: Metrics,
+  { label, colour, parts, id, series }: Line,
+  fromUs: number,
+  toUs: number,
+  stepUs: number,
+): ChartLine {
+  const windows = windowsBetween(metrics, fromUs - STEADY_US, toUs, toUs);
+  const countsOf = (names: readonly string[]): number[] => {
+    const counters = countersOf(model, names);
+    return windows.map((window) => count([window], counters));
+  };
+  const counts = countsOf(parts);
+  const over = series.stat === 'ratio' ? `${id === '' ? '' : `${id}.`}${series.over ?? ''}` : null;
+  const bases = over === null ? undefined : countsOf(metricsOf(model, over));
+  const points: number[] = [];
+  for (let i = firstWindowAfter(windows, fromUs); i < windows.length; i++) {
+    if (!endsStep(windows, i, stepUs)) continue;
+    const { count: sum, base } = steadySums(windows, i, counts, bases);
+    const isSilent = bases !== undefined && steadySums(windows, i, bases).count === 0;
+    points.push(windows[i].toUs / US_PER_S, isSilent ? NaN : (sum * (bases ? 1 : US_PER_S)) / base);
+  }
+  return { label, colour, points: Float64Array.from(points), samples: -1 };
+}
+
 function windowLine(
   model: Model,
   metrics: Metrics,
@@ -110,13 +140,10 @@ function windowLine(
   const value = valueOf(model, line);
   const shown = firstWindowAfter(windows, fromUs);
   const points: number[] = [];
-  // Steps begin at fixed times of the run. So a line does not change its old points as it grows, and two runs are
-  // comparable.
   let from = shown;
   for (let i = shown; i < windows.length; i++) {
     const window = windows[i];
-    const ends = Math.floor(window.toUs / stepUs) > Math.floor(window.fromUs / stepUs);
-    if (!ends && i < windows.length - 1) continue;
+    if (!endsStep(windows, i, stepUs)) continue;
     const back = backUs > 0 ? firstWindowAfter(windows, window.toUs - backUs) : from;
     // The newest value is the one that the nodes show now, not the one of the last closed window.
     const isNow = isLevel(line.series.stat) && i === windows.length - 1 && window.toUs >= metrics.fromUs;
@@ -146,11 +173,6 @@ function valueOf(model: Model, line: Line): (windows: readonly FastWindow[]) => 
     return (windows) => indices.reduce((total, index) => total + meanOver(windows, index), 0);
   }
   const own = countersOf(model, parts);
-  const count = (windows: readonly FastWindow[], of: typeof own): number =>
-    windows.reduce((sum, { counters }) => {
-      const added = of.plus.reduce((total, index) => total + valueAt(counters, index), 0);
-      return sum + added - of.minus.reduce((total, index) => total + valueAt(counters, index), 0);
-    }, 0);
   if (series.stat === 'count') return (windows) => count(windows, own);
   if (series.stat === 'rate') return (windows) => (count(windows, own) * US_PER_S) / spanOf(windows);
   const base =

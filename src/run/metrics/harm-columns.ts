@@ -1,15 +1,19 @@
 /** What the story chart counts downwards, in its columns. No harm stands left of the fault that caused it. */
 import { askedBetween } from '../../kernel/asked';
 import type { Metrics } from '../../kernel/metrics';
+import { backdatedIn } from '../../kernel/observer';
+import { windowsBetween } from '../../kernel/readings';
 import { Simulation } from '../../kernel/simulation';
+import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import { copyWorld } from '../../kernel/world';
 import type { Counted } from '../../scenario/beats';
 import type { AskedColumns } from './asked-columns';
 import { checkpointAtTime } from '../history/checkpoints';
 import type { Branch } from '../history/log';
+import { levelLine } from './level';
 import { measure } from './measure';
-import { countOf, metricsOf } from './metrics-of';
+import { countOf, metricsOf, placeOf } from './metrics-of';
 import type { Session } from '../session';
 
 export interface HarmAsk {
@@ -17,6 +21,8 @@ export interface HarmAsk {
   counted?: Counted | null;
   /** The time of the press, from which the total counts; the first input when left out. */
   sinceUs?: number;
+  /** Harm that is found later is not drawn at the time when it was suffered. */
+  foundUs?: number;
 }
 
 export interface HarmColumns {
@@ -25,6 +31,12 @@ export interface HarmColumns {
   /** The lab's own harm, where that is something else; and its opposite, where that is not the answers. */
   own: number[] | null;
   opposite: number[] | null;
+  /** What the lab counts beside its harm. */
+  beside: number[] | null;
+  /** The course of a level or a duration, as pairs of seconds and values. */
+  level: number[] | null;
+  /** The moments at which a trouble has acted, where that is after its input. */
+  acts: { atUs: number; text: string }[];
   /** The time from which on the harm is the user's work; Infinity before the first input. */
   sinceUs: number;
   /** The harm since then, or else in all columns. */
@@ -52,13 +64,24 @@ export function harmColumns(
   session: Session,
   columns: AskedColumns,
   clients: readonly number[] | undefined,
-  { counted, sinceUs: pressUs }: HarmAsk,
+  ask: HarmAsk & Parameters<typeof levelLine>[2],
 ): HarmColumns {
+  const { counted, sinceUs: pressUs, foundUs = Infinity } = ask;
   const { branch, playheadUs } = session;
   const times = branch.inputs.flatMap(({ atUs, muted }) => (muted || atUs > playheadUs + 1 ? [] : [atUs]));
   const sinceUs = pressUs ?? Math.min(...times);
   const failed = failedColumns(session, columns, clients, times);
-  if (!counted) return { failed, own: null, opposite: null, sinceUs, total: sum(failed) };
+  if (!counted)
+    return {
+      failed,
+      own: null,
+      opposite: null,
+      beside: null,
+      level: null,
+      acts: [],
+      sinceUs,
+      total: sum(failed),
+    };
   const edges = [...columns.asked, 0].map((_, i) => {
     const us = columns.fromUs + i * columns.columnUs;
     // What follows the fault within its column counts for the next one.
@@ -78,13 +101,77 @@ export function harmColumns(
     Math.min(fromUs, playheadUs),
     playheadUs,
   );
+  const counts = (metric: string): number[] => along(exactAt(sinceUs, { says: '', metric, stat: 'count' }));
+  const { opposite, beside, acts } = counted;
+  const less = opposite?.less === undefined ? [] : counts(opposite.less);
+  const own = isRequests ? null : along(exactAt(sinceUs, counted));
+  const isAtFault = counted.isAtFault && pressUs !== undefined;
   return {
     failed,
-    own: isRequests ? null : along(exactAt(sinceUs, counted)),
-    opposite: counted.opposite ? along(exactAt(sinceUs, { ...counted.opposite, stat: 'count' })) : null,
+    own:
+      own &&
+      (isAtFault ? atFault(own, edges, sinceUs) : backdated(session, counted, own, edges, sinceUs, foundUs)),
+    opposite: opposite
+      ? counts(opposite.metric).map((count, i) => Math.max(0, count - (less[i] ?? 0)))
+      : null,
+    beside: beside ? counts(beside.metric) : null,
+    level: levelLine(session, counted, ask, sinceUs),
+    acts: acts && pressUs !== undefined ? actsOf(session, acts, pressUs) : [],
     sinceUs,
     total: counted.stat === 'count' ? Math.round(total) : total,
   };
+}
+
+/** The column of a time; −1 outside of them. */
+function columnAt(edges: readonly number[], us: number): number {
+  return us > edges[edges.length - 1]
+    ? -1
+    : Math.min(
+        edges.length - 2,
+        edges.findLastIndex((edge) => edge <= us),
+      );
+}
+
+/** All harm since the fault, in the first column after it. */
+function atFault(own: readonly number[], edges: readonly number[], sinceUs: number): number[] {
+  const first = columnAt(edges, sinceUs);
+  if (first < 0) return [...own];
+  return own.map((count, i) => (i < first ? count : i === first ? sum(own.slice(first)) : 0));
+}
+
+/** Moves each harm that was found late to the time when it was suffered, but not left of its fault. */
+function backdated(
+  { model, sim }: Session,
+  { metric, stat }: Counted,
+  own: readonly number[],
+  edges: readonly number[],
+  sinceUs: number,
+  foundUs: number,
+): number[] {
+  const moved = [...own];
+  const names = stat === 'count' ? metricsOf(model, metric) : [];
+  for (const one of backdatedIn(sim.world)) {
+    if (!names.includes(one.metric) || one.foundUs > foundUs) continue;
+    const sufferedUs = one.foundUs > sinceUs ? Math.max(sinceUs, one.sufferedUs) : one.sufferedUs;
+    const [from, to] = [columnAt(edges, one.foundUs), columnAt(edges, sufferedUs)];
+    if (from >= 0) moved[from] = Math.max(0, moved[from] - 1);
+    if (to >= 0) moved[to]++;
+  }
+  return moved;
+}
+
+/** For each node of the metric, the first window since the press in which it has counted. */
+function actsOf(
+  { model, sim, playheadUs }: Session,
+  { says, metric }: NonNullable<Counted['acts']>,
+  pressUs: number,
+): HarmColumns['acts'] {
+  const windows = windowsBetween(sim.world.metrics, pressUs, playheadUs, playheadUs);
+  const acts = metricsOf(model, metric).flatMap((name) => {
+    const first = windows.find(({ counters }) => valueAt(counters, placeOf(model, name).index) > 0);
+    return first ? { atUs: Math.max(pressUs, first.fromUs), text: `${name.split('.')[0]} ${says}` } : [];
+  });
+  return acts.sort((a, b) => a.atUs - b.atUs);
 }
 
 function sum(values: readonly number[]): number {

@@ -12,7 +12,7 @@ export interface ToldPart {
   text: string;
   link?: ToldLink;
   /** A number of a beat: of the other run, or of this one, where it may be a harm. */
-  mark?: 'before' | 'now' | 'harm';
+  mark?: 'before' | 'now' | 'harm' | 'cost';
 }
 
 /**

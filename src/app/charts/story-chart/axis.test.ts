@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { axisFor, canShow, fittedAxis, type Axis, type AxisNeeds } from './axis';
+import { axisFor, canShow, fittedAxis, steppingAxis, type Axis, type AxisNeeds } from './axis';
 import { pixelOf } from '../time-axis';
 
 const SEC = 1_000_000;
@@ -88,5 +88,14 @@ it.each([200, 600])('a fitted axis of %i px ends soon after its time, and grows 
     expect(axis.toUs).toBeLessThan(1.1 * untilUs);
     expect(fittedAxis(untilUs, { headUs: untilUs, width })).toEqual(axis);
     expect(fittedAxis(untilUs, { headUs: 60e6, width }).toUs).toBeGreaterThanOrEqual(60e6);
+  }
+});
+
+it('while stepping, the axis is short and has the last steps before the playhead', () => {
+  for (const us of [0, 416_000, 1_242_000, 59_999_999]) {
+    const { fromUs, toUs } = steppingAxis(us);
+    expect(toUs - fromUs).toBeLessThan(SEC);
+    expect(fromUs).toBeLessThanOrEqual(Math.max(0, us - 400_000));
+    expect(toUs).toBeGreaterThan(us);
   }
 });

@@ -22,6 +22,7 @@ const GROWTH = [1, 2, 5, 10, 20, 50, 100, 200, 500];
 const TURNS_AT = 0.89;
 const STANDS_AT = 0.75;
 const STRIDES = 8;
+const MOST_POINTS = 120;
 
 /** A stretch of whole columns. */
 export interface Axis extends Range {
@@ -66,20 +67,27 @@ export function axisFor(needs: AxisNeeds, before: Axis | null): Axis {
 }
 
 /** The window of a beat takes at most this share of the axis, and ends at most here, before the name of its ghost. */
-const WINDOW = { takes: 0.6, endsAt: 0.8, narrowEndsAt: 0.72 };
-/** An axis of so few columns is narrow. */
-const FEW_COLUMNS = 45;
-/** The axis of a beat shows at least so much time, in columns of these widths. */
+const WINDOW = { takes: 0.64, endsAt: 0.8, narrowEndsAt: 0.72 };
+/** An axis with room for so few columns is narrow. */
+const FEW_COLUMNS = 60;
+/** The axis of a beat shows at least so much time. */
 const CLOSEST_US = 4 * US_PER_S;
-const CLOSE_COLUMNS_US = [100_000, ...COLUMNS_US];
-const MOST_COLUMNS = 80;
+/** Every column is a multiple of the windows in which the worker counts. */
+const FINEST_US = 100_000;
+const MOST_COLUMNS = 72;
 
-/** An axis that is close to the window of a beat, and stands still while it plays; null once the playhead has left. */
-export function axisAround(window: Range, usual: Axis, playheadUs: number): Axis | null {
-  const room = Math.round((usual.toUs - usual.fromUs) / usual.columnUs);
+/**
+ * An axis that is close to the window of a beat, and stands still while it plays; null once the playhead has left. It
+ * does not depend on the run, so all steps of a lab have the same.
+ */
+export function axisAround(
+  window: Range,
+  { playheadUs, width }: Pick<AxisNeeds, 'playheadUs' | 'width'>,
+): Axis | null {
+  const room = Math.max(1, Math.floor(width / LEAST_PIXELS));
   const wantedUs = Math.max(CLOSEST_US, (window.toUs - window.fromUs) / WINDOW.takes);
-  const leastUs = Math.max(usual.columnUs / 2, wantedUs / Math.min(room, MOST_COLUMNS));
-  const columnUs = CLOSE_COLUMNS_US.find((us) => us >= leastUs) ?? Math.ceil(leastUs / US_PER_S) * US_PER_S;
+  const leastUs = wantedUs / Math.min(room, MOST_COLUMNS);
+  const columnUs = Math.max(NARROWEST_US, Math.ceil(leastUs / FINEST_US) * FINEST_US);
   const spanUs = Math.ceil(wantedUs / columnUs) * columnUs;
   const endsAt = room <= FEW_COLUMNS ? WINDOW.narrowEndsAt : WINDOW.endsAt;
   const fromUs = Math.max(0, Math.ceil((window.toUs - endsAt * spanUs) / columnUs) * columnUs);
@@ -87,13 +95,27 @@ export function axisAround(window: Range, usual: Axis, playheadUs: number): Axis
   return fits ? { fromUs, toUs: fromUs + spanUs, columnUs } : null;
 }
 
+/** Steps are milliseconds apart. Their axis shows so much time, and moves on by a stride. */
+const STEPPING = { spanUs: 800_000, strideUs: 200_000, behindUs: 400_000 };
+
+/** The axis while somebody steps through a run. */
+export function steppingAxis(playheadUs: number): Axis {
+  const { spanUs, strideUs, behindUs } = STEPPING;
+  const fromUs = Math.max(0, Math.floor((playheadUs - behindUs) / strideUs) * strideUs);
+  return { fromUs, toUs: fromUs + spanUs, columnUs: FINEST_US };
+}
+
+/** The time between two points of a row or a band. It is finer than the columns. */
+export function pointUsOf({ fromUs, toUs }: Range): number {
+  return Math.max(1, Math.round((toUs - fromUs) / MOST_POINTS / FINEST_US)) * FINEST_US;
+}
+
 /** Tells whether an axis from elsewhere has whole columns that are wide enough, and the playhead inside. */
 export function canShow(
   { fromUs, toUs, columnUs }: Axis,
   { playheadUs, width }: Pick<AxisNeeds, 'playheadUs' | 'width'>,
 ): boolean {
-  const isWhole =
-    columnUs % Math.min(...CLOSE_COLUMNS_US) === 0 && fromUs % columnUs === 0 && toUs % columnUs === 0;
+  const isWhole = columnUs % FINEST_US === 0 && fromUs % columnUs === 0 && toUs % columnUs === 0;
   const hasRoom = (toUs - fromUs) / columnUs <= width / LEAST_PIXELS;
   return isWhole && hasRoom && fromUs <= playheadUs && playheadUs < toUs;
 }
@@ -108,8 +130,7 @@ export function wholeAxis(playheadUs: number): Axis {
 export function fittedAxis(untilUs: number, { headUs, width }: Pick<AxisNeeds, 'headUs' | 'width'>): Axis {
   let spanUs = Math.max(US_PER_S, untilUs * 1.04);
   while (spanUs < headUs) spanUs *= 2;
-  const leastUs = Math.min(...CLOSE_COLUMNS_US);
-  const columnUs = Math.ceil(spanUs / Math.max(1, width / LEAST_PIXELS) / leastUs) * leastUs;
+  const columnUs = Math.ceil(spanUs / Math.max(1, width / LEAST_PIXELS) / FINEST_US) * FINEST_US;
   return { fromUs: 0, toUs: Math.ceil(spanUs / columnUs) * columnUs, columnUs };
 }
 

@@ -5,7 +5,7 @@ import { playheadDependencies, startFeed, whereAbouts, type FedChart } from '../
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
-import { axisAround, axisFor, fittedAxis, wholeAxis, type Axis } from './axis';
+import { axisAround, axisFor, fittedAxis, pointUsOf, steppingAxis, wholeAxis, type Axis } from './axis';
 import { broughtAxis } from './brought';
 import { askedPerSec } from './columns';
 import { nextShot, useStoryChart } from './shot';
@@ -23,7 +23,15 @@ export function feedStory(subject: Subject): () => void {
     const axis = wantedAxis(subject);
     const { columnUs } = axis;
     const clients = shownClients();
-    const question = { ...askFor(axis), columnUs, lanes, clients, counted, sinceUs: staged?.now.atUs };
+    const question = {
+      ...askFor(axis),
+      stepUs: pointUsOf(axis),
+      columnUs,
+      lanes,
+      clients,
+      counted,
+      sinceUs: staged?.now.atUs,
+    };
     const [story, ghost] = await Promise.all([controller.look('story', question), ghostOf(question)]);
     if (!story) return null;
     const fresh = { axis, subject, story, ghost, atUs: position.us };
@@ -46,7 +54,9 @@ function ghostFeed({ ghost, staged, unmended }: Subject): (ask: StoryAsk) => Pro
     const key = JSON.stringify(ask);
     if (known?.key !== key || !known.story) {
       // The system without a mend lacks some parts of the lanes.
-      const story = ghost ? { ...ask, counted: ghost.counted } : { ...ask, lanes: [] };
+      const story = ghost
+        ? { ...ask, counted: ghost.counted, foundUs: staged?.toldUs }
+        : { ...ask, lanes: [] };
       known = { key, story: await controller.look('ghost', { ...other, story }) };
     }
     return known.story;
@@ -59,7 +69,8 @@ function dependenciesOf(subject: Subject): readonly unknown[] | null {
   // The right width of columns is known only when the requests of the first ones are known.
   const { columnUs } = wantedAxis(subject);
   const { cards } = useShownCards.getState();
-  return [...playheadDependencies(), useLab.getState().speed, width, focus, brought, columnUs, cards];
+  const { speed, step } = useLab.getState();
+  return [...playheadDependencies(), speed, step === null, width, focus, brought, columnUs, cards];
 }
 
 /** The clients in the picture, when it is limited to some: chart and cards count the same. */
@@ -74,19 +85,22 @@ function shownClients(): string[] | null {
 /** The axis of the chart at the playhead, for a link. There is none where the page chooses it from the moment alone. */
 export function shownAxis(): Axis | undefined {
   const { shot, isWhole, focus } = useStoryChart.getState();
-  return shot && !isWhole && !focus ? wantedAxis(shot.subject) : undefined;
+  const isStepping = useLab.getState().step !== null;
+  return shot && !isWhole && !focus && !isStepping ? wantedAxis(shot.subject) : undefined;
 }
 
-function wantedAxis({ staged }: Subject): Axis {
+function wantedAxis({ staged, longestUs }: Subject): Axis {
   const { shot, width, isWhole, focus } = useStoryChart.getState();
   const where = whereAbouts();
   if (focus) return fittedAxis(focus.untilUs, { ...where, width });
   if (isWhole && !staged) return wholeAxis(where.playheadUs);
+  if (!isWhole && useLab.getState().step !== null) return steppingAxis(where.playheadUs);
   const brought = isWhole ? null : broughtAxis(where.playheadUs);
   if (brought) return brought;
+  const window = staged && { fromUs: staged.now.atUs, toUs: staged.now.atUs + longestUs };
   const perSec = shot ? askedPerSec(shot.story.columns) : null;
-  const axis = axisFor({ ...where, width, speed: useLab.getState().speed, perSec }, shot?.axis ?? null);
   return (
-    (staged && axisAround({ fromUs: staged.now.atUs, toUs: staged.toldUs }, axis, where.playheadUs)) ?? axis
+    (window && axisAround(window, { ...where, width })) ??
+    axisFor({ ...where, width, speed: useLab.getState().speed, perSec }, shot?.axis ?? null)
   );
 }

@@ -1,17 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../../labs/index';
 import type { ChartSpec } from '../../../scenario/types';
-import {
-  figureLane,
-  figureOf,
-  hurts,
-  inLargerUnit,
-  laneAt,
-  RESPONSE_TIME,
-  steadyAt,
-  timeLane,
-  topOf,
-} from './lanes';
+import { figureLane, figureOf, hurts, inLargerUnit, laneAt, RESPONSE_TIME, timeLane, topOf } from './lanes';
 
 const line = (label: string, ...points: number[]) => ({
   label,
@@ -21,13 +11,15 @@ const line = (label: string, ...points: number[]) => ({
 });
 
 describe('the lab’s own figure', () => {
-  it('every lab has one, and it is not the response time', async () => {
+  it('is the one that the lab names, and not the response time', async () => {
     for (const { id } of labEntries) {
       const lab = await loadLab(id);
+      if (lab?.figure === false) continue;
       const figure = lab && figureOf(lab);
       expect(figure?.series, id).toHaveLength(1);
       expect(figure?.series[0]?.metric, id).not.toBe('responseTimeMs');
-      const named = typeof lab?.figure === 'object' ? lab.figure.chart : lab?.figure;
+      const named =
+        typeof lab?.figure !== 'object' ? lab?.figure : 'chart' in lab.figure ? lab.figure.chart : 'figure';
       if (named !== undefined) expect(figure?.id, id).toBe(named);
     }
   });
@@ -80,11 +72,6 @@ describe('the lane of the response time', () => {
     // Nobody knows what was usual.
     expect(hurts(points, 5, [0.5])).toBe(false);
   });
-});
-
-it('a rate is not that of a last step that has only begun', () => {
-  const points = [1, 2, 3, 3.01].map((sec) => ({ sec, value: sec > 3 ? 0 : 30 }));
-  expect(steadyAt(points, 3.01)?.value).toBeCloseTo(29.85);
 });
 
 it('a lane has a round top, and a flat line stays below it', () => {

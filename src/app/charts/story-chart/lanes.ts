@@ -1,38 +1,24 @@
 /** The lanes below the requests: response time, the hit ratio of a cache, and the lab's own figure. */
 import type { ChartData } from '../../../protocol/messages';
 import type { Opened } from '../../../protocol/opened';
+import type { LabRows, LaneSpec } from '../../../scenario/chart-spec';
 import { isLevel, type ChartSeries, type ChartSpec, type Lab } from '../../../scenario/types';
 import { isShare, shownUnit } from '../units';
 
-/** Cards read their numbers over this time, so the lab's figure does too. */
-const CARD_SEC = 2.5;
+type Rows = Pick<Lab, 'charts'> & LabRows;
 
-/** A refusal comes at once, and would make a broken system look fast. So only timeouts count beside the answers. */
-const WAITED = {
-  metric: ['responseTimeMs', 'timeoutTimeMs'],
-  overSec: 2,
-  endsWith: ['requests.completed', 'requests.timedOut'],
-};
-
-/** The median as the line, and the slowest of a hundred as the edge above it. */
-export const RESPONSE_TIME: ChartSpec = {
+/** The median as the line, and the longest wait as the edge above it. */
+export const RESPONSE_TIME: LaneSpec = {
   id: 'response-time',
   title: 'Response time',
   unit: 'ms',
-  help: 'Time until a request has its good answer, or its client gives up, in the last 2 s. Half of the requests take less than p50, one in a hundred takes more than p99.',
-  series: [
-    { label: 'p50', stat: 'p50', ...WAITED },
-    { label: 'p99', stat: 'p99', ...WAITED },
-  ],
+  help: 'Half of the waits that have just ended were shorter than p50. The longest, max, also counts those who still wait. Timeouts and slow failures count, and quick refusals do not.',
+  series: [],
+  waits: {},
 };
 
-const THROUGHPUT: ChartSpec = {
-  id: 'throughput',
-  title: 'Answered',
-  unit: '/s',
-  help: 'Requests that get a good answer, per second.',
-  series: [{ label: '', metric: 'throughputPerSec', stat: 'rate' }],
-};
+/** A histogram of a lane is read over its shortest window. */
+const PROMPT = { isPrompt: true, overSec: 1 };
 
 export const FAILED: ChartSpec = {
   id: 'failed',
@@ -44,15 +30,12 @@ export const FAILED: ChartSpec = {
 
 export const MOST_LANES = 3;
 
-/** The lanes of a lab. @param needsThroughput the columns above the axis are not the answers */
-export function lanesOf(
-  lab: Pick<Lab, 'charts' | 'figure'>,
-  caches: readonly string[],
-  needsThroughput: boolean,
-): ChartSpec[] {
+/** The lanes of a lab. Its throughput stands above them, in the columns. */
+export function lanesOf(lab: Rows, caches: readonly string[]): LaneSpec[] {
   const [hits, own] = [hitRatioOf(lab, caches), figureOf(lab)];
-  const lanes = [RESPONSE_TIME, needsThroughput && THROUGHPUT, hits, own?.title !== hits?.title && own];
-  return lanes.filter((lane) => !!lane).slice(0, MOST_LANES);
+  const { title = RESPONSE_TIME.title, of } = lab.waits ?? {};
+  const lanes = [{ ...RESPONSE_TIME, title, waits: { of } }, hits, own?.title !== hits?.title && own];
+  return lanes.filter((lane) => !!lane);
 }
 
 /** Ids of the caches that count their hits. */
@@ -62,7 +45,7 @@ export function cachesOf(opened: Opened | null): string[] {
 }
 
 /** The share of reads that the caches answer; null without a cache. */
-function hitRatioOf({ charts }: Pick<Lab, 'charts'>, caches: readonly string[]): ChartSpec | null {
+function hitRatioOf({ charts, hits }: Rows, caches: readonly string[]): ChartSpec | null {
   const [first, second] = caches;
   if (!first) return null;
   const own = charts
@@ -80,13 +63,11 @@ function hitRatioOf({ charts }: Pick<Lab, 'charts'>, caches: readonly string[]):
   const help = 'Share of the reads that a cache answers. Of several caches side by side, that of the best.';
   return {
     id: 'hit-ratio',
-    title: 'Hit ratio',
+    title: hits?.title ?? 'Hit ratio',
     unit: '',
     top: 1,
     help,
-    series: [
-      { ...series, overSec: CARD_SEC, endsWith: series.over === undefined ? undefined : [series.over] },
-    ],
+    series: [{ ...series, ...PROMPT, over: hits?.over ?? series.over }],
   };
 }
 
@@ -94,7 +75,13 @@ function hitRatioOf({ charts }: Pick<Lab, 'charts'>, caches: readonly string[]):
  * The lab's own figure, as a chart with one series: the one that the lab names, or the first of its first chart that
  * is neither of times nor of rates, or at least not of times.
  */
-export function figureOf({ charts, figure }: Pick<Lab, 'charts' | 'figure'>): ChartSpec | null {
+export function figureOf({ charts, figure }: Rows): ChartSpec | null {
+  if (figure === false) return null;
+  if (typeof figure === 'object' && 'metric' in figure) {
+    const { title, metric, stat } = figure;
+    const series = [{ label: '', metric, stat, ...PROMPT }];
+    return { id: 'figure', title, unit: stat === 'rate' ? '/s' : '', help: title, series };
+  }
   const own = typeof figure === 'object' ? figure : null;
   const chart =
     charts.find(({ id }) => id === (own?.chart ?? figure)) ??
@@ -105,7 +92,7 @@ export function figureOf({ charts, figure }: Pick<Lab, 'charts' | 'figure'>): Ch
   return {
     ...chart,
     title: own?.title ?? chart.title,
-    series: series.map((one) => ({ ...one, overSec: CARD_SEC })),
+    series: series.map((one) => ({ ...one, ...PROMPT })),
   };
 }
 
@@ -135,12 +122,14 @@ export function timeLane({ lines }: ChartData): Lane {
   return { line, edge, top: highest([...line, ...edge]), steps: false, unit: 'ms' };
 }
 
-/** A lane of the failed requests: the mean of the second up to each column. */
+const FAILED_OVER_US = 400_000;
+
+/** A lane of the failed requests: the mean of a short time up to each column. */
 export function failedLane(
   columns: readonly { atUs: number; failed: number; undecided: number }[],
   columnUs: number,
 ): Lane {
-  const count = Math.ceil(1e6 / columnUs);
+  const count = Math.ceil(FAILED_OVER_US / columnUs);
   // Requests that may still fail must not look like a recovery.
   const open = columns.findLastIndex(({ undecided, failed }) => failed > 0 || undecided === 0) + 1;
   const line = columns.slice(0, open).map(({ atUs }, i) => {
@@ -154,15 +143,18 @@ export function failedLane(
 export function figureLane(spec: ChartSpec, { lines }: ChartData): Lane {
   const stat = spec.series[0]?.stat ?? 'mean';
   const factor = isShare(spec) ? 100 : 1;
-  const read = pointsOf(lines, stat === 'lowest').map((point) => ({ ...point, value: point.value * factor }));
-  // The number beside a lane is a point of its line.
-  const line = stat === 'rate' ? read.map((point) => steadyAt(read, point.sec) ?? point) : read;
+  const read = pointsOf(lines, stat === 'lowest');
+  // Hits and reads are counted at different moments, so a short stretch can have more hits.
+  const line = read.map(({ sec, value }) => ({
+    sec,
+    value: Math.min(spec.id === 'hit-ratio' ? 1 : value, value) * factor,
+  }));
   const unit = shownUnit(spec);
-  const top = unit === '%' ? ([25, 50].find((share) => share >= highest(line)) ?? 100) : highest(line);
+  const top = spec.id === 'hit-ratio' ? 100 : highest(line);
   return { line, edge: [], top, steps: isLevel(stat), unit };
 }
 
-function pointsOf(lines: ChartData['lines'], least = false): LanePoint[] {
+export function pointsOf(lines: readonly { points: ArrayLike<number> }[], least = false): LanePoint[] {
   const points: LanePoint[] = [];
   for (const { points: numbers } of lines) {
     for (let i = 0; i < numbers.length; i += 2) {
@@ -176,15 +168,20 @@ function pointsOf(lines: ChartData['lines'], least = false): LanePoint[] {
   return points;
 }
 
-function highest(points: readonly LanePoint[]): number {
+export function highest(points: readonly LanePoint[]): number {
   return points.reduce((most, { value }) => (value > most ? value : most), 0);
 }
 
 /** The value at the top of some lanes that share a place: round, and so high that a flat line stays in the middle. */
 export function topOf(lane: Lane, ...others: readonly (Lane | null)[]): number {
   const most = Math.max(lane.top, ...others.map((other) => other?.top ?? 0));
-  if (lane.unit === '%' || most === 0) return most;
-  const wanted = Math.max(most, 2 * Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity)));
+  if (lane.unit === '%') return [25, 50, 100].find((share) => share >= most) ?? roundTop(most);
+  return roundTop(Math.max(most, 2 * Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity))));
+}
+
+/** The next round number for the end of a scale. */
+export function roundTop(wanted: number): number {
+  if (wanted <= 0) return 0;
   const power = 10 ** Math.floor(Math.log10(wanted));
   const step = [1, 1.5, 2, 3, 5].find((one) => one * power >= wanted) ?? 10;
   return Number((step * power).toPrecision(2));
@@ -201,28 +198,12 @@ export function laneAt(points: readonly LanePoint[], sec: number): LanePoint | n
   return point && !Number.isNaN(point.value) ? point : null;
 }
 
-/** A rate is the mean of this much time: single steps have too few events. */
-const STEADY_SEC = 2;
-
-/** The mean of the last values until a time; null when there was none. */
-export function steadyAt(points: readonly LanePoint[], sec: number): LanePoint | null {
-  const last = laneAt(points, sec);
-  if (!last) return null;
-  let [sum, length] = [0, 0];
-  for (const [i, point] of points.entries()) {
-    if (point.sec > last.sec || point.sec <= last.sec - STEADY_SEC || Number.isNaN(point.value)) continue;
-    const lasted = point.sec - (points[i - 1]?.sec ?? point.sec);
-    sum += point.value * lasted;
-    length += lasted;
-  }
-  return length > 0 ? { sec: last.sec, value: sum / length } : last;
-}
-
 /** The usual values are read from this much time before a fault. */
 const USUAL_SEC = 8;
 
 /**
- * Tells whether a time hurts at a moment: since the last fault before it, it has grown by half and by more than the eye sees.
+ * Tells whether a time hurts at a moment: since the last fault before it, it has grown by half and by more than the eye sees,
+ * and is above all that came shortly before the fault.
  * @param faults when they began, in seconds
  */
 export function hurts(points: readonly LanePoint[], sec: number, faults: readonly number[]): boolean {
@@ -233,5 +214,5 @@ export function hurts(points: readonly LanePoint[], sec: number, faults: readonl
     (point) => point.sec <= since && point.sec > since - USUAL_SEC && point.value > 0,
   );
   const usual = before.reduce((sum, { value }) => sum + value, 0) / before.length;
-  return now.value > 1.5 * usual && now.value > usual + 20;
+  return now.value > 1.5 * usual && now.value > Math.max(usual + 20, highest(before));
 }

@@ -56,8 +56,8 @@ export function laneBox(
   count: number,
   { bottom, lanes }: Heights,
 ): { foot: number; rise: number } {
-  const step = (lanes - bottom) / Math.max(2, count);
-  return { foot: Math.round(bottom + (index + 1) * step), rise: Math.round(step * 0.76) };
+  const step = (lanes - bottom) / Math.max(1.5, count);
+  return { foot: Math.round(bottom + (count === 1 ? 1.5 : index + 1) * step), rise: Math.round(step * 0.76) };
 }
 
 /** Squares are made for so many, so that they seldom change their size. */

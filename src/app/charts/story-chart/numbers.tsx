@@ -2,7 +2,7 @@ import type { ChartSpec } from '../../../scenario/types';
 import { numberAt, written } from '../../state/beats/line';
 import { afterNumber, formatNumber } from '../../../ui/format';
 import { answeredPerSec } from './columns';
-import { hurts, inLargerUnit, laneAt, RESPONSE_TIME, type Lane, type LanePoint } from './lanes';
+import { hurts, inLargerUnit, laneAt, type Lane, type LanePoint } from './lanes';
 import { laneBox } from './layout';
 import type { Picture } from './picture';
 import type { StoryShot } from './shot';
@@ -16,6 +16,8 @@ interface NumbersProps {
   atUs: number;
 }
 
+const LATELY_COLUMNS = 10;
+
 /** Names and numbers left of the axis, always at the same place. */
 export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
   const { heights, lanes, clips, subject, isOwn } = picture;
@@ -27,15 +29,17 @@ export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
   const above = counts
     ? answeredPerSec({ ...columns, asked: counts, answered: counts, givenUp: [] }, atUs, sinceUs)
     : rate;
+  const isFailing = columns.givenUp.slice(-LATELY_COLUMNS).some(Boolean);
+  // In a cure nothing stands out: its times are read against the ghost.
   const faults = clips
-    .filter(({ lasts }) => lasts)
+    .filter(({ lasts }) => lasts && subject.beat !== 'cure')
     .map(({ input }) => input.atUs / 1e6)
     .sort((a, b) => a - b);
   return (
-    <div className={styles.numbers} style={{ height: heights.all }}>
+    <div className={styles.numbers} data-tone={toneOf(picture)} style={{ height: heights.all }}>
       <div className={styles.rate} style={{ bottom: heights.all - heights.axis + 2 }}>
         <b>{above === null ? '–' : formatNumber(Number(above.toPrecision(2)))} /s</b>
-        <span>{opposite?.says ?? 'answered'}</span>
+        <span>{opposite?.says ?? (shot.story.fallbacks.some(Boolean) ? 'real answers' : 'answered')}</span>
       </div>
       <Total picture={picture} shot={shot} playheadUs={playheadUs} />
       {lanes.map(({ spec, now: lane }, i) => {
@@ -43,12 +47,24 @@ export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
         return i > 0 ? (
           <FigureNumber key={spec.id} lane={lane} spec={spec} atUs={atUs} foot={foot} />
         ) : (
-          <TimeNumbers key={i} lane={lane} atUs={atUs} foot={foot} faults={faults} />
+          <TimeNumbers
+            key={i}
+            spec={spec}
+            lane={lane}
+            atUs={atUs}
+            foot={foot}
+            faults={faults}
+            isFailing={isFailing}
+          />
         );
       })}
       <Key picture={picture} />
     </div>
   );
+}
+
+function toneOf({ sinceUs, subject }: Picture): string {
+  return sinceUs === Infinity ? 'usual' : subject.isCost ? 'cost' : 'harm';
 }
 
 /** The harm since the press. While a beat plays, it is the number of its line. */
@@ -87,7 +103,7 @@ function nounOf(count: number, says: string): string {
 }
 
 /** What one square is. */
-function Key({ picture: { stack, heights, isOwn, subject, level } }: Pick<NumbersProps, 'picture'>) {
+function Key({ picture: { stack, heights, isOwn, subject, level, sinceUs } }: Pick<NumbersProps, 'picture'>) {
   const { says = '', opposite } = subject.counted ?? {};
   return (
     <div className={styles.key} style={{ top: heights.times - 13 }}>
@@ -97,7 +113,22 @@ function Key({ picture: { stack, heights, isOwn, subject, level } }: Pick<Number
           {stack.up === 1 ? ' request, at the time it was sent' : ' requests, at the time they were sent'}
         </span>
       )}
-      {isOwn && <span> {nounOf(stack.up, opposite?.says ?? 'answers')}</span>}
+      {isOwn && <span> {nounOf(stack.up, opposite?.says.replace('answered', 'answers') ?? 'answers')}</span>}
+      {level && (
+        <span>
+          {level.usual > 0 && (
+            <>
+              <i data-is="usual" /> usual
+            </>
+          )}
+          {sinceUs < Infinity && (
+            <>
+              <i data-is="band" />{' '}
+              {level.isDuration ? says.replace(/^m?s /, '') : level.usual > 0 ? 'more' : 'how many'}
+            </>
+          )}
+        </span>
+      )}
       {isOwn && !level && (
         <>
           <i data-is="harm" aria-label="One square of harm" role="img" /> = {written(stack.down)}
@@ -110,35 +141,43 @@ function Key({ picture: { stack, heights, isOwn, subject, level } }: Pick<Number
 
 interface LaneProps {
   lane: Lane;
+  spec: ChartSpec;
   atUs: number;
   foot: number;
 }
 
 const TEXT_ABOVE_FOOT = 19;
 
-/** Short, so that it does not tremble: two digits for small numbers. */
-function short(value: number): string {
-  const size = Math.abs(value);
-  return formatNumber(size < 1 ? Number(value.toPrecision(2)) : Number(value.toFixed(size < 100 ? 1 : 0)));
-}
-
-function TimeNumbers({ lane, atUs, foot, faults }: LaneProps & { faults: readonly number[] }) {
+function TimeNumbers({
+  lane,
+  spec,
+  atUs,
+  foot,
+  faults,
+  isFailing,
+}: LaneProps & { faults: readonly number[]; isFailing: boolean }) {
   const [half, most] = [lane.line, lane.edge].map((points) => laneAt(points, atUs / 1e6));
   const { unit } = inLargerUnit(most?.value ?? 0, 'ms');
   const time = (point: LanePoint | null | undefined): string =>
-    point ? (unit === 's' ? short(point.value / 1000) : formatNumber(Math.round(point.value))) : '–';
+    point
+      ? unit === 's'
+        ? formatNumber(Number((point.value / 1000).toPrecision(2)))
+        : formatNumber(Math.round(point.value))
+      : '–';
   return (
-    <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={RESPONSE_TIME.help}>
-      <span className={styles.title}>{RESPONSE_TIME.title}</span>
+    <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
+      <span className={styles.title}>{spec.title}</span>
       {!most ? (
-        <span>no good answer</span>
+        <span>{isFailing ? 'no good answer' : '–'}</span>
       ) : (
         <>
-          <span className={styles.second} data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
-            p50 <b>{time(half)}</b>
-          </span>
+          {half && (
+            <span className={styles.second} data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
+              p50 <b>{time(half)}</b>
+            </span>
+          )}
           <span data-hurts={hurts(lane.edge, atUs / 1e6, faults)}>
-            p99 <b>{time(most)}</b> {unit}
+            {half ? 'max' : 'waiting'} <b>{time(most)}</b> {unit}
           </span>
         </>
       )}
@@ -146,10 +185,11 @@ function TimeNumbers({ lane, atUs, foot, faults }: LaneProps & { faults: readonl
   );
 }
 
-function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec }) {
+function FigureNumber({ lane, spec, atUs, foot }: LaneProps) {
   const point = laneAt(lane.line, atUs / 1e6);
   const { value, unit } = inLargerUnit(point?.value ?? 0, lane.unit);
-  const reading = point && formatNumber(Number(value.toFixed(value < 10 ? 1 : 0)));
+  const reading =
+    point && (value < 1e6 ? written(value < 10 ? Number(value.toFixed(1)) : value) : formatNumber(value));
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>

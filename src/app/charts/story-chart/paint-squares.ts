@@ -2,6 +2,7 @@
 import { numberAt, written } from '../../state/beats/line';
 import type { Palette } from '../../../ui/colours';
 import { pixelOf } from '../time-axis';
+import type { LanePoint } from './lanes';
 import { squares } from './layout';
 import type { Bar, Picture } from './picture';
 
@@ -9,18 +10,25 @@ import type { Bar, Picture } from './picture';
 export const FAINT = 0.3;
 export const DASHES = [4, 3];
 const ANSWERED_ALPHA = 0.7;
+const WIDEST = 40;
+
+/** The colour of what is counted downwards: grey before any fault, amber for a cost, and else that of harm. */
+function harmInk({ sinceUs, subject }: Picture, ink: Palette): string {
+  return sinceUs === Infinity ? ink.ink3 : subject.isCost ? ink.warn : ink.bad;
+}
 
 export function paintColumns(
   to: CanvasRenderingContext2D,
   bars: readonly Bar[],
-  { stack, pitch, axis: range, width, heights: { axis }, showsLosses, isOwn, sinceUs, level }: Picture,
+  picture: Picture,
   ink: Palette,
   alpha: number,
 ): void {
-  const { unit } = stack;
-  const wide = pitch - (pitch < 4 ? 0 : pitch < 10 ? 1 : Math.min(4, pitch / 5));
-  const [good, open, usual, bad] = [new Path2D(), new Path2D(), new Path2D(), new Path2D()];
-  for (const { atUs, up, down, undecided } of bars) {
+  const { stack, pitch, axis: range, width, showsLosses, isOwn, level } = picture;
+  const [{ unit }, { axis }] = [stack, picture.heights];
+  const wide = Math.min(WIDEST, pitch - (pitch < 4 ? 0 : pitch < 10 ? 1 : Math.min(4, pitch / 5)));
+  const [good, open, amber, bad] = [new Path2D(), new Path2D(), new Path2D(), new Path2D()];
+  for (const { atUs, up, down, beside, undecided } of bars) {
     const x = pixelOf(range, width, atUs);
     const rows = { above: 0, below: 0 };
     const add = (path: Path2D, side: keyof typeof rows, count: number, inset = 0): void => {
@@ -31,7 +39,10 @@ export function paintColumns(
       }
     };
     add(good, 'above', squares(up, stack.up));
-    if (!level) add(atUs < sinceUs ? usual : bad, 'below', squares(down, stack.down));
+    if (!level) {
+      add(bad, 'below', squares(down, stack.down));
+      add(amber, 'below', squares(beside, stack.down));
+    }
     // An undecided request may end on either side.
     const waiting = squares(undecided, stack.up);
     const below = isOwn ? 0 : Math.floor(waiting / 2);
@@ -44,46 +55,46 @@ export function paintColumns(
   to.fill(good);
   to.strokeStyle = ink.ink3;
   to.stroke(open);
-  to.fillStyle = ink.bad;
-  to.globalAlpha = alpha * FAINT;
-  to.fill(usual);
   to.globalAlpha = alpha;
+  to.fillStyle = ink.warn;
+  to.fill(amber);
+  to.fillStyle = harmInk(picture, ink);
   to.fill(bad);
   to.globalAlpha = 1;
 }
 
 /** The edge of a level, from the axis and back to it. */
-function levelPath(bars: readonly Bar[], picture: Picture): Path2D {
-  const { axis, width, pitch, heights } = picture;
+function levelPath(points: readonly LanePoint[], picture: Picture): Path2D {
+  const { axis, width, heights, level } = picture;
   const path = new Path2D();
-  for (const [i, { atUs, down }] of bars.entries()) {
-    const [x, y] = [pixelOf(axis, width, atUs), depthOf(down, picture)];
-    if (i === 0) {
-      path.moveTo(x, heights.axis + 1);
-      path.lineTo(x, y);
-    }
-    path.lineTo(x + pitch, y);
-    if (i === bars.length - 1) path.lineTo(x + pitch, heights.axis + 1);
+  let lastX = 0;
+  for (const [i, { sec, value }] of points.entries()) {
+    const [x, y] = [pixelOf(axis, width, sec * 1e6), depthOf(value, picture)];
+    if (i === 0) path.moveTo(x, heights.axis + 1);
+    else if (level?.isDuration) path.lineTo(lastX, y);
+    path.lineTo(x, y);
+    if (i === points.length - 1) path.lineTo(x, heights.axis + 1);
+    lastX = x;
   }
   return path;
 }
 
-function depthOf(value: number, { level, heights }: Picture): number {
-  const share = level && level.top > 0 ? value / level.top : 0;
+export function depthOf(value: number, { level, heights }: Picture): number {
+  const share = level && level.top > 0 ? (value / level.top) * (level.isDuration ? 0.5 : 1) : 0;
   return heights.axis + 1 + share * (heights.bottom - heights.axis - 6);
 }
 
 /** A level as an area: grey down to the usual, and harm below that. */
 export function paintLevel(
   to: CanvasRenderingContext2D,
-  bars: readonly Bar[],
+  points: readonly LanePoint[],
   picture: Picture,
   ink: Palette,
   alpha: number,
 ): void {
   const { level, axis, width, heights, sinceUs, subject } = picture;
   if (!level) return;
-  const path = levelPath(bars, picture);
+  const path = levelPath(points, picture);
   to.globalAlpha = 0.45 * alpha;
   to.fillStyle = ink.ink3;
   to.fill(path);
@@ -91,7 +102,7 @@ export function paintLevel(
   to.save();
   to.clip(path);
   to.globalAlpha = 0.9 * alpha;
-  to.fillStyle = ink.bad;
+  to.fillStyle = harmInk(picture, ink);
   to.fillRect(x, depthOf(level.usual, picture), width - x, heights.all);
   to.restore();
   to.globalAlpha = 1;
@@ -100,7 +111,7 @@ export function paintLevel(
 /** The outline of the other run: of its harm, or of its answers where it has no figure of harm. */
 export function ghostPath(picture: Picture): Path2D {
   const { ghost, subject, stack, pitch, axis: range, width, heights } = picture;
-  if (picture.level) return levelPath(ghost, picture);
+  if (picture.level) return levelPath(picture.level.ghost, picture);
   const path = new Path2D();
   const isUp = subject.ghost?.counted === null;
   const highest = heights.axis - heights.top;
@@ -136,7 +147,8 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   if (total === 0 && picture.now.every(({ down }) => down === 0)) return;
   // A run that plays on pushes the name before it.
   const end = Math.max(last.atUs + axis.columnUs, endUs > last.atUs + 2 * axis.columnUs ? endUs : 0);
-  const x = pixelOf(axis, width, end) + Math.min(14, pitch + 2);
+  const x =
+    Math.max(pixelOf(axis, width, end), pixelOf(axis, width, picture.playheadUs)) + Math.min(14, pitch + 2);
   const room = width - x;
   to.font = `500 12px ${ink.sans}`;
   // A name that would be cut off is left out.

@@ -4,8 +4,9 @@ import { formatNumber } from '../../../ui/format';
 import { bandsFor, layoutBands } from '../bands';
 import { formatTimeTick, pixelOf, timeTicks } from '../time-axis';
 import { FAILED, inLargerUnit, topOf, type Lane, type LanePoint } from './lanes';
+import { paintActs, paintCountStart, paintKey, paintMarks } from './paint-notes';
 import { laneBox, SLIM } from './layout';
-import { DASHES, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
+import { DASHES, depthOf, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
 import type { Picture } from './picture';
 
 export interface Ink extends Palette {
@@ -21,13 +22,14 @@ export function readInk(): Ink {
 
 const LABEL_GAP = 10;
 const LETTER = 6.2;
+const NARROW = 480;
 
 export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
-  const { width, heights, now, ahead, lanes } = picture;
+  const { width, heights, now, ahead, lanes, level } = picture;
   const boxes = lanes.map((_, i) => laneBox(i, lanes.length, heights));
   const ghost = ghostPath(picture);
   to.clearRect(0, 0, width, heights.all);
-  paintFaults(to, picture, ink);
+  (picture.acts.length > 0 ? paintActs : paintFaults)(to, picture, ink);
   paintLines(to, [heights.axis, ...boxes.map(({ foot }) => foot)], width, ink);
   to.fillStyle = ink.ink3;
   to.globalAlpha = 0.18;
@@ -37,11 +39,18 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   to.beginPath();
   to.rect(0, 0, ahead.length > 0 ? width : pixelOf(picture.axis, width, picture.playheadUs), heights.all);
   to.clip();
-  for (const paintHarm of [paintColumns, paintLevel]) {
-    paintHarm(to, now, picture, ink, 1);
-    paintHarm(to, ahead, picture, ink, FAINT);
-  }
+  paintColumns(to, now, picture, ink, 1);
+  paintColumns(to, ahead, picture, ink, FAINT);
+  paintLevel(to, level?.now ?? [], picture, ink, 1);
+  paintLevel(to, level?.ahead ?? [], picture, ink, FAINT);
   to.restore();
+  to.globalAlpha = 1;
+  if (level && !level.isDuration && level.top > 0 && heights !== SLIM) {
+    const unit = picture.subject.counted?.says.startsWith('ms ') ? 'ms' : '';
+    // In a narrow chart the name of the ghost takes the place of the value.
+    const isNamed = width >= NARROW || picture.ghost.length === 0;
+    paintScale(to, { top: level.top, unit }, depthOf(level.top, picture), picture, ink, isNamed);
+  }
   // A dark rim keeps the ghost in sight on the harm.
   to.globalAlpha = 0.7;
   to.strokeStyle = ink.ground;
@@ -49,16 +58,17 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   to.stroke(ghost);
   to.globalAlpha = 1;
   dashed(to, ghost, ink.ink);
-  paintAnswer(to, picture, ink);
+  (picture.marks ? paintMarks : paintAnswer)(to, picture, ink);
   for (const [i, { spec, now: lane, ahead: later, ghost: other }] of lanes.entries()) {
     const box = laneBox(i, lanes.length, heights);
     const top = topOf(lane, later, other);
-    if (top > 0) paintScale(to, { ...lane, top }, box, width, ink);
+    if (top > 0) paintScale(to, { ...lane, top }, box.foot - box.rise + 1, picture, ink);
     if (other) dashed(to, linePath(other.line, placeIn(box, top, picture), other.steps), ink.ink2);
     const colour = spec === FAILED ? ink.bad : ink.acc;
     paintLane(to, { ...lane, top }, box, picture, colour, 1);
     if (later) paintLane(to, { ...later, top }, box, picture, colour, FAINT);
   }
+  paintCountStart(to, picture, ink);
   paintKey(to, picture, ink);
   paintGhostName(to, picture, ink);
   paintTimes(to, picture, ink);
@@ -158,23 +168,23 @@ function placeIn({ foot, rise }: Box, top: number, { axis, width }: Picture) {
   ];
 }
 
-/** A dotted line at the top of a lane, with its value at the right end. */
+/** A dotted line at the end of a scale, with its value at the right where the playhead leaves room. */
 function paintScale(
   to: CanvasRenderingContext2D,
-  lane: Lane,
-  { foot, rise }: Box,
-  width: number,
+  lane: Pick<Lane, 'top' | 'unit'>,
+  y: number,
+  { axis, width, playheadUs }: Picture,
   ink: Ink,
+  isNamed = true,
 ): void {
   const { value, unit } = inLargerUnit(lane.top, lane.unit);
   const text = `${formatNumber(value)} ${unit.length > 2 ? '' : unit}`.trim();
-  const y = foot - rise + 1;
   to.font = `450 12px ${ink.sans}`;
   const left = width - to.measureText(text).width;
   to.fillStyle = ink.line;
   for (let x = 0; x < left - 6; x += 6) to.fillRect(x, y, 2, 1);
   to.fillStyle = ink.ink3;
-  to.fillText(text, left, y + 5);
+  if (isNamed && pixelOf(axis, width, playheadUs) < left - 3) to.fillText(text, left, y + 5);
 }
 
 function paintLane(
@@ -235,29 +245,6 @@ function linePath(
   }
   close();
   return path;
-}
-
-/** Requests that have waited for less time need no word. */
-const LONG_US = 700_000;
-
-/** Beside the newest columns: the word for the grey outlines. */
-function paintKey(
-  to: CanvasRenderingContext2D,
-  { axis, width, now, ahead, heights, endUs }: Picture,
-  ink: Ink,
-): void {
-  const isWaiting = now.some(
-    ({ atUs, undecided }) => undecided > 0 && atUs + axis.columnUs < endUs - LONG_US,
-  );
-  if (ahead.length > 0 || !isWaiting) return;
-  const x = Math.round(pixelOf(axis, width, endUs)) + 8;
-  const text = ['no answer yet', 'waiting'].find((one) => x + 12 + one.length * LETTER <= width);
-  if (text === undefined) return;
-  to.strokeStyle = to.fillStyle = ink.ink3;
-  to.lineWidth = 1;
-  to.strokeRect(x + 0.5, heights.axis - 12.5, 6, 6);
-  to.font = `450 12px ${ink.sans}`;
-  to.fillText(text, x + 12, heights.axis - 5);
 }
 
 /** @returns the pixels that its words take */

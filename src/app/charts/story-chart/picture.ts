@@ -1,10 +1,21 @@
 /** Everything that is drawn, with its place. */
-import type { Clip, Story, Told } from '../../../protocol/messages';
+import type { Clip, Mark, Story, Told } from '../../../protocol/messages';
 import type { ChartSpec } from '../../../scenario/types';
 import type { Range } from '../time-axis';
 import type { Axis } from './axis';
 import { columnsOf } from './columns';
-import { FAILED, failedLane, figureLane, MOST_LANES, timeLane, type Lane } from './lanes';
+import {
+  FAILED,
+  failedLane,
+  figureLane,
+  highest,
+  MOST_LANES,
+  pointsOf,
+  roundTop,
+  timeLane,
+  type Lane,
+  type LanePoint,
+} from './lanes';
 import { stackFor, type Heights, type Stack } from './layout';
 import { endOf, type StoryShot } from './shot';
 import type { Subject } from './subject';
@@ -15,8 +26,21 @@ export interface Bar {
   up: number;
   down: number;
   undecided: number;
+  /** Fallbacks, or what the lab counts beside its harm. */
+  beside: number;
   /** Failed requests, where the harm is something else. They get a lane. */
   failed: number;
+}
+
+/** A harm that is a level or a duration. Only what lies above the usual is harm. */
+export interface Level {
+  top: number;
+  usual: number;
+  /** The band tells only whether a state lasts, and has no scale. */
+  isDuration: boolean;
+  now: readonly LanePoint[];
+  ahead: readonly LanePoint[];
+  ghost: readonly LanePoint[];
 }
 
 export interface Picture {
@@ -29,9 +53,14 @@ export interface Picture {
   subject: Subject;
   /** The harm is the lab's own, and not the failed requests. */
   isOwn: boolean;
-  /** The harm is a level or a time. It is an area, and only what lies above the usual is harm. */
-  level: { top: number; usual: number } | null;
-  /** What is counted before this time is usual, and no harm. */
+  level: Level | null;
+  /** The name of the amber squares below the harm; empty while there are none. */
+  beside: string;
+  /** The moments at which the trouble has acted, where that is after the press. */
+  acts: Story['harm']['acts'];
+  /** While somebody steps: what has happened to the nodes. */
+  marks?: readonly Mark[];
+  /** The count of the harm begins here. Before any fault it is Infinity, and all that is counted is usual. */
   sinceUs: number;
   now: readonly Bar[];
   /** Columns after the playhead, as they were seen before. */
@@ -56,7 +85,7 @@ export interface Picture {
 
 interface Around extends Pick<
   Picture,
-  'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses' | 'shownUs' | 'flag'
+  'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses' | 'shownUs' | 'flag' | 'marks'
 > {
   shot: StoryShot;
 }
@@ -66,7 +95,7 @@ export function pictureOf({ shot, ...around }: Around): Picture {
   const isOwn = countsOwn(story, subject);
   // The lanes begin before the axis, so that their lines come in from its edge; and with them the columns.
   const between = (of: Story | null | undefined, fromUs: number, toUs: number): Bar[] =>
-    (of ? barsOf(of, isOwn) : []).filter(
+    (of ? barsOf(of, isOwn, subject) : []).filter(
       ({ atUs }) => atUs >= Math.max(fromUs, axis.fromUs) && atUs < Math.min(toUs, axis.toUs),
     );
   const endUs = endOf(story);
@@ -74,28 +103,29 @@ export function pictureOf({ shot, ...around }: Around): Picture {
   const [now, ahead] = [between(story, 0, Infinity), between(future, endUs, Infinity)];
   const { counted } = subject;
   const ghostSpan = ghostSpanOf(shot);
-  const isLevel = isOwn && counted?.stat !== 'count';
-  const ghost = ghostSpan
-    ? between(shot.ghost, isLevel ? 0 : ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2)
-    : [];
+  const level = isOwn ? levelOf(shot, future, ghostSpan) : null;
+  const ghost = ghostSpan ? between(shot.ghost, ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2) : [];
   const all = [...now, ...ahead];
   const share = isOwn ? 0 : 1 / 2;
   const most = {
-    up: Math.max(0, ...all.map(({ up, undecided }) => up + undecided * (1 - share))),
-    down: Math.max(0, ...[...all, ...ghost].map(({ down, undecided }) => down + undecided * share)),
+    up: Math.max(0, ...[...all, ...ghost].map(({ up, undecided }) => up + undecided * (1 - share))),
+    down: Math.max(
+      0,
+      ...[...all, ...ghost].map(({ down, beside, undecided }) => down + beside + undecided * share),
+    ),
   };
   const pitch = (around.width * story.columns.columnUs) / (axis.toUs - axis.fromUs);
   const sinceUs = isOwn ? story.harm.sinceUs : 0;
-  // The price of a cure is there before the press: the other run tells what is usual.
-  const calm = (ghost.length > 0 ? ghost : now).filter(({ atUs }) => atUs + axis.columnUs <= sinceUs);
   return {
     ...around,
     axis,
     pitch,
-    stack: stackFor(isLevel ? { ...most, down: 0 } : most, pitch, around.heights, isOwn),
+    stack: stackFor(level ? { ...most, down: 0 } : most, pitch, around.heights, isOwn),
     subject,
     isOwn,
-    level: isLevel ? levelOf(calm, most.down, sinceUs <= shot.atUs) : null,
+    level,
+    beside: !level && all.some(({ beside }) => beside > 0) ? (counted?.beside?.says ?? 'fallbacks') : '',
+    acts: story.harm.acts,
     sinceUs,
     now,
     ahead,
@@ -111,11 +141,25 @@ function ghostSpanOf({ subject: { staged, unmended }, atUs }: StoryShot): Range 
   return unmended ? { fromUs: unmended.fromUs, toUs: Math.min(unmended.toUs, atUs) } : null;
 }
 
-/** The usual level is one that few of the calm columns exceed. It takes a small part of the room. */
-function levelOf(calm: readonly Bar[], highest: number, isTroubled: boolean): Picture['level'] {
-  const levels = calm.map(({ down }) => down).sort((a, b) => a - b);
-  const usual = levels[Math.floor(levels.length * 0.9)] ?? highest;
-  return { top: isTroubled ? Math.max(highest, 2 * usual) : 6 * highest, usual };
+/** The usual level is one that few of the calm points exceed. Before any fault it takes a small part of the room. */
+function levelOf(shot: StoryShot, future: Story | null | undefined, ghostSpan: Range | null): Level | null {
+  const { story, axis, subject, atUs } = shot;
+  const { level, sinceUs } = story.harm;
+  if (!level) return null;
+  // One point lies before the axis, so that the band comes in from its edge.
+  const between = (of: Story | null | undefined, fromUs: number, toUs: number): LanePoint[] =>
+    pointsOf([{ points: of?.harm.level ?? [] }])
+      .filter(({ sec }) => sec * 1e6 > fromUs - axis.columnUs && sec * 1e6 <= toUs + 1)
+      .map(({ sec, value }) => ({ sec, value: value || 0 }));
+  const [now, ahead] = [between(story, axis.fromUs, Infinity), between(future, atUs, Infinity)];
+  const ghost = ghostSpan ? between(shot.ghost, axis.fromUs, ghostSpan.toUs) : [];
+  if (subject.counted?.stat === 'count') return { top: 1, usual: 0, isDuration: true, now, ahead, ghost };
+  // The price of a cure is there before the press: the other run tells what is usual.
+  const calm = (ghost.length > 0 ? ghost : now).filter(({ sec }) => sec * 1e6 <= sinceUs);
+  const most = highest([...now, ...ahead, ...ghost]);
+  const usual = calm.map(({ value }) => value).sort((a, b) => a - b)[Math.floor(calm.length * 0.9)] ?? most;
+  const top = roundTop(sinceUs <= atUs ? Math.max(most, 2 * usual) : 6 * most);
+  return { top, usual, isDuration: false, now, ahead, ghost };
 }
 
 interface LaneNeeds extends Pick<Picture, 'isOwn'> {
@@ -131,7 +175,7 @@ function shownLanes(shot: StoryShot, { future, ghostSpan, isOwn }: LaneNeeds): P
       const spec = subject.lanes[i];
       return spec && i > 0 ? figureLane(spec, data) : timeLane(data);
     });
-    return [...lanes, failedLane(barsOf(of, isOwn), of.columns.columnUs)];
+    return [...lanes, failedLane(barsOf(of, isOwn, subject), of.columns.columnUs)];
   };
   const [nows, aheads, ghosts] = [
     lanesOf(story),
@@ -145,7 +189,8 @@ function shownLanes(shot: StoryShot, { future, ghostSpan, isOwn }: LaneNeeds): P
   });
   // The steps of a lab are compared, so they keep their lanes.
   const hasFailed =
-    !subject.staged && barsOf(story, isOwn).some(({ atUs, failed }) => failed > 0 && atUs >= axis.fromUs);
+    !subject.staged &&
+    barsOf(story, isOwn, subject).some(({ atUs, failed }) => failed > 0 && atUs >= axis.fromUs);
   const isRepeated = ({ spec }: (typeof lanes)[number]): boolean =>
     hasFailed && spec.series[0]?.metric === 'errorsPerSec';
   const [others, failed] = [lanes.slice(0, -1).filter((lane) => !isRepeated(lane)), lanes.slice(-1)];
@@ -160,12 +205,18 @@ function countsOwn({ harm }: Story, { staged }: Subject): boolean {
   return harm.own !== null && (staged !== null || harm.total > 0 || !isFailing);
 }
 
-function barsOf({ columns, harm }: Story, isOwn: boolean): Bar[] {
+function barsOf({ columns, harm, fallbacks }: Story, isOwn: boolean, { counted }: Subject): Bar[] {
+  const amber = !isOwn
+    ? fallbacks
+    : (harm.beside ?? (counted?.metric === 'requests.degraded' ? [] : fallbacks));
   return columnsOf(columns).map(({ atUs, answered, undecided }, i) => {
-    const failed = harm.failed[i] ?? 0;
-    const down = (isOwn ? harm.own?.[i] : undefined) ?? failed;
-    if (isOwn && harm.opposite) return { atUs, up: harm.opposite[i] ?? 0, down, undecided: 0, failed: 0 };
-    return { atUs, up: answered, down, undecided, failed: isOwn ? failed : 0 };
+    const [failed, beside] = [harm.failed[i] ?? 0, amber[i] ?? 0];
+    if (!isOwn) return { atUs, up: answered, down: failed, undecided, beside, failed: 0 };
+    // The squares are those of the total, which counts from the fault on.
+    const isEarly = !harm.level && harm.sinceUs < Infinity && atUs < harm.sinceUs;
+    const down = isEarly ? 0 : (harm.own?.[i] ?? 0);
+    const up = harm.opposite ? { up: harm.opposite[i] ?? 0, undecided: 0 } : { up: answered, undecided };
+    return { atUs, ...up, down, beside, failed: harm.beside ? 0 : failed };
   });
 }
 

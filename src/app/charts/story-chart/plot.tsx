@@ -76,6 +76,7 @@ function Cursor({ picture }: { picture: Picture }) {
     ? [
         `${written(column.up)} ${own?.opposite?.says ?? 'answered'}`,
         ...(column.down > 0 ? [`${written(column.down)} ${own?.says ?? 'failed'}`] : []),
+        ...(column.beside > 0 ? [`${written(column.beside)} ${picture.beside}`] : []),
         ...(column.failed > 0 ? [`${column.failed} failed`] : []),
         ...(column.undecided > 0 ? [`${column.undecided} waiting`] : []),
       ]

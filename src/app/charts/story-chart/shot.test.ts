@@ -14,7 +14,17 @@ const storyOf = (seconds: number) => ({
     answered: Array<number>(seconds).fill(5),
     givenUp: Array<number>(seconds).fill(0),
   },
-  harm: { failed: [], own: null, opposite: null, sinceUs: Infinity, total: 0 },
+  fallbacks: [],
+  harm: {
+    failed: [],
+    own: null,
+    opposite: null,
+    beside: null,
+    level: null,
+    acts: [],
+    sinceUs: Infinity,
+    total: 0,
+  },
   lanes: [],
 });
 const subject = subjectOf(null, [], null, null);
@@ -43,15 +53,23 @@ it('who goes back still sees what came after, until another input makes another 
 
 function withHarm(stat: 'count' | 'last', own: number[], failed: number[] = []) {
   const shot = shotOf(own.length);
-  const story = { ...shot.story, harm: { failed, own, opposite: null, sinceUs: 3_000_000, total: 9 } };
+  const level = stat === 'last' ? own.flatMap((value, i) => [i + 1, value]) : null;
+  const story = {
+    ...shot.story,
+    harm: { ...shot.story.harm, failed, own, level, sinceUs: 3_000_000, total: 9 },
+  };
   const counted = { says: 'items', metric: 'items', stat };
   const fresh = { ...shot, story, subject: { ...subject, counted }, atUs: own.length * 1_000_000 };
   return pictureOf({ shot: nextShot(fresh, log, null), ...around });
 }
 
 it('a level is an area that is harm beyond the usual, and only a count is squares', () => {
-  expect(withHarm('last', [2, 4, 3, 20, 60]).level).toEqual({ top: 60, usual: 4 });
+  expect(withHarm('last', [2, 4, 3, 20, 60]).level).toMatchObject({ top: 100, usual: 4 });
   expect(withHarm('count', [2, 4, 3, 20, 60])).toMatchObject({ level: null, stack: { down: 5 } });
+});
+
+it('the squares of harm begin where its count begins', () => {
+  expect(withHarm('count', [2, 4, 3, 20, 60]).now.map(({ down }) => down)).toEqual([0, 0, 0, 20, 60]);
 });
 
 it('failed requests beside another harm have a lane, when there are any', () => {

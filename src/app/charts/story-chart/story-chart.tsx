@@ -44,6 +44,7 @@ export function StoryChart({ children, isBare = false, isSlim = false, Flags }: 
   const flag = useStoryChart(({ focus }) => (isSlim ? focus?.flag : undefined));
   const clips = useLab((state) => state.clips);
   const headUs = useLab((state) => state.headUs);
+  const marks = useLab((state) => (state.step === null ? undefined : state.marks));
   const told = useLab((state) => state.told);
   const showsLosses = usePointed(({ at }) => at !== null && 'asked' in at);
   const shownUs = useLab((state) => state.position.us);
@@ -71,9 +72,9 @@ export function StoryChart({ children, isBare = false, isSlim = false, Flags }: 
   const picture = useMemo(
     () =>
       shot && width > 0
-        ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses, shownUs, flag })
+        ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses, shownUs, flag, marks })
         : null,
-    [shot, width, heights, clips, headUs, told, showsLosses, shownUs, flag],
+    [shot, width, heights, clips, headUs, told, showsLosses, shownUs, flag, marks],
   );
   if (isBare) {
     return (

@@ -1,116 +1,197 @@
 /** Laws of the story chart, in every lab. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Input } from '../../../kernel/input';
-import { countBetween } from '../../../kernel/readings';
+import { isGood } from '../../../kernel/message';
 import { isLong } from '../../../kernel/testing/effort';
 import { loadBeats } from '../../../labs/beats';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
+import type { StagedBeat } from '../../../protocol/messages';
+import type { Press } from '../../../run/beats/play';
 import { runsOf, stageBeat } from '../../../run/beats/stage';
 import { createLog } from '../../../run/history/log';
-import { placeOf } from '../../../run/metrics/metrics-of';
+import { measure } from '../../../run/metrics/measure';
+import { metricsOf } from '../../../run/metrics/metrics-of';
 import { Session } from '../../../run/session';
 import { builtIn } from '../../../scenario/parts';
+import type { Lab } from '../../../scenario/types';
 import { storyOf } from '../../../worker/glances';
 import { openedOf } from '../../../worker/opened';
-import { axisAround, axisFor } from './axis';
-import { cachesOf } from './lanes';
+import { axisAround } from './axis';
+import { cachesOf, pointsOf } from './lanes';
 import { subjectOf } from './subject';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ ...(await openLab(id)), beats: await loadBeats(id) })),
 );
 
-/** A short test plays only these: failed requests, a counter, one that jumps at the press, a gauge and a time. */
-const SAMPLE = [
-  'service-discovery',
-  'cache-invalidation',
-  'consistent-hashing',
-  'backpressure',
-  'event-sourcing',
-  'database-choice',
-];
+const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
 
-it.each(labs)(
-  'the chart of $id has its lanes, and counts no harm left of its cause',
-  ({ id, lab, beats }) => {
-    const { scenario, invariants } = lab;
-    const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog() };
-    const shown = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
-    const { lanes, counted } = subjectOf(lab, cachesOf(openedOf(shown.model, [])), beats, null);
-    const ids = lanes.map((lane) => lane.id);
-    const hasCache = [...shown.model.catalog.places.keys()].some((name) => name.endsWith('.hits'));
-    expect(ids[0]).toBe('response-time');
-    // The answers stand above the axis, with their rate, or else have a lane.
-    const isAbove = (counted?.opposite?.says ?? 'answered') === 'answered';
-    expect(isAbove || lanes.some(({ title }) => title === 'Answered')).toBe(true);
-    for (const step of [1, 2])
-      expect(subjectOf(lab, cachesOf(openedOf(shown.model, [])), beats, null, step).lanes).toEqual(lanes);
-    expect(ids.includes('hit-ratio')).toBe(hasCache);
-    const stretch = { fromUs: 0, toUs: 24e6, stepUs: 5e5, columnUs: 2e5 };
-    expect(storyOf(shown, { ...stretch, lanes, clients: null, counted }).lanes).toHaveLength(lanes.length);
-    if (!beats || (!isLong && labs.length > SAMPLE.length && !SAMPLE.includes(id))) return;
+function open({ scenario, invariants }: Lab, inputs: Input[] = []): Session {
+  const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog(inputs) };
+  return new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
+}
 
-    const ask = { beats, index: 0, press: { seed: scenario.seed, atSec: 3.13 } };
-    const { session, atUs, numbers } = runsOf(shown, ask, () => undefined)('now');
-    const { columns, harm } = storyOf(session, { ...stretch, lanes, clients: null, counted, sinceUs: atUs });
-    const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
-    expect(sum(harm.failed)).toBe(sum(columns.givenUp));
-    if (counted?.stat === 'count' && !counted.fromSec && harm.own) {
-      const total = numbers.total.at(-1) ?? NaN;
-      expect(harm.total).toBe(total);
-      expect(sum(harm.own.slice(16))).toBeCloseTo(total);
+const COLUMN_US = 200_000;
+
+/** The three steps of a lab at the end of their windows. */
+function stepsOf({ lab, beats }: (typeof labs)[number], press: Press) {
+  if (!beats) return [];
+  const shown = open(lab);
+  const caches = cachesOf(openedOf(shown.model, []));
+  return [0, 1, 2].map((index) => {
+    const { session, atUs, numbers } = runsOf(shown, { beats, index, press }, () => undefined)('now');
+    // The subject reads of a staged beat only which one it is.
+    const subject = subjectOf(lab, caches, beats, { index, press, trouble: '' } as StagedBeat);
+    const stretch = { fromUs: 0, toUs: 40e6, stepUs: 1e5, columnUs: COLUMN_US };
+    const story = storyOf(session, { ...stretch, ...subject, clients: null, sinceUs: atUs });
+    return { session, atUs, subject, story, total: numbers.total.at(-1) ?? NaN };
+  });
+}
+
+/** Labs whose first harm is found late, with the seconds after the press within which it is suffered. */
+const SUFFERED_WITHIN: Readonly<Record<string, number>> = {
+  'pub-sub': 4.2,
+  'work-queue': 2,
+  'partitioned-log': 0.3,
+  replication: 0.3,
+};
+
+describe.each(labs.map((one, i) => ({ ...one, i })))('the chart of $id', (one) => {
+  const { id, lab, i } = one;
+  const { seed } = lab.scenario;
+  const presses = [
+    { seed, atSec: 5.13 },
+    { seed: seed + 1, atSec: 6.3 },
+    { seed: seed + 2, atSec: 5.77 },
+  ];
+
+  // In a short test the labs take turns with the presses.
+  it.each(isLong ? presses : [presses[i % presses.length]])(
+    'tells the steps pressed at $atSec s',
+    (press) => {
+      const steps = stepsOf(one, press);
+      const [first] = steps;
+      const { model } = first.session;
+      const { lanes, longestUs } = first.subject;
+      const hasCache = [...model.catalog.places.keys()].some((name) => name.endsWith('.hits'));
+      expect([lanes[0].id, lanes.some((lane) => lane.id === 'hit-ratio')]).toEqual([
+        'response-time',
+        hasCache,
+      ]);
+      for (const [row, { title }] of lanes.entries()) {
+        const values = steps.flatMap(({ story }) =>
+          pointsOf(story.lanes[row].lines).map(({ value }) => value),
+        );
+        expect(values.some(Boolean), `${title} is idle`).toBe(true);
+      }
+      for (const { subject, story, total, atUs } of steps) {
+        const { counted } = subject;
+        const { harm, columns } = story;
+        expect([subject.lanes, subject.longestUs]).toEqual([lanes, longestUs]);
+        expect(counted?.opposite?.says).toBe(first.subject.counted?.opposite?.says);
+        expect(sum(harm.failed)).toBe(sum(columns.givenUp));
+        if (!counted || !harm.own) continue;
+        const own = lanes.filter((lane) => lane.id !== 'hit-ratio').flatMap(({ series }) => series);
+        expect(own.flatMap(({ metric }) => metric).join(), 'a row repeats the harm').not.toBe(
+          metricsOf(model, counted.metric).join(),
+        );
+        // Squares are for things that are counted, and add up to the number of the line. A band ends at that number.
+        expect(harm.level === null).toBe(counted.stat === 'count' && !counted.metric.endsWith('Ms'));
+        if (counted.stat === 'last') expect(harm.level?.at(-1)).toBe(total);
+        if (harm.level || counted.fromSec) continue;
+        expect(harm.total).toBe(total);
+        expect(sum(harm.own.slice(Math.ceil(atUs / COLUMN_US)))).toBeCloseTo(total);
+      }
+      if (id in SUFFERED_WITHIN) {
+        const last = first.story.harm.own?.findLastIndex((count) => count > 0.01) ?? -1;
+        expect(last * COLUMN_US).toBeGreaterThanOrEqual(first.atUs);
+        expect(last * COLUMN_US).toBeLessThan(first.atUs + SUFFERED_WITHIN[id] * 1e6);
+      }
+    },
+  );
+
+  it('follows each request within a quarter of a second, and draws nothing where nothing is', () => {
+    const crash = { atUs: 3e6, untilUs: null, action: 'crash', args: [], muted: false };
+    const others = open(lab).model.nodes.filter(({ kind, present }) => present && !kind.isSource);
+    const session = open(
+      lab,
+      others.map((node) => ({ ...crash, id: node.id, target: node.id })),
+    );
+    const ends: { atUs: number; tookMs: number; counts: boolean }[] = [];
+    let waiting = 0;
+    session.sim.onRequest = (_, sinceUs, status) => {
+      const atUs = session.sim.world.nowUs;
+      waiting += status ? -1 : 1;
+      if (status)
+        ends.push({ atUs, tookMs: (atUs - sinceUs) / 1000, counts: isGood(status) || status === 'timedOut' });
+    };
+    const { lanes } = subjectOf(
+      { ...lab, waits: undefined },
+      cachesOf(openedOf(session.model, [])),
+      null,
+      null,
+    );
+    for (let toUs = 2e6; toUs <= 7e6; toUs += 500_000) {
+      session.advance(toUs);
+      const ask = { fromUs: toUs - 1e6, toUs, stepUs: 1e5, columnUs: COLUMN_US, lanes, clients: null };
+      const story = storyOf(session, ask);
+      const lastOf = (lane: string): number[] =>
+        story.lanes.find((data) => data.id === lane)?.lines.map(({ points }) => points.at(-1) ?? NaN) ?? [];
+      const [median, longest] = lastOf('response-time');
+      const within = (us: number) => ends.filter(({ atUs }) => atUs >= toUs - us && atUs < toUs);
+      for (const { tookMs } of within(200_000).filter(({ counts }) => counts))
+        expect(longest).toBeGreaterThanOrEqual(tookMs);
+      if (within(2.6e6).length === 0) expect(median).toBeNaN();
+      if (within(2.6e6).length === 0 && waiting === 0) expect(longest).toBeNaN();
+      if (toUs >= 4e6) expect(lastOf('hit-ratio').filter((ratio) => !Number.isNaN(ratio))).toEqual([]);
     }
-    session.seek(atUs);
-    const before = storyOf(session, { ...stretch, lanes: [], clients: null, counted });
-    expect(sum(harm.failed.slice(0, 16))).toBe(sum(before.columns.givenUp));
-  },
-);
+  });
+});
 
-it.each(labs)('the lanes of $id end when nothing comes, and count those who gave up', ({ lab }) => {
-  const { scenario, invariants } = lab;
-  const open = (inputs: Input[]): Session => {
-    const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog(inputs) };
-    return new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
-  };
-  const crash = { atUs: 3e6, untilUs: null, action: 'crash', args: [], muted: false };
-  const others = open([]).model.nodes.filter(({ kind, present }) => present && !kind.isSource);
-  const session = open(others.map(({ id }) => ({ ...crash, id, target: id })));
-  const { model, sim } = session;
-  const { lanes } = subjectOf(lab, cachesOf(openedOf(model, [])), null, null);
-  const lastOf = (id: string, toUs: number): number[] => {
-    const ask = { fromUs: toUs - 1e6, toUs, stepUs: 1e5, columnUs: 2e5, lanes, clients: null, counted: null };
-    const lines = storyOf(session, ask).lanes.find((lane) => lane.id === id)?.lines ?? [];
-    return lines.map(({ points }) => points.at(-1) ?? NaN);
-  };
-  const count = (metric: string, fromUs: number, toUs: number): number =>
-    countBetween(sim.world.metrics, placeOf(model, metric).index, fromUs, toUs, toUs);
-  for (const us of [4.1e6, 4.5e6, 6.5e6]) {
-    session.advance(us);
-    const [median, slowest] = lastOf('response-time', us);
-    const ended = (fromUs: number, toUs: number): number =>
-      count('requests.completed', fromUs, toUs) + count('requests.timedOut', fromUs, toUs);
-    // At this rate, half a second without an end is no chance.
-    if (ended(us - 0.5e6, us) === 0 && ended(0, us) >= 20 * (us / 1e6)) expect(median).toBeNaN();
-    if (ended(us - 3e6, us) === 0) expect(median).toBeNaN();
-    if (count('requests.timedOut', us - 1e5, us) > 0) expect(slowest).toBeGreaterThan(0);
-    expect(lastOf('hit-ratio', us).filter((ratio) => !Number.isNaN(ratio))).toEqual([]);
-  }
+const labOf = (id: string) => labs.filter((one) => one.id === id);
+
+it.each(labOf('distributed-lock'))('the pause of the lock holder is marked when it begins', (one) => {
+  const [{ story, atUs }] = stepsOf(one, { seed: 7, atSec: 5.13 });
+  expect(story.harm.acts.map(({ text }) => text)).toEqual(['c1 pauses']);
+  expect(story.harm.acts[0].atUs).toBeGreaterThanOrEqual(atUs);
+});
+
+it.each(labOf('circuit-breaker'))('a fallback is not among the answers', (one) => {
+  const { story, session } = stepsOf(one, { seed: 7, atSec: 5.13 })[1];
+  const count = (metric: string): number => measure(session, 'count', [metric]);
+  expect(sum(story.fallbacks)).toBeGreaterThan(0);
+  expect([sum(story.fallbacks), sum(story.columns.answered)]).toEqual(
+    ['requests.degraded', 'goodputPerSec'].map(count),
+  );
+});
+
+it.each(labOf('two-phase-commit'))('the band of blocked locks begins before they are noticed', (one) => {
+  const [{ story, atUs }] = stepsOf(one, { seed: 7, atSec: 5.13 });
+  const begins = pointsOf([{ points: story.harm.level ?? [] }]).find(({ value }) => value > 0)?.sec;
+  expect(begins).toBeLessThan(atUs / 1e6 + 1);
+});
+
+it.each(labOf('leader-lease'))('the time without a leader is one unbroken band of that length', (one) => {
+  const { story, total, atUs } = stepsOf(one, { seed: 7, atSec: 5.13 })[2];
+  const band = pointsOf([{ points: story.harm.level ?? [] }]).filter(({ sec }) => sec * 1e6 > atUs);
+  expect(band.map(({ value }) => value).join('')).toMatch(/^0+1+$/);
+  // The last lump may be half a second old.
+  expect(Math.abs(sum(band.map(({ value }) => value)) * 100 - total)).toBeLessThanOrEqual(700);
 });
 
 it('the axis holds the whole window of a beat and the name of its ghost, on a phone too', async () => {
   const [{ lab }, beats] = [await openLab('retries'), await loadBeats('retries')];
-  const spec = { ...lab, knobs: {}, seed: 7, log: createLog() };
-  const shown = new Session(builtIn, spec, { clockMs: () => 0 });
   const staged =
-    beats && stageBeat(shown, { beats, index: 1, press: { seed: 7, atSec: 20.3 } }, () => undefined);
-  expect(subjectOf(lab, [], beats, staged).ghost).toMatchObject({ name: 'without a budget' });
-  const window = { fromUs: staged?.now.atUs ?? NaN, toUs: staged?.toldUs ?? NaN };
+    beats && stageBeat(open(lab), { beats, index: 1, press: { seed: 7, atSec: 20.3 } }, () => undefined);
+  const { ghost, longestUs } = subjectOf(lab, [], beats, staged);
+  expect(ghost).toMatchObject({ name: 'without a budget' });
+  const [atUs, toldUs] = [staged?.now.atUs ?? NaN, staged?.toldUs ?? NaN];
   for (const width of [240, 960]) {
-    for (const playheadUs of [window.fromUs, window.toUs]) {
-      const usual = axisFor({ playheadUs, headUs: playheadUs, width, speed: 1, perSec: 30 }, null);
-      const { fromUs = NaN, toUs = NaN } = axisAround(window, usual, playheadUs) ?? {};
-      expect(fromUs).toBeLessThan(window.fromUs);
-      expect((window.toUs - fromUs) / (toUs - fromUs)).toBeLessThanOrEqual(0.8);
+    for (const playheadUs of [atUs, toldUs]) {
+      const { fromUs = NaN, toUs = NaN } =
+        axisAround({ fromUs: atUs, toUs: atUs + longestUs }, { playheadUs, width }) ?? {};
+      expect(fromUs).toBeLessThan(atUs);
+      expect((toldUs - fromUs) / (toUs - fromUs)).toBeLessThanOrEqual(0.8);
     }
   }
 });

@@ -1,7 +1,16 @@
 /** What the chart is about: the harm that it counts, its lanes, and the run with which a beat compares it. */
 import type { BeatAsk, StagedBeat } from '../../../protocol/messages';
-import { beatsOf, countedOf, type Beat, type Beats, type Counted } from '../../../scenario/beats';
-import type { ChartSpec, Lab } from '../../../scenario/types';
+import {
+  beatsOf,
+  countedOf,
+  isCost,
+  WATCHED_SEC,
+  type Beat,
+  type Beats,
+  type Counted,
+} from '../../../scenario/beats';
+import type { LaneSpec } from '../../../scenario/chart-spec';
+import type { Lab } from '../../../scenario/types';
 import { namesOf, troubleOf } from '../../state/beats/line';
 import type { WatchedMend } from '../../state/resilience/opened';
 import { lanesOf } from './lanes';
@@ -9,7 +18,11 @@ import { lanesOf } from './lanes';
 export interface Subject {
   /** The lab's own harm; null for failed requests. */
   counted: Counted | null;
-  lanes: readonly ChartSpec[];
+  /** What is counted is a cost, and no harm. */
+  isCost: boolean;
+  lanes: readonly LaneSpec[];
+  /** All steps have the axis of the longest, so that they can be compared. */
+  longestUs: number;
   /** The beat on screen, and the label of its band. */
   staged: StagedBeat | null;
   trouble: string;
@@ -25,11 +38,13 @@ export interface Subject {
   unmended?: WatchedMend['ghost'];
 }
 
-/** In one of the steps, the columns above the axis are not the answers. All steps have the same lanes. */
-const lacksAnswers = (beats: Beats): boolean =>
-  beatsOf(beats).some(
-    ({ id, now }) => (countedOf(beats, id, now.figure)?.opposite?.says ?? 'answered') !== 'answered',
+/** The time from the press to the pause, in the longest step. */
+function longestUsOf(beats: Beats, pace: number): number {
+  const secs = beatsOf(beats).map(({ words, now }) =>
+    Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? WATCHED_SEC * pace),
   );
+  return Math.round(Math.max(...secs) * 1e6);
+}
 
 /** @param left the beat that an act has left. Its picture stays, so a rival or a broken rule stays what is counted. */
 export function subjectOf(
@@ -42,8 +57,9 @@ export function subjectOf(
   const stays = beats !== null && (!('harm' in beats) || beats.cure.rival !== undefined);
   const beat = beats && beatsOf(beats)[staged?.index ?? (stays ? left : 0)];
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
-  const lanes = lab ? lanesOf(lab, caches, beats !== null && lacksAnswers(beats)) : [];
-  if (!beat || !staged) return { counted, lanes, staged, trouble: '', beat: null, ghost: null };
+  const lanes = lab ? lanesOf(lab, caches) : [];
+  if (!beat || !staged)
+    return { counted, isCost: false, lanes, longestUs: 0, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
   const ghost = {
     ask: { beats, index: staged.index, press: staged.press },
@@ -52,7 +68,9 @@ export function subjectOf(
   };
   return {
     counted,
+    isCost: isCost(beats, beat.id),
     lanes,
+    longestUs: longestUsOf(beats, lab?.scenario.pace ?? 1),
     staged,
     trouble: troubleOf(beats, staged),
     beat: 'harm' in beats ? beat.id : null,

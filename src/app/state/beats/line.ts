@@ -1,6 +1,6 @@
 /** The line of a beat at a moment. Its numbers are those of both runs then, and it tells no outcome before its time. */
 import type { StagedBeat, Told, ToldPart, Track } from '../../../protocol/messages';
-import { beatsOf, countedOf, type Beat, type Beats, type Figure } from '../../../scenario/beats';
+import { beatsOf, countedOf, isCost, type Beat, type Beats, type Figure } from '../../../scenario/beats';
 import { counted } from '../../../scenario/wording';
 import { formatSince } from '../../../ui/format';
 
@@ -54,7 +54,7 @@ export function beatLine(beats: Beats, staged: StagedBeat, us: number): Told | n
   const sentence = sentenceOf(beats, beat, staged, phase);
   if (sentence === null) return null;
   return {
-    parts: filled(sentence, beat, staged, us),
+    parts: filled(sentence, beats, beat, staged, us),
     rule: 'beat',
     tone: 'calm',
     aboutInput: `${beat.id} ${phase}`,
@@ -143,7 +143,13 @@ function small(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
-function filled(sentence: string, { claim, now }: Beat, staged: StagedBeat, us: number): ToldPart[] {
+function filled(
+  sentence: string,
+  beats: Beats,
+  { id, claim, now }: Beat,
+  staged: StagedBeat,
+  us: number,
+): ToldPart[] {
   return sentence.split(/[{}]/).flatMap((text, i): ToldPart[] => {
     if (i % 2 === 0) return text === '' ? [] : [{ text }];
     const [, name, other, words = ''] = /^#(\w+)(\.before)?(?: (.*))?$/.exec(text) ?? [];
@@ -157,7 +163,7 @@ function filled(sentence: string, { claim, now }: Beat, staged: StagedBeat, us: 
     const [one = '', many = one] = words.split('|');
     const isHarm =
       value > 0 && ['harms', 'costs', 'remains'].includes(claim) && /^(total|figure)$/.test(name);
-    const mark = other ? 'before' : isHarm ? 'harm' : 'now';
+    const mark = other ? 'before' : !isHarm ? 'now' : isCost(beats, id) ? 'cost' : 'harm';
     return [{ text: `${written(value)} ${value === 1 ? one : many}`.trim(), mark }];
   });
 }

@@ -72,7 +72,10 @@ function leave(
   const { bornAtUs } = outgoing.item;
   letGo(ctx, state, outgoing.item);
   ctx.count(how);
-  if (how === 'finished') ctx.observe('ageMs', (ctx.nowUs - bornAtUs) / US_PER_MS);
+  if (how === 'finished') {
+    ctx.observe('ageMs', (ctx.nowUs - bornAtUs) / US_PER_MS);
+    ctx.observer.waited(ctx.id, ctx.nowUs - bornAtUs);
+  }
   if (release(state, outgoing)) refill(ctx, state);
 }
 

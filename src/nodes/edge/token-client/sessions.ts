@@ -93,7 +93,7 @@ export function onOutcome(ctx: ClientContext, state: ClientState, end: Ended<Htt
     return;
   }
   const { by, user, sinceUs } = sent.errand;
-  ctx.endRequest(status, sinceUs);
+  ctx.endRequest(status, sinceUs, by === 'thief');
   if (by === 'thief' && state.theft) state.theft.isRefused = !isGood(status);
   if (isGood(status) && by === 'thief') ctx.count('stolenAnswers');
   if (by !== 'usual' || response === null) return;

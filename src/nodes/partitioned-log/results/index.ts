@@ -135,6 +135,7 @@ function takeIn(
     }
     tally.effects++;
     ctx.observe('ageMs', (ctx.nowUs - madeAtUs[i]) / US_PER_MS);
+    ctx.observer.waited(ctx.id, ctx.nowUs - madeAtUs[i]);
     if (number < arrivals.newest) tally.overtaken++;
     if (number > (newest.get(keys[i]) ?? 0)) newest.set(keys[i], number);
     else if (offset >= passed) tally.outOfOrder++;

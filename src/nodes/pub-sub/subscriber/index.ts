@@ -19,6 +19,7 @@ import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import type { PubSubMessages } from '../messages';
 import { SUBSCRIBER } from '../kinds';
+import { noteMissed } from '../published';
 import { subscriberParams } from './params';
 import type { SubscriberState } from './state';
 
@@ -122,8 +123,10 @@ function see(
   durable.missed += missed;
   ctx.count('got');
   ctx.observe('ageMs', (ctx.nowUs - publishedAtUs) / US_PER_MS);
+  ctx.observer.waited(ctx.id, ctx.nowUs - publishedAtUs);
   if (missed > 0) {
     ctx.count('missed', missed);
+    noteMissed(ctx, subject, last, number);
     state.note = `${missed} missed on subject ${subject}`;
     ctx.log(state.note, { detail: true });
   }

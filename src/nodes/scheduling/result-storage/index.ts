@@ -101,6 +101,7 @@ function takeEffect(ctx: StorageContext, disk: Disk, run: Run, times: number): O
   disk.newestUs = Math.max(disk.newestUs, run.dueAtUs);
   ctx.count('effects');
   ctx.observe('delayMin', delayMin);
+  ctx.observer.waited(ctx.id, ctx.nowUs - run.dueAtUs);
   if (times > 1) {
     disk.doubles++;
     ctx.count('doubles');
@@ -109,6 +110,7 @@ function takeEffect(ctx: StorageContext, disk: Disk, run: Run, times: number): O
   }
   if (delayMin < 1) return 'onTime';
   ctx.count('late');
+  ctx.observer.backdate(ctx.id, 'late', run.dueAtUs);
   return 'late';
 }
 

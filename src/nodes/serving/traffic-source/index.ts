@@ -169,12 +169,13 @@ function targetOf(ctx: SourceContext, { targets }: SourceState): string {
 }
 
 function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMessages>): void {
-  ctx.endRequest(end.status, end.startedAtUs);
+  const { user, key, atLeast } = end.data as { user: number; key: number; atLeast: number };
+  // The keys of a scan lie beyond the usual ones.
+  ctx.endRequest(end.status, end.startedAtUs, key >= ctx.params.firstKey + ctx.params.keys);
   ctx.gauge('inFlight', --state.inFlight);
   if (isGood(end.status)) ctx.observe('responseTimeMs', (ctx.nowUs - end.startedAtUs) / US_PER_MS);
   if (end.attempts > 1) ctx.count('retries', end.attempts - 1);
   showBudget(ctx);
-  const { user, key, atLeast } = end.data as { user: number; key: number; atLeast: number };
   // An operation may answer with the row of any store, so its versions cannot be compared.
   if (isAnswered(end))
     judgeAnswer(ctx, state, end, key, atLeast, ctx.params.operation === '' ? end.answer.version : undefined);

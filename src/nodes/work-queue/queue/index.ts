@@ -199,8 +199,11 @@ function noteDone(ctx: QueueContext, state: QueueState, id: number, message: Que
   const books = booksOf(state);
   if (message === null && books.neverDone) books.neverDone = books.neverDone.filter((one) => one !== id);
   replicate(ctx, state, { gone: id });
-  if (message !== null)
-    ctx.observe('timeToDoneMs', Math.max(0, ctx.clockUs() - message.acceptedAtUs) / US_PER_MS);
+  if (message !== null) {
+    const tookUs = Math.max(0, ctx.clockUs() - message.acceptedAtUs);
+    ctx.observe('timeToDoneMs', tookUs / US_PER_MS);
+    ctx.observer.waited(ctx.id, tookUs);
+  }
   forgetCalls(ctx, state, id);
 }
 
