@@ -34,7 +34,7 @@ export const ChartPanel = memo(function ChartPanel({ spec, first }: { spec: Char
       <ChartLegend spec={spec} shot={shot} hidden={hidden} />
       <Surface box={box} spec={spec} shot={shot} shown={shown} width={width} describedBy={`${id}values`}>
         {shot && size && width !== null ? (
-          <Plot shot={shot} lines={shown} size={size} width={width} />
+          <Plot shot={shot} lines={shown} size={size} width={width} isFirst={first} />
         ) : (
           <p className={styles.nothing}>Nothing yet</p>
         )}

@@ -11,20 +11,25 @@ import { valueAt, type ChartShot, type ShownLine } from './shot';
 import { useChartView } from './view';
 
 const LABEL_ROW = 12;
-/** The share of a plot's height that labels may take. */
-const LABEL_SHARE = 0.35;
+const LABEL_ROWS = 3;
 /** Layers above the lines. */
 const MARKS_Z = 1100;
 const CURSOR_Z = 1200;
 
-/** A band for each fault, ticks for events, and the playhead. */
-export function Marks({ shot: { range, headUs } }: { shot: ChartShot }) {
+/** The room above a plot that the names of the faults take. */
+export function useLabelRoom({ range, headUs }: ChartShot, width: number): number {
+  const clips = useLab((state) => state.clips);
+  const rows = layoutBands(clips, range, width, headUs, LABEL_ROWS).map(({ label }) => label?.row ?? -1);
+  return (Math.max(-1, ...rows) + 1) * LABEL_ROW;
+}
+
+/** A band for each fault, ticks for events, and the playhead. @param isNamed the names of the faults stand above */
+export function Marks({ shot: { range, headUs }, isNamed }: { shot: ChartShot; isNamed: boolean }) {
   const { y = 0, width = 0, height = 0 } = usePlotArea() ?? {};
   const clips = useLab((state) => state.clips);
   const marks = useLab((state) => state.marks);
   const playhead = usePlayhead<SVGLineElement>(range, width);
-  const rows = Math.max(1, Math.min(3, Math.floor((height * LABEL_SHARE) / LABEL_ROW)));
-  const bands = layoutBands(clips, range, width, headUs, rows);
+  const bands = layoutBands(clips, range, width, headUs, isNamed ? LABEL_ROWS : 0);
   const seen = marks.filter(({ atUs }) => atUs >= range.fromUs && atUs <= range.toUs);
   const foot = y + height;
   return (
@@ -40,7 +45,7 @@ export function Marks({ shot: { range, headUs } }: { shot: ChartShot }) {
         {bands.map(
           ({ id, x, label }) =>
             label && (
-              <text key={id} className={styles.bandLabel} x={x + 4} y={y + 9 + label.row * LABEL_ROW}>
+              <text key={id} className={styles.bandLabel} x={x} y={y - 3 - label.row * LABEL_ROW}>
                 {label.text}
               </text>
             ),

@@ -1,4 +1,5 @@
 /** The drawing of a chart by Recharts. It is loaded when the first chart is drawn. */
+import { useMemo } from 'react';
 import {
   Area,
   CartesianGrid,
@@ -12,7 +13,7 @@ import {
 import type { Size } from '../../../ui/use-size';
 import { formatTimeTick, timeTicks } from '../time-axis';
 import styles from './charts.module.css';
-import { Cursor, Marks } from './overlay';
+import { Cursor, Marks, useLabelRoom } from './overlay';
 import { ENOUGH_SAMPLES, type ChartShot, type ShownLine } from './shot';
 import { formatValueTick } from './ticks';
 
@@ -22,6 +23,8 @@ export interface PlotProps {
   size: Size;
   /** The length of the time axis in pixels. The value axis takes the rest. */
   width: number;
+  /** The first chart names the faults for all. */
+  isFirst: boolean;
 }
 
 const MARGIN = { top: 6, right: 0, bottom: 0, left: 0 };
@@ -32,11 +35,14 @@ const EDGE = 12;
 const STILL = { dot: false, activeDot: false, isAnimationActive: false };
 
 /** Lines over time with axes, and the spread over other seeds behind them. */
-export function Plot({ shot, lines, size, width }: PlotProps) {
+export function Plot({ shot, lines, size, width, isFirst }: PlotProps) {
+  const labelRoom = useLabelRoom(shot, width);
+  const top = isFirst ? labelRoom + MARGIN.top : MARGIN.top;
+  const margin = useMemo(() => ({ ...MARGIN, top }), [top]);
   const { range, scale, unit } = shot;
   const most = Math.max(2, Math.floor(width / TIME_TICK_WIDTH));
   return (
-    <ComposedChart {...size} margin={MARGIN} accessibilityLayer={false}>
+    <ComposedChart {...size} margin={margin} accessibilityLayer={false}>
       <CartesianGrid vertical={false} stroke="var(--line)" />
       <XAxis
         dataKey="t"
@@ -71,7 +77,7 @@ export function Plot({ shot, lines, size, width }: PlotProps) {
         tickLine={false}
         axisLine={false}
       />
-      <Marks shot={shot} />
+      <Marks shot={shot} isNamed={isFirst} />
       {shot.spreads.map(({ label, token, points }) => (
         <Area
           key={label}
