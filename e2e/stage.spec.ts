@@ -25,6 +25,13 @@ async function isAt(page: Page, stop: number, phase = 'standing'): Promise<void>
   );
 }
 
+/** From the last stop of the first part: the talk closes, and goes on only by choice. */
+async function chooseSecondPart(page: Page): Promise<void> {
+  for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
+  await expect(page.getByRole('img', { name: 'The end' })).toBeVisible();
+  await page.getByRole('button', { name: /^Part 2/ }).click();
+}
+
 async function openStage(page: Page, path: string): Promise<void> {
   await page.goto(`/#/${path}`);
   await expect(stage(page)).toHaveAttribute('aria-busy', 'false');
@@ -99,9 +106,10 @@ for (const id of testedLabs) {
       found.push(...flaws.map((flaw) => `${id}, ${name}: ${flaw}`));
       await shoot?.(`${id}-${name.replace(' ', '-')}`);
     };
-    const walk = async (visits: readonly Visit[], isAtFirst = false): Promise<void> => {
+    const walk = async (visits: readonly Visit[], second: number, isAtFirst = false): Promise<void> => {
       for (const [place, visit] of visits.entries()) {
-        if (place > 0 || !isAtFirst) await page.keyboard.press('PageDown');
+        if (place === second) await chooseSecondPart(page);
+        else if (place > 0 || !isAtFirst) await page.keyboard.press('PageDown');
         if (visit.plays) await page.keyboard.press('PageDown');
         await measure(visit, place);
       }
@@ -110,21 +118,22 @@ for (const id of testedLabs) {
     };
     await openStage(page, `${id}/stage`);
     await page.evaluate(notePaintedWords);
-    await walk(talk.length > 0 ? [...talk, ...BEATS] : [...BEATS, ...tour]);
+    await walk(talk.length > 0 ? [...talk, ...BEATS] : [...BEATS, ...tour], talk.length || BEATS.length);
     if (talk.length > 0) {
       await page.goto(`/#/${id}/stage/guide/tour`);
-      await walk(tour, true);
+      await walk(tour, tour.length, true);
     }
     expect(found).toEqual([]);
   });
 }
 
 const TALKS = {
-  gossip: [...BEATS, ...visitsOf(gossip)],
-  raft: [...visitsOf(raft), ...BEATS],
+  gossip: [BEATS, visitsOf(gossip)],
+  raft: [visitsOf(raft), BEATS],
 };
 
-for (const [id, visits] of Object.entries(TALKS)) {
+for (const [id, parts] of Object.entries(TALKS)) {
+  const visits = parts.flat();
   test(`${id}: the remote leads through the whole talk without a network`, async ({ browser, baseURL }) => {
     const page = await browser.newPage({ baseURL, serviceWorkers: 'block' });
     await openStage(page, `${id}/stage`);
@@ -134,7 +143,8 @@ for (const [id, visits] of Object.entries(TALKS)) {
     page.on('request', (request) => asked.push(request.url()));
     await page.context().setOffline(true);
     for (const [place, { plays, stop }] of visits.entries()) {
-      for (let presses = plays ? 2 : 1; presses > 0; presses--) await page.keyboard.press('PageDown');
+      if (place === parts[0].length) await chooseSecondPart(page);
+      else for (let presses = plays ? 2 : 1; presses > 0; presses--) await page.keyboard.press('PageDown');
       await isAt(page, place + 1);
       if (!stop) continue;
       await expect(caption(page)).toHaveText(stop.caption);
@@ -184,7 +194,13 @@ test('a beat plays to its sentence, and is the same after PageUp and after an un
   await isAt(page, 2);
   expect(await runOf(page)).toEqual(told);
 
-  await page.getByTitle('Four servers share').click();
+  await page
+    .getByRole('img', { name: /^Stop 2 of/ })
+    .locator('i')
+    .last()
+    .click();
+  await isAt(page, 4);
+  await chooseSecondPart(page);
   await isAt(page, 5);
   await expect(stage(page)).toContainText('Part 2, in a new run');
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');

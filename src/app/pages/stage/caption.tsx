@@ -2,6 +2,7 @@ import { Fragment, memo, type ReactNode } from 'react';
 import { labEntries } from '../../../labs/index';
 import type { Told } from '../../../protocol/messages';
 import { stopUs, type Stop } from '../../../scenario/guide';
+import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { stepTitles } from '../../state/beats/line';
 import { useInvitation } from '../../state/beats/store';
@@ -11,8 +12,9 @@ import { useHeldLine } from '../../features/narration/held-line';
 import { textOf } from '../../features/narration/hold';
 import { withKeyNames } from '../../features/narration/key-names';
 import { useLab } from '../../state/run/store';
-import { newPartOf } from './script';
+import { newPartOf, secondPartOf } from './script';
 import styles from './stage.module.css';
+import { beginSecondPart } from './talk';
 import { useTalk } from './talk-store';
 
 interface Said {
@@ -102,9 +104,11 @@ function Marked({ parts }: Told) {
   ));
 }
 
-/** The last screen: the lab's name, and how its beats have ended. */
+/** The last screen: the lab's name, how its beats have ended, and the offer of a second part. */
 export function End() {
-  const { beats, guide, outcomes } = useTalk();
+  const talk = useTalk();
+  const { beats, guide, outcomes } = talk;
+  const second = talk.more.at(0);
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const entry = useLab(({ labId }) => labEntries.find(({ id }) => id === labId));
   const told = (beats ? stepTitles(beats) : []).flatMap((title, i) => {
@@ -125,6 +129,7 @@ export function End() {
           ))}
         </dl>
       )}
+      {second && <Button onClick={() => void beginSecondPart()}>{secondPartOf(talk, second)}</Button>}
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { labEntries } from '../../../labs/index';
 import { beatsOf, type Beat } from '../../../scenario/beats';
 import type { Stop } from '../../../scenario/guide';
 import { stepTitles } from '../../state/beats/line';
+import type { TalkStop } from './stops';
 import { BEFORE, isOver, stopOf, type Phase, type Talk } from './talk-store';
 
 function guideStop({ stops, guide }: Talk, at: number): Stop | undefined {
@@ -31,7 +32,12 @@ export function partOf({ stops, beats, guide }: Talk, at: number): string {
 export function newPartOf(talk: Talk): string {
   const stop = stopOf(talk);
   if (talk.at === 0 || stop?.index !== 0 || stop.part === 'beat') return '';
-  return `Part 2, in a new run: ${stop.part === 'guide' ? (talk.guide?.title ?? '') : 'the lab in three short scenes'}`;
+  return secondPartOf(talk, stop);
+}
+
+/** @param first the first stop of that part */
+export function secondPartOf({ guide }: Talk, first: TalkStop): string {
+  return `Part 2, in a new run: ${first.part === 'guide' ? (guide?.title ?? '') : 'the lab in three short scenes'}`;
 }
 
 /** A stop in one line. */
@@ -84,7 +90,8 @@ export function notesOf(talk: Talk, labId: string): string {
   const [stop, beat] = [guideStop(talk, talk.at), beatAt(talk, talk.at)];
   if (stop) return stop.notes ?? stop.text ?? '';
   if (beat) return beat.words?.notes ?? BEAT_NOTES[beat.claim];
-  if (isOver(talk)) return 'For questions, PageUp or a click on a dot of the stage goes back to a stop.';
+  if (isOver(talk))
+    return `For questions, PageUp or a click on a dot of the stage goes back to a stop.${talk.more.length > 0 ? ' With time left, the button on the stage begins part 2.' : ''}`;
   if (!stopOf(talk))
     return 'PageDown plays to the next stop, and a second press jumps there. PageUp goes back. B blanks the screen. A click on a node can break it, and Home then leads back. These keys work in both windows.';
   return talk.beats?.notes ?? labEntries.find(({ id }) => id === labId)?.summary ?? '';

@@ -8,13 +8,13 @@ export interface TalkStop {
   index: number;
 }
 
-/** A tour follows the beats. A talk that was written for the stage comes before them. */
-export function stopsOf(beats: Beats | null, guide: Guide | null): TalkStop[] {
+/** The talk, and the second part that a speaker may add. A talk that was written for the stage comes before the beats. */
+export function partsOf(beats: Beats | null, guide: Guide | null): [TalkStop[], TalkStop[]] {
   const played: TalkStop[] = beats
     ? [{ part: 'opening', index: 0 }, ...beatsOf(beats).map((_, index) => ({ part: 'beat' as const, index }))]
     : [];
   const guided = (guide?.stops ?? []).map((_, index): TalkStop => ({ part: 'guide', index }));
-  return guide?.id === 'talk' ? [...guided, ...played] : [...played, ...guided];
+  return guide?.id === 'talk' || !beats ? [guided, played] : [played, guided];
 }
 
 export function placeOf(stops: readonly TalkStop[], part: TalkStop['part'], index: number): number {

@@ -13,6 +13,8 @@ export interface Talk {
   beats: Beats | null;
   guide: Guide | null;
   stops: readonly TalkStop[];
+  /** The stops of the second part, until the speaker chooses it. */
+  more: readonly TalkStop[];
   /** The index of the stop. It is `BEFORE` until the talk starts, and the number of stops at its end. */
   at: number;
   /** A press of the remote is being carried out. */
@@ -25,6 +27,7 @@ export const NO_TALK: Talk = {
   beats: null,
   guide: null,
   stops: [],
+  more: [],
   at: BEFORE,
   isMoving: false,
   outcomes: {},

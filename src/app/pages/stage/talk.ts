@@ -13,7 +13,7 @@ import { startOf } from '../../state/run/place';
 import { useLab } from '../../state/run/store';
 import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
-import { placeOf, stopsOf } from './stops';
+import { partsOf, placeOf, type TalkStop } from './stops';
 import { BEFORE, isOver, NO_TALK, phaseNow, stopOf, useTalk } from './talk-store';
 
 /** Moves run one after the other, however fast a remote is pressed. */
@@ -61,9 +61,19 @@ export function planTalk(): Promise<void> {
 /** A guide that the address or the speaker has chosen is the whole talk. */
 function plan(guide: Guide | null): void {
   const beats = guide === ownGuide ? useBeats.getState().beats : null;
-  const stops = stopsOf(beats, guide);
-  const at = placeOf(stops, 'beat', beatOn(useLab.getState())?.index ?? BEFORE);
-  useTalk.setState({ beats, guide, stops, at, outcomes: {} });
+  const [stops, more] = partsOf(beats, guide);
+  useTalk.setState({ beats, guide, stops, more, at: BEFORE, outcomes: {} });
+  notePlace('beat', beatOn(useLab.getState())?.index ?? BEFORE);
+}
+
+function addSecondPart(): void {
+  useTalk.setState(({ stops, more }) => ({ stops: [...stops, ...more], more: [] }));
+}
+
+/** Whoever is at a stop of the second part has chosen that part. */
+function notePlace(part: TalkStop['part'], index: number): void {
+  if (placeOf(useTalk.getState().more, part, index) >= 0) addSecondPart();
+  useTalk.setState(({ stops }) => ({ at: placeOf(stops, part, index) }));
 }
 
 /** A guide reaches its stops by itself, and other keys than those of the remote open and close guides. */
@@ -71,7 +81,7 @@ function follow(): void {
   const [{ guide, index }, talk] = [useGuide.getState(), useTalk.getState()];
   if (talk.stops.length === 0 || (guide === talk.guide && isOver(talk))) return;
   if (guide ? guide !== talk.guide : stopOf(talk)?.part === 'guide') plan(guide ?? ownGuide);
-  if (guide) useTalk.setState(({ stops }) => ({ at: placeOf(stops, 'guide', index) }));
+  if (guide) notePlace('guide', index);
 }
 
 /** @returns a function that ends the talk */
@@ -128,6 +138,14 @@ function noteOutcome(): void {
 /** Stands at a stop, wherever the run is. */
 export function standAt(at: number): Promise<void> {
   return inTurn(() => open(at));
+}
+
+export function beginSecondPart(): Promise<void> {
+  return inTurn(() => {
+    const first = useTalk.getState().stops.length;
+    addSecondPart();
+    return open(first);
+  });
 }
 
 /** Plays on to the next stop. On the way there, it jumps there. */
