@@ -65,6 +65,7 @@ function Invitation() {
   const isOwn = useShare(({ home }) => home?.id === OWN_LAB || home?.lab !== lab);
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
+  const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const { isOffered } = useBeatPlace();
   const opened = useOpenedRun((state) => state.opened);
   const isPrepared = useLab((state) => opened !== null && isOnScreen(state));
@@ -85,8 +86,7 @@ function Invitation() {
         )}
       </p>
       <Buttons>
-        <ShowMe />
-        <StepByStepButton />
+        {hasProtocol ? <StepByStepButton /> : <ShowMe />}
         {isOffered ? <BeatButton /> : <BreakButton isFirst />}
       </Buttons>
     </>

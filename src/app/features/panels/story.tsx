@@ -4,6 +4,7 @@ import { Button } from '../../../ui/button';
 import { Missing } from '../../state/loading/missing';
 import { useLab } from '../../state/run/store';
 import { showPanel } from '../../state/sheet';
+import { ShowMe } from '../guide/show-me';
 import panels from './panels.module.css';
 import { loadStory } from './stories';
 import { Experiments, StoryNodes } from './story-nodes';
@@ -36,6 +37,8 @@ function Untold() {
 function Told({ story }: { story: StoryData }) {
   const article = useRef<HTMLElement>(null);
   const labTitle = useLab((state) => state.lab?.scenario.title);
+  // The line of a protocol offers its steps in place of the tour.
+  const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const goTo = (index: number): void => {
     const heading = article.current?.querySelector<HTMLElement>(`[data-section="${index}"]`);
     heading?.scrollIntoView({ block: 'start' });
@@ -44,6 +47,7 @@ function Told({ story }: { story: StoryData }) {
   return (
     <article ref={article} className={styles.story}>
       <h2>{story.title.length === 0 ? labTitle : <StoryNodes nodes={story.title} />}</h2>
+      {hasProtocol && <ShowMe />}
       {story.sections.length >= SECTIONS_TO_LIST && <Contents sections={story.sections} goTo={goTo} />}
       <StoryNodes nodes={story.intro} />
       {story.sections.map((section, index) => (
