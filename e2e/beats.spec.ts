@@ -67,12 +67,12 @@ test('a protocol holds, stops and loses a rule; another act leaves the beats, an
   await expect(line(page)).toContainText('nobody can lead');
   await page.getByRole('button', { name: 'Heal everything' }).click();
   await expect(step(page)).toHaveCount(0);
-  await button(page, 'Back to “Stops”').click();
-  await expect(step(page)).toHaveText('2Stops');
-  await button(page, 'Step 3: Loses a rule').click();
+  await button(page, 'Back to “No majority”').click();
+  await expect(step(page)).toHaveText('2No majority');
+  await button(page, 'Step 3: Two leaders').click();
   await expect(page.getByRole('button', { name: /^Promises broken/ })).toBeVisible();
   await press(page, 'ControlOrMeta+z');
-  await expect(step(page)).toHaveText('2Stops');
+  await expect(step(page)).toHaveText('2No majority');
 });
 
 test('a link keeps the beat and the request that Why? replays, also in a frame', async ({ page }) => {

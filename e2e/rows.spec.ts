@@ -15,22 +15,25 @@ test('a service is crashed from the head of its column, and orders get stuck', a
 test('the first break of two-phase commit blocks a trip', async ({ page }) => {
   await openReleased(page, 'two-phase-commit');
   await page.getByRole('button', { name: 'Crash coordinator' }).click();
-  await expect(page.getByRole('table', { name: 'Transactions' })).toContainText(/[3-9]\.\d s locked/);
+  await expect(page.getByRole('list', { name: 'Trips' })).toContainText(/[1-9]\.\d s blocked/);
+  await expect(page.getByRole('list', { name: 'Messages' })).toContainText(
+    /to coordinator: what was decided\?\. It is lost/,
+  );
   await page.keyboard.press('k');
   expect(await barriers(page, 'main')).toEqual([]);
 });
 
-test('the table keeps the followed trip on top, from its first step to its last', async ({ page }) => {
+test('the lifelines show the followed trip, from its first step to its last', async ({ page }) => {
   await openAt(page, 'two-phase-commit', 5);
-  const first = page.getByRole('table', { name: 'Transactions' }).locator('tbody tr').first();
+  const trip = page.getByRole('group', { name: 'One trip' });
   await page.keyboard.press('n');
   await expect(page.getByText(/^Phase 1 of trip 14/)).toBeVisible();
-  await expect(first).toHaveAttribute('aria-current', 'true');
-  await expect(first.locator('td').nth(1).locator('[data-next]')).toBeVisible();
+  await expect(trip.getByRole('heading')).toHaveText('trip 14');
+  await expect(trip.locator('[data-next]')).toContainText('flight');
   for (let i = 0; i < 20; i++) await page.keyboard.press('n');
   await expect(page.getByText(/it forgets the trip/)).toBeVisible();
-  await expect(first).toHaveAttribute('aria-current', 'true');
-  await expect(first).toContainText(/trip 14.*all booked/);
+  await expect(trip.getByRole('listitem')).toHaveCount(12);
+  await expect(trip).toContainText(/trip 14.*all booked/);
   expect(await barriers(page, 'main')).toEqual([]);
 });
 

@@ -117,19 +117,23 @@ export interface CureBeats extends Opened {
   };
 }
 
+interface ProtocolBeat extends Pressed, Trouble {
+  /** The name of the step: what happens in it, in two words. */
+  title: string;
+  figure: Figure;
+}
+
 /** A protocol holds, stops holding, and loses a rule. */
 export interface ProtocolBeats extends Opened {
-  holds: Pressed & Trouble & { figure: Figure };
-  limit: Pressed & Trouble & { figure: Figure };
-  rule: Pressed &
-    Trouble & {
-      figure: Figure;
-      /** The knobs that break the rule. With `atPress` they are turned then, and else the run begins with them. */
-      knobs: KnobValues;
-      atPress?: true;
-      /** Knobs of the runs with and without the rule. */
-      setting?: KnobValues;
-    };
+  holds: ProtocolBeat;
+  limit: ProtocolBeat;
+  rule: ProtocolBeat & {
+    /** The knobs that break the rule. With `atPress` they are turned then, and else the run begins with them. */
+    knobs: KnobValues;
+    atPress?: true;
+    /** Knobs of the runs with and without the rule. */
+    setting?: KnobValues;
+  };
 }
 
 export type Beats = CureBeats | ProtocolBeats;

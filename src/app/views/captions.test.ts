@@ -11,7 +11,7 @@ import { viewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { beatsOf } from '../../scenario/beats';
 import { builtIn, loadInsides } from '../../scenario/parts';
-import { boardOf, captionOf, queueAt } from './transactions/board';
+import { boardOf, endOf, queueAt } from './transactions/board';
 
 const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 + i, atSec }));
 
@@ -46,8 +46,8 @@ describe('two-phase commit', () => {
     const rescued = all.flatMap((board) => board?.transactions.filter(({ isRescued }) => isRescued) ?? []);
     expect(rescued.length).toBeGreaterThan(0);
     for (const row of rescued) {
-      const end = captionOf(row).startsWith('all booked') ? 'committed' : 'aborted';
-      expect(captionOf(row)).toMatch(/^(all|none) booked: /);
+      const end = endOf(row) === 'all booked' ? 'committed' : 'aborted';
+      expect(endOf(row)).toMatch(/^(all|none) booked$/);
       expect(row.cells.slice(1).map(({ says }) => says)).toEqual([end, end, end]);
     }
   });
@@ -79,8 +79,9 @@ describe('PBFT with two silent replicas', () => {
       expect(open.length).toBeGreaterThan(0);
       for (const row of open) {
         const [signed, confirmed] = [countOf(row, /[sp]/g), countOf(row, /p/g)];
-        const text = signed < 3 ? `${signed} signed` : `${confirmed} confirmed`;
-        expect(row.edge).toMatchObject({ text, detail: 'stuck: needs 3' });
+        const detail = signed < 3 ? `${signed} of 3 signed` : `${confirmed} of 3 confirmed`;
+        expect(row.edge).toMatchObject({ text: 'stuck', detail });
+        expect(row.rounds?.map(({ marks }) => marks.replaceAll(' ', '').length)).toEqual([signed, confirmed]);
       }
     }
   });
@@ -93,9 +94,10 @@ describe('Paxos', () => {
       const elections = rows.filter(({ inFull }) => inFull?.name === 'election');
       expect(elections.map(({ edge }) => edge?.text)).toEqual(['elected']);
       const [election] = elections;
-      expect(countOf(election, /[pr]/g)).toBeGreaterThanOrEqual(3);
+      expect(countOf(election, /[prn]/g)).toBeGreaterThanOrEqual(3);
       const taken = rows.find(({ inFull, of }) => inFull?.remark === 'taken over' && of === election.of);
-      expect(election.values).toEqual(taken?.values ?? []);
+      if (taken) expect(election.words?.r).toContain(`I voted ${taken.values?.[0].text ?? ''}|`);
+      expect(election.feeds).toBe(taken ? 'r' : 'n');
       expect(countOf(election, /r/g) > 0).toBe(taken !== undefined);
     }
     expect(ends.some(({ rows }) => rows.some((row) => countOf(row, /r/g) > 0))).toBe(true);

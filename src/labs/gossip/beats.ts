@@ -28,13 +28,13 @@ export const beats: CureBeats = {
     knobs: { 'members.suspectsFirst': true },
     setting: 'suspicion',
     words: {
-      atSec: 7,
+      atSec: 5.7,
       notes:
         'The same pause at the same moment. Now a missed probe only makes m7 suspected, and m7 gets some seconds to object. It wakes up and says “I am alive”. That spreads by gossip too: these members are green. This protocol is called SWIM.',
       during:
         'Same pause, but m7 is first only suspected. So far {#total member has|members have} declared it dead.',
       outcome:
-        'm7 was only suspected, woke up, and objected. With suspicion, {#total members} declared it dead.',
+        'm7 was only suspected. It has just woken up, and objects in time: with suspicion, {#total members} declared it dead.',
     },
   },
   price: {

@@ -7,6 +7,7 @@ export const beats: ProtocolBeats = {
   },
   chart: { says: 'slots with two values', metric: 'conflicts', stat: 'count', fromSec: 0 },
   holds: {
+    title: 'New leader',
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
     figure: {
@@ -25,10 +26,12 @@ export const beats: ProtocolBeats = {
     },
   },
   limit: {
+    title: 'No majority',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
     words: {
+      before: 'with one crash',
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
       outcome:
@@ -36,6 +39,7 @@ export const beats: ProtocolBeats = {
     },
   },
   rule: {
+    title: 'Two values',
     button: 'Let quorums miss each other',
     inputs: ['0s partition $leader,$1,c1 | $2,$3,$4,c2'],
     setting: { 'clients.sessions': 3, 'clients.attemptTimeoutMs': 250 },

@@ -7,6 +7,7 @@ export const beats: ProtocolBeats = {
   },
   chart: { says: 'numbers used twice', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
   holds: {
+    title: 'Liar fails',
     button: 'Let the primary lie',
     inputs: ['0s do $leader lie'],
     figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.5, toSec: 2 },
@@ -19,10 +20,12 @@ export const beats: ProtocolBeats = {
     },
   },
   limit: {
+    title: 'Two silent',
     button: 'Silence two of four',
     inputs: ['0s set r3.behaviour silent', '0s set r4.behaviour silent'],
     figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.5, toSec: 2 },
     words: {
+      before: 'with one liar',
       trouble: 'two of four are silent',
       during: '{r3} and {r4} are silent. A request needs three of four signatures.',
       outcome:
@@ -30,6 +33,7 @@ export const beats: ProtocolBeats = {
     },
   },
   rule: {
+    title: 'Liar wins',
     button: 'Do with three replicas',
     inputs: ['0s do $leader lie'],
     knobs: { 'replicas.present': 3, 'replicas.threeFAreEnough': true },

@@ -24,7 +24,7 @@ export const guide: Guide = {
     {
       atSec: 3,
       caption: 'The primary r1 gives each request a number. The replicas sign that.',
-      text: 'Each row is a request that adds to a sum. With three signatures it is committed, and then executed.',
+      text: 'Each row is a request that adds to a sum. Three replicas must sign it, and three must confirm it.',
       shows: [{ node: 'r1', mode: 'primary' }, executed('r4', 8)],
     },
     {

@@ -8,6 +8,7 @@ export const beats: ProtocolBeats = {
   },
   chart: { says: 'entries in conflict', metric: 'conflicts', stat: 'count', fromSec: 0 },
   holds: {
+    title: 'New leader',
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
     figure: {
@@ -26,10 +27,12 @@ export const beats: ProtocolBeats = {
     },
   },
   limit: {
+    title: 'No majority',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
     words: {
+      before: 'with one crash',
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
       outcome:
@@ -37,17 +40,18 @@ export const beats: ProtocolBeats = {
     },
   },
   rule: {
+    title: 'Two leaders',
     button: 'Let two of five decide, and split',
     inputs: ['0s partition $leader,$1,c1 | $2,$3,$4,c2', '0s do c1 write'],
     knobs: { 'servers.halfIsEnough': true },
     atPress: true,
-    figure: { says: 'promise broken', metric: 'raft-state-machine-safety', stat: 'broken' },
+    figure: { says: 'promise broken', metric: 'raft-state-machine-safety', stat: 'broken', toSec: 3 },
     words: {
       before: 'with a majority',
       trouble: 'split; two votes are enough',
       during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
       outcome:
-        'Two of five is no majority: each side had a leader, and they made different entries final. With three of five, they cannot.',
+        'Two of five are no majority, so each side has a leader of its own. The two logs differ, and so does what the clients are told.',
     },
   },
 };

@@ -10,12 +10,14 @@ export const beats: CureBeats = {
   break: {
     button: 'Crash it as it decides',
     inputs: ['0s set coordinator.crashAt afterRecord'],
+    // A trip that is under way at the press is the same in both runs.
+    when: { gauge: 'coordinator.undecided', above: 0 },
     words: {
       trouble: 'coordinator crashes',
       during:
         '{coordinator} crashes at its next decision. A database that has voted yes keeps its lock until it hears the decision.',
       outcome:
-        'Only {coordinator} knows the decision, and it is down. So the databases wait, and {#figure locks} stay blocked.',
+        'The databases voted yes, and only {coordinator} may decide. It is down, so they wait, and {#figure locks} stay blocked.',
     },
   },
   harm: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },

@@ -14,7 +14,7 @@ export const guide: Guide = {
     {
       atSec: 6,
       caption: 'First each database locks a row and votes. Then the coordinator decides.',
-      text: 'These are the two phases. Each row of the table is one trip.',
+      text: 'These are the two phases. Each arrow is one message of a trip.',
       task: { says: 'Make hotel vote no.', does: 'set hotel.refusalRatio 1' },
       shows: [{ metric: 'coordinator.committed', stat: 'count', atLeast: 5 }],
     },

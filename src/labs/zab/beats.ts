@@ -7,6 +7,7 @@ export const beats: ProtocolBeats = {
   },
   chart: { says: 'entries out of order', metric: 'conflicts', stat: 'count', fromSec: 0 },
   holds: {
+    title: 'New leader',
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
     figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count', toSec: 4.5 },
@@ -19,10 +20,12 @@ export const beats: ProtocolBeats = {
     },
   },
   limit: {
+    title: 'No majority',
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count', toSec: 3 },
     words: {
+      before: 'with one crash',
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
       outcome:
@@ -30,6 +33,7 @@ export const beats: ProtocolBeats = {
     },
   },
   rule: {
+    title: 'Wrong order',
     button: 'Ignore gaps in the log',
     inputs: ['0s reorder $leader->$1 50%'],
     setting: { 'clients.sessions': 5, 'clients.writeRatio': 1, 'clients.thinkTimeMs': 100 },
@@ -42,7 +46,7 @@ export const beats: ProtocolBeats = {
       during:
         'Messages from {$leader} to {$1} change their order, and {$1} no longer checks its log for gaps.',
       outcome:
-        'Without the check for gaps, {$1} stored entries as they came. Its order now differs from that of {$leader}.',
+        'Without the check for gaps, {$1} skipped the entries that came late. Its log now differs from that of {$leader}.',
     },
   },
 };

@@ -1,5 +1,10 @@
 /** The data of coordinators and participants that views may read. This file has only types. */
-import type { CommitRecord, CoordinatorMode, ParticipantMode } from '../../patterns/two-phase-commit/index';
+import type {
+  CommitMessage,
+  CommitRecord,
+  CoordinatorMode,
+  ParticipantMode,
+} from '../../patterns/two-phase-commit/index';
 
 export type Transactions = {
   name: 'transactions';
@@ -7,7 +12,21 @@ export type Transactions = {
   picture: CoordinatorPicture | ParticipantPicture;
 };
 
-export type CoordinatorPicture = CommitterPicture & { role: 'coordinator'; hasPreCommit?: boolean };
+export type CoordinatorPicture = CommitterPicture & {
+  role: 'coordinator';
+  hasPreCommit?: boolean;
+  /** The messages of the last transactions between all nodes, as an observer sees them. */
+  hops?: readonly (readonly [transaction: number, hops: readonly Hop[]])[];
+};
+
+/** A message with all its repeats. `atUs` is the time of the first. Without a fate, one of them has arrived. */
+export type Hop = {
+  from: string;
+  to: string;
+  says: CommitMessage;
+  atUs: number;
+  fate?: 'on-its-way' | 'lost';
+};
 
 export type ParticipantPicture = CommitterPicture & {
   role: 'participant';

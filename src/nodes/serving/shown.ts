@@ -47,6 +47,17 @@ export type LogEntry = {
   short: string;
 };
 
+/** The place at which a node's log has parted from another one, where no rule allows that. Only an observer knows it. */
+export type Clash = { name: 'clash'; ask: null; picture: ClashPicture };
+
+export type ClashPicture = {
+  at: number;
+  /** Of one of two leaders: its write at this place, and the client that got the answer to it. */
+  told?: { client: string; write: string };
+  /** Of a follower: it has stored the entry `early` in place of `late`, and `count` entries are wrong from there on. */
+  skipped?: { leader: string; early: string; late: string; count: number };
+};
+
 /** The role of a node in a cluster with leaders. */
 export type Membership = { name: 'membership'; ask: null; picture: MemberPicture };
 
@@ -204,7 +215,7 @@ export type Board = { name: 'board'; ask: null; picture: BoardPicture };
 export type BoardPicture = {
   /** The first node that gives a frame decides. */
   frame?: BoardFrame;
-  /** From the top. */
+  /** From the top. A board with words has the newest row at the bottom, so it turns them round. */
   rows: readonly BoardRow[];
   /** Rows without room. They come back while the steps follow their case. */
   older?: readonly BoardRow[];
@@ -279,6 +290,12 @@ export type BoardRow = {
   inFull?: { name: string; by: string; remark?: string };
   /** Layers of marks, the lowest first. Each has one letter for each column, and a space for no mark. */
   marks: readonly string[];
+  /** Words for the pills of this row, by letter, in place of those of the looks. Shorter wordings follow after a `|`. */
+  words?: Readonly<Record<string, string>>;
+  /** Rounds that each need a quorum, with a letter for each column. A board with words draws these as slots. */
+  rounds?: readonly { marks: string; needs: number }[];
+  /** On a board with words, an arrow leads from the marks with this letter to the value of the next newer row. */
+  feeds?: string;
   /** The colour in each column, where it is not always that of the first value. */
   colours?: readonly number[];
   /** Columns that are framed as a quorum, from 0. */

@@ -6,3 +6,4 @@ export type { Effect, GossipTimer, Member, Turn } from './member';
 export type { Belief, Gossip } from './messages';
 export { hearRumour, knowsRumour } from './rumour';
 export { exchange } from './spreading';
+export { suspicionPeriods } from './suspicion';

@@ -114,7 +114,7 @@ function headOf(beats: Beats, { id, button, now }: Beat, staged: StagedBeat): st
 
 /** The names of the three steps. */
 export function stepTitles(beats: Beats): readonly string[] {
-  if (!('harm' in beats)) return ['Holds', 'Stops', 'Loses a rule'];
+  if (!('harm' in beats)) return [beats.holds, beats.limit, beats.rule].map(({ title }) => title);
   const { pitfall, isLimit } = beats.price;
   return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
 }

@@ -4,9 +4,11 @@ import { useShallow } from 'zustand/react/shallow';
 import type { BoardFrame } from '../../../nodes/serving/shown';
 import type { ShownFace } from '../../../protocol/messages';
 import { PartitionTool } from '../../diagram/canvas/partition';
+import { Drawing } from '../../diagram/inside/drawing';
 import { NONE, useLab } from '../../state/run/store';
 import { sayClients } from '../ring/words';
 import styles from './board.module.css';
+import { feedMarks } from './feed';
 import type { Layout, Table } from './layout';
 
 interface Drawn {
@@ -19,7 +21,7 @@ export function Faults({ table: { frame, rows }, layout, side }: Drawn & { side:
   const { left, top, cellW, cellH } = layout;
   // A node with a fault of its own that has no mark in the newest row takes no part either.
   const isOut = (face: ShownFace | undefined, i: number): boolean =>
-    face?.life === 'down' || (face?.chip?.tone === 'bad' && rows.at(0)?.marks.at(-1)?.[i] === ' ');
+    face?.life === 'down' || (face?.chip?.tone === 'bad' && rows.at(-1)?.marks.at(-1)?.[i] === ' ');
   const down = useLab(useShallow(({ faces }) => frame.columns.map((id, i) => isOut(faces[id], i))));
   const height = top + rows.length * cellH;
   const before = frame.columns.filter((id) => side.includes(id)).length;
@@ -42,6 +44,14 @@ export function Faults({ table: { frame, rows }, layout, side }: Drawn & { side:
         <i className={styles.wall} style={{ left: left + before * cellW, height }} />
       )}
     </>
+  );
+}
+
+export function Feeds({ table, layout }: Drawn) {
+  return (
+    <svg className={styles.feeds} aria-hidden="true">
+      <Drawing marks={feedMarks(table, layout)} />
+    </svg>
   );
 }
 

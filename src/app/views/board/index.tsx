@@ -7,7 +7,7 @@ import { usePictures } from '../cluster/use-pictures';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, KeyList, Loading } from '../frame';
 import { AnswerRow } from './answer-row';
-import { Faults, Splitter, Verdict } from './around';
+import { Faults, Feeds, Splitter, Verdict } from './around';
 import styles from './board.module.css';
 import {
   fittedTo,
@@ -84,6 +84,7 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
         {layout && <Focus table={table} layout={layout} of={of} />}
         {layout && <Marks table={table} layout={layout} />}
         {layout && <Words table={table} layout={layout} />}
+        {layout && hasWords && <Feeds table={table} layout={layout} />}
         {layout && hasWords && <Splitter table={table} layout={layout} />}
       </div>
       {hasWords ? (

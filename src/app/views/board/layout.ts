@@ -74,6 +74,8 @@ export interface Layout {
   /** The width for the values, without the gap in which an arrow ends. */
   valueW: number;
   edgeW: number;
+  /** The width for the counts of rounds, between the cells and the edge; 0 for none. */
+  tallyW: number;
   left: number;
   top: number;
   cellW: number;
@@ -107,32 +109,57 @@ export function wantedHeight(table: Table): number {
 
 /** A pill needs so wide a cell. */
 const PILL_PX = 78;
+const TALLY_PX = 84;
 
 /** Null when the looks have no words, or these have no room. */
 function wordedLayout({ frame, rows }: Table, width: number, height: number): Layout | null {
   const [nameW, valueW, edgeW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
-  const cellW = (width - nameW - valueW - edgeW) / Math.max(1, frame.columns.length);
+  const [free, count] = [width - nameW - valueW - edgeW, Math.max(1, frame.columns.length)];
+  const tallyW = rows.some(({ rounds }) => rounds) && free - TALLY_PX >= count * PILL_PX ? TALLY_PX : 0;
+  const cellW = (free - tallyW) / count;
   if (cellW < PILL_PX || !Object.values(frame.looks).some(({ word }) => word)) return null;
   const top = HEAD_PX + 6;
   const cellH = Math.min(LARGEST.cellH, (height - top) / Math.max(rows.length, frame.leastRows ?? 1));
   const left = nameW + valueW;
-  return { nameW, valueW, edgeW, left, top, cellW, cellH, isDense: false, isNarrow: false, hasWords: true };
+  return {
+    nameW,
+    valueW,
+    edgeW,
+    tallyW,
+    left,
+    top,
+    cellW,
+    cellH,
+    isDense: false,
+    isNarrow: false,
+    hasWords: true,
+  };
 }
 
-/** The table with the columns of some nodes first. */
+/** The table of a board with words: the columns of some nodes first, and the rows in the order of time. */
 export function regrouped({ frame, rows }: Table, first: readonly string[]): Table {
   const rank = (i: number): number => Number(!first.includes(frame.columns[i] ?? ''));
   const order = [...frame.columns.keys()].sort((a, b) => rank(a) - rank(b));
+  const reordered = (layer: string): string => order.map((i) => layer.at(i) ?? ' ').join('');
   return {
     frame: { ...frame, columns: order.map((i) => frame.columns[i] ?? '') },
-    rows: rows.map((row) => ({
+    rows: rows.toReversed().map((row) => ({
       ...row,
-      marks: row.marks.map((layer) => order.map((i) => layer.at(i) ?? ' ').join('')),
+      marks: row.marks.map(reordered),
+      rounds: row.rounds?.map((round) => ({ ...round, marks: reordered(round.marks) })),
       colours: row.colours && order.map((i) => row.colours?.[i] ?? 0),
       framed: row.framed?.map((i) => order.indexOf(i)),
-      boundBy: row.boundBy && { ...row.boundBy, column: order.indexOf(row.boundBy.column) },
+      boundBy: row.boundBy && {
+        row: rows.length - 1 - row.boundBy.row,
+        column: order.indexOf(row.boundBy.column),
+      },
     })),
   };
+}
+
+/** The size of a pill in a cell of this size. */
+export function pillIn(cellW: number, cellH: number): { width: number; height: number } {
+  return { width: Math.min(132, cellW - (cellW > 110 ? 14 : 8)), height: Math.min(44, 0.62 * cellH) };
 }
 
 export function layoutOf(table: Table, width: number, height: number): Layout {
@@ -155,7 +182,19 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
   const foot = frame.counts ? 20 : 0;
   const cellW = Math.min(LARGEST.cellW, (width - left - edgeW) / Math.max(1, frame.columns.length));
   const cellH = Math.min(LARGEST.cellH, (height - top - foot) / Math.max(rows.length, frame.leastRows ?? 1));
-  return { nameW, valueW, edgeW, left, top, cellW, cellH, isDense: dense, isNarrow, hasWords: false };
+  return {
+    nameW,
+    valueW,
+    edgeW,
+    tallyW: 0,
+    left,
+    top,
+    cellW,
+    cellH,
+    isDense: dense,
+    isNarrow,
+    hasWords: false,
+  };
 }
 
 /**

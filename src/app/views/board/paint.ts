@@ -2,7 +2,7 @@
 import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/shown';
 import type { Box } from '../../diagram/canvas/geometry';
 import { epochToken } from '../cluster/epochs';
-import { runsOf, standsOut, stretchesOf, type Layout, type Table } from './layout';
+import { pillIn, runsOf, standsOut, stretchesOf, type Layout, type Table } from './layout';
 
 type Pen = CanvasRenderingContext2D;
 
@@ -147,31 +147,88 @@ function isStretched({ shape, tone }: BoardLook, { isDense }: Layout): boolean {
   return isDense && shape === 'block' && tone !== undefined;
 }
 
-/** A pill with the word of a look: filled for a tick, and else hollow. */
-function paintPill(pen: Pen, ink: Ink, look: BoardLook, colour: number, box: Box): void {
-  const [width, height] = [Math.min(132, box.width - 8), Math.min(44, 0.62 * box.height)];
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-  const isFilled = look.shape === 'tick' || look.tone === 'bad';
-  pen.fillStyle = pen.strokeStyle = ink(look.tone === 'muted' ? '--ink2' : tokenOf(look, colour));
-  pen.lineWidth = 2;
+function write(pen: Pen, wordings: string, x: number, y: number, size: number, room: number): void {
+  pen.font = `650 ${size}px ${getComputedStyle(pen.canvas).fontFamily}`;
+  pen.textAlign = 'center';
+  pen.textBaseline = 'middle';
+  const all = wordings.split('|');
+  pen.fillText(all.find((one) => pen.measureText(one).width <= room) ?? all.at(-1) ?? '', x, y + 1);
+}
+
+/**
+ * A pill with the word of a look: filled for a tick, and else hollow. Without a look it is an empty slot.
+ * @param box its middle and its size
+ */
+function paintPill(pen: Pen, ink: Ink, look: BoardLook | undefined, colour: number, box: Box): void {
+  const { x, y, width, height } = box;
+  const isFilled = look?.shape === 'tick' || look?.tone === 'bad';
+  pen.fillStyle = pen.strokeStyle = ink(
+    !look ? '--link' : look.tone === 'muted' ? '--ink2' : tokenOf(look, colour),
+  );
+  pen.lineWidth = look ? 2 : 1.5;
+  pen.setLineDash(look ? [] : [4, 4]);
   pen.beginPath();
   pen.roundRect(x - width / 2, y - height / 2, width, height, height / 2);
   if (isFilled) pen.fill();
   else pen.stroke();
+  pen.setLineDash([]);
   if (isFilled) pen.fillStyle = ink('--on-acc');
-  pen.font = `650 ${width < 104 ? '12' : '16'}px ${getComputedStyle(pen.canvas).fontFamily}`;
-  pen.textAlign = 'center';
-  pen.textBaseline = 'middle';
-  pen.fillText(look.word ?? '', x, y + 1);
+  if (look?.word) write(pen, look.word, x, y, width < 104 || height < 24 ? 12 : 16, width - 8);
+}
+
+/** The places of the counts of a round, and of the line behind those that it needs. */
+function tallyOf({ left, cellW, tallyW }: Layout, columns: number, needs: number) {
+  const [start, step] = [left + columns * cellW + 6, (tallyW - 14) / columns];
+  const xOf = (i: number): number => start + (i + 0.5) * step + (i < needs ? 0 : 8);
+  return { xOf, lineX: start + needs * step + 4, radius: Math.min(7, 0.4 * step) };
+}
+
+/** Each round is a lane with a slot for each column. Its count stands behind it, with a line at the quorum. */
+function paintRounds(pen: Pen, ink: Ink, { frame, rows }: Table, place: number, layout: Layout): void {
+  const { rounds = [], values } = rows[place] ?? {};
+  const { left, top, cellW, cellH, tallyW } = layout;
+  const [colour, pitch] = [values?.at(0)?.colour ?? 0, Math.min(38, (cellH - 6) / rounds.length)];
+  const size = { width: pillIn(cellW, cellH).width, height: pitch - 5 };
+  rounds.forEach(({ marks, needs }, lane) => {
+    const y = top + (place + 0.5) * cellH + (lane - (rounds.length - 1) / 2) * pitch;
+    const looks = frame.columns.map((_, column) => frame.looks[marks.charAt(column)]);
+    looks.forEach((look, column) => {
+      paintPill(pen, ink, look && { ...look, shape: 'tick' }, colour, {
+        x: left + (column + 0.5) * cellW,
+        y,
+        ...size,
+      });
+    });
+    if (tallyW === 0) return;
+    const { xOf, lineX, radius } = tallyOf(layout, looks.length, needs);
+    for (const i of looks.keys()) {
+      const look = i < looks.filter(Boolean).length ? ({ shape: 'tick', says: '' } as const) : undefined;
+      paintPill(pen, ink, look, colour, { x: xOf(i), y, width: 2 * radius, height: 2 * radius });
+    }
+    pen.fillStyle = pen.strokeStyle = ink('--ink');
+    line(pen, 2, lineX, y - pitch / 2, 0, pitch);
+    if (place + lane === 0) write(pen, `${needs} needed`, lineX, top - 14, cellW < 110 ? 12 : 15, Infinity);
+  });
 }
 
 /** Each cell has one pill: that of a fault, or else that of its top layer. */
-function paintPills(pen: Pen, ink: Ink, { frame, rows }: Table, layout: Layout): void {
+function paintPills(pen: Pen, ink: Ink, table: Table, layout: Layout): void {
+  const { frame, rows } = table;
   rows.forEach((row, place) => {
+    if (row.rounds) {
+      paintRounds(pen, ink, table, place, layout);
+      return;
+    }
     for (const column of frame.columns.keys()) {
-      const looks = row.marks.flatMap((layer) => frame.looks[layer.charAt(column)] ?? []);
+      const looks = row.marks.flatMap((layer) => {
+        const look = frame.looks[layer.charAt(column)];
+        return look ? [{ ...look, word: row.words?.[layer.charAt(column)] ?? look.word }] : [];
+      });
       const look = looks.findLast(({ tone }) => tone === 'bad') ?? looks.findLast(({ word }) => word);
-      if (look) paintPill(pen, ink, look, row.values?.at(0)?.colour ?? 0, cellOf(layout, place, column));
+      const { x, y, width, height } = cellOf(layout, place, column);
+      const colour = row.colours?.[column] ?? row.values?.at(0)?.colour ?? 0;
+      if (look)
+        paintPill(pen, ink, look, colour, { x: x + width / 2, y: y + height / 2, ...pillIn(width, height) });
     }
   });
 }

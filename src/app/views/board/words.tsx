@@ -153,7 +153,7 @@ function Row({ table: { frame }, row, layout }: { table: Table; row: BoardRow; l
       {edge && (
         <span
           className={isDense && (isNarrow || !standsOut(row)) ? 'visually-hidden' : styles.edge}
-          style={{ left: left + frame.columns.length * cellW }}
+          style={{ left: left + frame.columns.length * cellW + layout.tallyW }}
         >
           <b data-tone={edge.tone}>{edge.text}</b>
           {edge.detail !== undefined && hasTwoLines && <small>{edge.detail}</small>}

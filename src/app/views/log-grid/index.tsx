@@ -99,11 +99,11 @@ function columnsIn(window: ShownLogs['window'], slots: number, isPlain: boolean)
 interface CardProps extends ShownLogs {
   election: ElectionPicture | null;
   size: Size;
-  /** Ends the columns at an index; null follows the newest entries again. */
+  /** Ends the columns at an index; null follows a clash or the newest entries again. */
   onScroll: (end: number | null) => void;
 }
 
-function Card({ logs, window, named, election, size, onScroll }: CardProps) {
+function Card({ logs, window, named, clashes, election, size, onScroll }: CardProps) {
   const word = useWords(logs.at(0)?.id).epoch;
   const next = useLab(({ step }) => step?.next?.node);
   const told = useLab(({ step }) => step?.nodes?.at(0));
@@ -125,6 +125,7 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
   const rows = logs.map((log): LogRow => {
     const { id } = log;
     const shown = shownLog(log, indices, logs, word);
+    const clash = named ? undefined : clashes.find((one) => one.id === id && one.told);
     const progress = known.find((follower) => follower.id === id);
     return {
       name: id,
@@ -135,12 +136,13 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
       outline: id === next ? outline : undefined,
       isTold: id === told,
       isDown: !log.isUp,
-      mark: named?.id === id ? named : undefined,
+      mark: named?.id === id ? named : clash && { at: clash.at, lines: NONE },
       pins: progress && [progress.match, progress.next].map((at, i) => ({ at, isHollow: i > 0 })),
     };
   });
   const scrollTo = (end: number): void => {
-    onScroll(end >= window.last ? null : Math.max(end, sizes.slots - 1, 1));
+    const newest = clashes.length > 0 ? Infinity : null;
+    onScroll(end >= window.last ? newest : Math.max(end, sizes.slots - 1, 1));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     const end = { ArrowLeft: window.end - 1, ArrowRight: window.end + 1, Home: 1, End: Infinity }[event.key];
@@ -176,7 +178,7 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
       onWheel={onWheel}
     >
       <Header
-        verdict={next === undefined ? verdictOf(logs, election, indices) : null}
+        verdict={next === undefined ? verdictOf(logs, election, indices, clashes.at(0)) : null}
         title={election ? (hasVotes ? election.title : '') : 'Committed'}
       >
         {window.last === 0 ? (

@@ -119,6 +119,7 @@ function Cell({ entry, isMarked }: { entry: ShownEntry | undefined; isMarked: bo
       data-marked={isMarked || undefined}
     >
       {text}
+      {text === 'no-op' && <small>new term</small>}
     </span>
   );
 }

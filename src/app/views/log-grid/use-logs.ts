@@ -1,6 +1,7 @@
 import type { ReplicatedLog } from '../../../nodes/serving/shown';
 import { AROUND, MOST_COLUMNS, type Window } from '../../diagram/instruments/log/columns';
 import { NONE, useLab } from '../../state/run/store';
+import { useClashes, type NodeClash } from '../cluster/use-clashes';
 import { usePictures } from '../cluster/use-pictures';
 import { logsOf, namedBy, type Named, type NodeLog } from './logs';
 
@@ -9,13 +10,16 @@ export interface ShownLogs {
   window: Window;
   /** The entry that the next message names. */
   named: Named | null;
+  clashes: readonly NodeClash[];
 }
 
 const COUNT = MOST_COLUMNS + AROUND;
+/** The columns end so many places after a clash. */
+const AFTER_CLASH = 3;
 
 /**
  * The logs with the entries that can be in sight: their ends, the end of the shortest, and what the next message names.
- * @param scrolledTo the index at which the user has ended the columns; null to follow the newest entries
+ * @param scrolledTo the index at which the user has ended the columns; null to follow a clash, or else the newest entries
  */
 export function useLogs(scrolledTo: number | null): ShownLogs | null {
   const letter = useLab(({ step }) => step?.next?.letter ?? null);
@@ -23,17 +27,19 @@ export function useLogs(scrolledTo: number | null): ShownLogs | null {
   const tails = logsOf(glances ?? NONE);
   const ends = tails.map(({ lastIndex }) => lastIndex);
   const last = Math.max(0, ...ends);
-  const end = Math.min(last, scrolledTo ?? last);
   const named = letter && namedBy(letter, tails);
+  const clashes = useClashes();
+  const pinned = letter || scrolledTo !== null ? undefined : clashes.at(0)?.at;
+  const end = Math.min(last, scrolledTo ?? (pinned ?? last) + AFTER_CLASH);
   const shortest = Math.max(1, Math.min(last, ...ends));
-  const keep = end < last ? [] : [...(named ? [named.at] : []), shortest];
+  const keep = pinned !== undefined ? [pinned] : end < last ? [] : [...(named ? [named.at] : []), shortest];
   const far = keep.map((at) => (at - AROUND > last - COUNT || last <= COUNT ? null : at - AROUND));
   const parts = [
     usePart(end < last ? end - COUNT + AROUND : null, COUNT),
     usePart(far.at(0) ?? null, 2 * AROUND + 1),
     usePart(far.at(1) ?? null, 2 * AROUND + 1),
   ];
-  return glances && { logs: logsOf(glances, parts), window: { last, end, keep }, named };
+  return glances && { logs: logsOf(glances, parts), window: { last, end, keep }, named, clashes };
 }
 
 function usePart(from: number | null, count: number) {

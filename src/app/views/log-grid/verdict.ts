@@ -1,5 +1,7 @@
 /** What matters most about the logs of a cluster, in one sentence. Pure. */
+import { counted } from '../../../scenario/wording';
 import type { ElectionPicture } from '../../../nodes/serving/shown';
+import type { NodeClash } from '../cluster/use-clashes';
 import { entryOf, leaderOf, rivalOf, type NodeLog } from './logs';
 
 export interface Verdict {
@@ -19,7 +21,7 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
     const { index, epoch, short } = entry;
     const rival = rivalOf(log, entry, sorted);
     if (rival && leads(log) + leads(rival) === 2)
-      return `The leaders ${log.id} and ${rival.id} have committed different entries at place ${index}.`;
+      return `Two leaders committed place ${index}: ${log.id} with ${short}, and ${rival.id} with ${entryOf(rival, index)?.short ?? ''}.`;
     if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${index}.`;
     const right = entryOf(leader, index);
     if (leader && right?.epoch === epoch && right.short !== short)
@@ -33,9 +35,15 @@ export function verdictOf(
   logs: readonly NodeLog[],
   election: ElectionPicture | null,
   shown: readonly number[],
+  clash?: NodeClash,
 ): Verdict | null {
   if (!election) return null;
-  const breach = breachOf(logs, shown);
+  if (clash?.skipped) {
+    const { late, count } = clash.skipped;
+    const wrong = counted(count, 'entry is', 'entries are');
+    return { text: `${clash.id} skipped ${late} and went on, so ${wrong} out of order.`, tone: 'bad' };
+  }
+  const breach = breachOf(logs, clash && shown.includes(clash.at) ? [clash.at] : shown);
   if (breach) return { text: breach, tone: 'bad' };
   const running = logs.filter(({ isUp }) => isUp).length;
   const needs = election.counts.at(0)?.needs ?? 0;

@@ -1,9 +1,10 @@
-import { memo, type CSSProperties } from 'react';
+import { memo, type CSSProperties, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
 import type { Box } from '../../diagram/canvas/geometry';
 import { downWord } from '../../state/down-words';
 import { select, useLab } from '../../state/run/store';
+import { useClashes } from '../cluster/use-clashes';
 import styles from './ring.module.css';
 import { useNodeButton } from './use-node-button';
 import { faultOn, sayClients } from './words';
@@ -32,6 +33,7 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
     <div className={styles.clients} style={{ left: box.x, top: box.y, width: box.width, height: box.height }}>
       <button
         type="button"
+        hidden={apart !== null}
         data-id={first}
         onClick={(event) => {
           event.stopPropagation();
@@ -47,21 +49,54 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
       <div className={styles.each} data-apart={apart ? true : undefined}>
         {ids.map((id) => {
           const own = apart?.get(id);
-          return <Client key={id} id={id} style={own && { left: own.x - box.x, top: own.y - box.y }} />;
+          const style = own && {
+            left: own.x - box.x,
+            top: own.y - box.y,
+            width: own.width,
+            height: own.height,
+          };
+          return (
+            <Client key={id} id={id} style={style}>
+              {own && <Fate id={id} hasLeader={hasLeader} />}
+            </Client>
+          );
         })}
       </div>
     </div>
   );
 });
 
-function Client({ id, style }: { id: string; style: CSSProperties | undefined }) {
+/** What a client on its own side of a partition was told against another one, or else whether it waits. */
+function Fate({ id, hasLeader }: { id: string; hasLeader: boolean }) {
+  const write = useClashes().find(({ told }) => told?.client === id)?.told?.write;
+  const { says, tone } = useLab(
+    useShallow(({ faces, step }) =>
+      sayClients(
+        [id].flatMap((one) => faces[one] ?? []),
+        { hasLeader, isOver: false, isStepping: step !== null },
+      ),
+    ),
+  );
+  if (write !== undefined) return <small data-tone="bad">was told {write}</small>;
+  return <small data-tone={tone}>{tone === 'calm' ? 'a client' : says}</small>;
+}
+
+function Client({
+  id,
+  style,
+  children,
+}: {
+  id: string;
+  style: CSSProperties | undefined;
+  children: ReactNode;
+}) {
   const fault = useLab(({ faces }) =>
     faces[id]?.life === 'down' ? downWord(faces[id]) : faultOn(faces[id]),
   );
   return (
     <button type="button" style={style} {...useNodeButton(id)} data-fault={fault !== '' || undefined}>
       <span className="visually-hidden">client </span>
-      {id} {fault}
+      {id} {fault} {children}
     </button>
   );
 }

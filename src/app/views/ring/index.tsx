@@ -8,15 +8,17 @@ import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
 import { isThere } from '../../state/run/nodes';
+import { openClips } from '../../state/run/open-clips';
 import { NONE, select, useLab } from '../../state/run/store';
 import { epochColour, epochToken } from '../cluster/epochs';
 import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';
+import { useClashes } from '../cluster/use-clashes';
 import { usePictures } from '../cluster/use-pictures';
 import { useWords } from '../cluster/use-words';
 import { useShownViews } from '../use-shown-views';
 import { placeAnswers } from './answers';
 import { Clients } from './clients';
-import { Answers, ArcNote } from './marks';
+import { Answers, ArcNote, Overtaking } from './marks';
 import { layoutStage } from './stage';
 import { Tools } from './tools';
 import { Moving } from './moving';
@@ -76,7 +78,16 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   const members = useMemo(() => glances.map((glance) => memberOf(glance, roles)), [glances, roles]);
   const paused = useLab((state) => state.life !== 'running');
   const us = useLab((state) => (state.life === 'running' ? 0 : state.position.us));
-  const { layout, picture } = usePicture(members, size);
+  // Steps need the link for their letters.
+  const isReordered = useLab(
+    (state) => state.step === null && openClips(state).some(({ input }) => input.action === 'reorder'),
+  );
+  const overtaken = useClashes().find(({ skipped }) => isReordered && skipped);
+  const { layout, picture } = usePicture(
+    members,
+    size,
+    `${overtaken?.id ?? ''} ${overtaken?.skipped?.leader ?? ''}`,
+  );
   const hands = useHands(stage, picture);
   const hasLogs = useShownViews().open.includes('log-grid');
   const answers = useMemo(() => (layout ? placeAnswers(members, layout) : []), [members, layout]);
@@ -97,6 +108,7 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
             <Moving picture={picture} />
             {glances.some(({ dial }) => dial) && <ArcNote id={members.at(0)?.id} box={layout.note} />}
             <Answers answers={answers} />
+            {overtaken && <Overtaking clash={overtaken} stage={layout} />}
             {members.map((member, i) => {
               const centre = layout.centres.get(member.id);
               const dial = glances[i]?.dial ?? null;
@@ -127,8 +139,15 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   );
 }
 
-/** The layout of the ring and the data for the painter. They are computed again only when they change. */
-function usePicture(members: readonly Member[], size: { width: number; height: number } | null) {
+/**
+ * The layout of the ring and the data for the painter. They are computed again only when they change.
+ * @param replaced the two servers between which arrows replace the link, with a space between them
+ */
+function usePicture(
+  members: readonly Member[],
+  size: { width: number; height: number } | null,
+  replaced: string,
+) {
   const opened = useLab((state) => state.opened);
   const [width, height] = [size?.width ?? 0, size?.height ?? 0];
   const ids = members.map(({ id }) => id).join(' ');
@@ -142,8 +161,15 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
     return width > 0 ? layoutStage(ids.split(' '), clients, width, height, sides) : null;
   }, [ids, opened, width, height, sides]);
   const scene = useMemo(
-    () => ringScene(opened?.links ?? NONE, layout?.centres ?? new Map(), layout?.nodeR ?? 0, layout?.sockets),
-    [layout, opened],
+    () =>
+      ringScene(
+        opened?.links ?? NONE,
+        layout?.centres ?? new Map(),
+        layout?.nodeR ?? 0,
+        layout?.sockets,
+        replaced.split(' '),
+      ),
+    [layout, opened, replaced],
   );
   const picture = useMemo((): RingPicture => {
     const all = opened?.nodes ?? NONE;

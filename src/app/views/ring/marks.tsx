@@ -1,11 +1,17 @@
 import { Check, X } from 'lucide-react';
-import type { Box } from '../../diagram/canvas/geometry';
+import type { Box, Point } from '../../diagram/canvas/geometry';
+import { Drawing } from '../../diagram/inside/drawing';
+import { arrowMarks } from '../../diagram/instruments/arrows';
+import { group, ORIGIN } from '../../diagram/instruments/marks';
 import { openClips } from '../../state/run/open-clips';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
+import type { NodeClash } from '../cluster/use-clashes';
 import { useWords } from '../cluster/use-words';
 import type { PlacedAnswer } from './answers';
+import { chord } from './layout';
 import styles from './ring.module.css';
+import type { Stage } from './stage';
 
 /** The answers of a running election, on their wires. */
 export function Answers({ answers }: { answers: readonly PlacedAnswer[] }) {
@@ -21,6 +27,34 @@ export function Answers({ answers }: { answers: readonly PlacedAnswer[] }) {
       {hasWord && (isYes ? 'yes' : 'no')}
     </span>
   ));
+}
+
+/** The distance of two arrows from the link that they replace. */
+const LANE = 17;
+
+/** The two messages that have changed their order on the way to a follower. */
+export function Overtaking({ clash: { id, skipped }, stage }: { clash: NodeClash; stage: Stage }) {
+  const [sender, receiver] = [stage.centres.get(skipped?.leader ?? ''), stage.centres.get(id)];
+  if (!skipped || !sender || !receiver) return null;
+  const { from, to } = chord(sender, receiver, stage.nodeR - 4);
+  const heading = Math.atan2(to.y - from.y, to.x - from.x);
+  const lane = ({ x, y }: Point, by: number): Point => ({
+    x: x - by * Math.sin(heading),
+    y: y + by * Math.cos(heading),
+  });
+  const { early, late } = skipped;
+  const arrows = [
+    [-LANE, { text: `${early} first|${early}`, look: 'asks' }],
+    [LANE, { text: `${late} late|${late}`, look: 'repeat' }],
+  ] as const;
+  const marks = arrows.map(([by, label]) =>
+    group(by, ORIGIN, arrowMarks(lane(from, by), lane(to, by), label, 0)),
+  );
+  return (
+    <svg className={styles.arrows} role="img" aria-label={`${early} overtook ${late} on the way to ${id}.`}>
+      <Drawing marks={marks} />
+    </svg>
+  );
 }
 
 /** Says what the arc around a server is. It makes way for the line of a partition. */

@@ -42,16 +42,18 @@ function approach(from: Point, server: Point, all: readonly Point[], r: number):
 /**
  * Links to nodes that are neither on the ring nor its clients are not drawn.
  * @param sockets where the links of each client begin
+ * @param replaced two servers whose link is not drawn either
  */
 export function ringScene(
   links: readonly { from: string; to: string }[],
   centres: ReadonlyMap<string, Point>,
   nodeR: number,
   sockets: ReadonlyMap<string, Point> = new Map(),
+  replaced: readonly string[] = [],
 ): Scene {
   const ways = links.map(({ from, to }) => {
     const [a, b] = [centres.get(from), centres.get(to)];
-    if (a && b) return [chord(a, b, nodeR)];
+    if (a && b) return replaced.includes(from) && replaced.includes(to) ? null : [chord(a, b, nodeR)];
     const [socket, server] = [sockets.get(a ? to : from), a ?? b];
     if (!socket || !server) return null;
     const way = approach(socket, server, [...centres.values()], nodeR + SOCKET);

@@ -73,7 +73,11 @@ it('clients that a partition parts stand on their own sides', () => {
     ['c1', ['s4', 's5']],
     ['c2', ['s1', 's2', 's3']],
   ]);
-  const { sockets } = layoutStage(named(5), CLIENTS, 525, 460, sides);
-  expect(sockets.get('c1')?.x).toBeLessThan(50);
-  expect(sockets.get('c2')?.x).toBeGreaterThan(475);
+  for (const [width, height] of ROOMS.slice(0, 3)) {
+    const { apart, centres, nodeR } = layoutStage(named(5), CLIENTS, width, height, sides);
+    const [left, right] = [...(apart?.values() ?? [])];
+    expect([left.x, right.x + right.width]).toEqual([2, width - 2]);
+    for (const centre of centres.values())
+      expect([left, right].some((box) => touches(box, centre, nodeR + SOCKET))).toBe(false);
+  }
 });

@@ -15,7 +15,7 @@ export interface Stage {
   /** The card of the clients in the upper left corner, and the note on the arcs in the upper right one. */
   card: Box;
   note: Box;
-  /** While the clients are on different sides of a partition: the button of each, in a corner on its side. */
+  /** While the clients are on different sides of a partition: the card of each, at the edge on its side. */
   apart: ReadonlyMap<string, Box> | null;
 }
 
@@ -60,13 +60,13 @@ export function layoutStage(
   const { nodeR, places } =
     free.toSorted((a, b) => b.nodeR - a.nodeR).at(0) ?? ringAt({ left: 2, top: margin });
   const centres = new Map(places.map((place, i) => [servers[i] ?? '', place]));
-  const apart = sides && cornersFor(sides, centres, { width, height, card });
+  const apart = sides && placesFor(sides, centres, { width, height, card, nodeR });
   const slice = card.width / clients.length;
   const boxes = new Map(
     apart ?? clients.map((id, i) => [id, { ...card, x: card.x + i * slice, width: slice }]),
   );
   const socket = { x: card.x + card.width - 4, y: card.y + card.height - 4 };
-  const sockets = new Map([...boxes].map(([id, box]) => [id, apart ? middleOf([box], EACH) : socket]));
+  const sockets = new Map([...boxes].map(([id, box]) => [id, apart ? middleOf([box], box) : socket]));
   const r = nodeR + SOCKET;
   for (const [id, { x, y }] of centres) boxes.set(id, { x: x - r, y: y - r, width: 2 * r, height: 2 * r });
   return { width, height, nodeR, centres, sockets, boxes, card, note, apart };
@@ -79,25 +79,31 @@ function middleOf(points: readonly Point[], { width, height } = { width: 0, heig
   return { x: mean('x') + width / 2, y: mean('y') + height / 2 };
 }
 
-/** Each client gets the free corner that lies furthest in the direction from the other servers to its own. */
-function cornersFor(
+/** Each client gets the free place at an edge that lies furthest in the direction from the other servers to its own. */
+function placesFor(
   sides: Sides,
   centres: Stage['centres'],
-  { width, height, card }: Pick<Stage, 'width' | 'height' | 'card'>,
+  { width, height, card, nodeR }: Pick<Stage, 'width' | 'height' | 'card' | 'nodeR'>,
 ): Map<string, Box> {
-  const ys = [card.y + card.height + 4, height - EACH.height - 34];
-  const free = [card.x, width - card.x - EACH.width].flatMap((x) => ys.map((y) => ({ x, y, ...EACH })));
-  const corners = new Map<string, Box>();
+  const size = { width: Math.min(card.width, 116), height: Math.min(card.height, 50) };
+  const ys = Array.from({ length: (height - card.y - size.height) / 4 }, (_, i) => card.y + 4 * i);
+  let free = [card.x, width - card.x - size.width]
+    .flatMap((x) => ys.map((y) => ({ x, y, ...size })))
+    .filter((box) => ![...centres.values()].some((centre) => touches(box, centre, nodeR + SOCKET + 2)));
+  const places = new Map<string, Box>();
   for (const [id, reached] of sides) {
     const of = (isOwn: boolean): Point[] =>
       [...centres].flatMap(([server, centre]) => (reached.includes(server) === isOwn ? [centre] : []));
     const [own, others] = [middleOf(of(true)), middleOf(of(false).length > 0 ? of(false) : of(true))];
-    const lead = ({ x, y }: Point): number =>
-      Math.hypot(x - others.x, y - others.y) - Math.hypot(x - own.x, y - own.y);
-    free.sort((a, b) => lead(b) - lead(a));
-    corners.set(id, free.shift() ?? { ...card, ...EACH });
+    const lead = (box: Box): number => {
+      const { x, y } = middleOf([box], box);
+      return Math.hypot(x - others.x, y - others.y) - Math.hypot(x - own.x, y - own.y);
+    };
+    const place = free.toSorted((a, b) => lead(b) - lead(a)).at(0) ?? card;
+    places.set(id, place);
+    free = free.filter((box) => !overlap(box, place));
   }
-  return corners;
+  return places;
 }
 
 /** Tells whether a box reaches into a circle. */

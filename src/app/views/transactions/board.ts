@@ -1,6 +1,7 @@
 /** Combines the data of a coordinator and its participants to a board of transactions and locks. Pure. */
 import type {
   CoordinatorPicture,
+  Hop,
   OpenTransaction,
   ParticipantPicture,
   Transactions,
@@ -48,6 +49,8 @@ export interface Board {
   transactions: readonly TransactionRow[];
   locks: readonly LockRow[];
   hasPreCommit: boolean;
+  /** The messages of each transaction. */
+  hops: ReadonlyMap<number, readonly Hop[]>;
 }
 
 type Picture = CoordinatorPicture | ParticipantPicture;
@@ -97,6 +100,7 @@ export function boardOf(glances: readonly Glance<Transactions>[], first: number 
     transactions: transactionsOf(told, first),
     locks: locksOf(participants),
     hasPreCommit: told.some((one) => one.role === 'coordinator' && one.hasPreCommit),
+    hops: new Map(told.flatMap((one) => (one.role === 'coordinator' ? (one.hops ?? []) : []))),
   };
 }
 
@@ -237,10 +241,4 @@ export function endOf({
   standings.delete('none');
   if (standings.has('aborted')) return standings.has('committed') ? 'partly booked' : 'none booked';
   return standings.size === 1 && standings.has('committed') ? 'all booked' : 'under way';
-}
-
-/** The words beside a transaction that is not blocked. */
-export function captionOf(transaction: TransactionRow): string {
-  const end = endOf(transaction);
-  return transaction.isRescued ? `${end}: the databases asked each other` : end;
 }

@@ -1,27 +1,28 @@
 import { Lock } from 'lucide-react';
-import { useMemo, useRef } from 'react';
+import { useMemo, useRef, type CSSProperties } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/shown';
 import { formatMoment } from '../../../ui/format';
+import { useSize } from '../../../ui/use-size';
+import { Drawing } from '../../diagram/inside/drawing';
+import { sayArrow } from '../../diagram/instruments/arrows';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
-import { useFollowed, useFollowedInSight, type Followed } from '../rows/use-followed';
+import { useFollowed, type Followed } from '../rows/use-followed';
 import { Waited } from '../rows/waited';
-import {
-  boardOf,
-  captionOf,
-  endOf,
-  queueAt,
-  sayWaiting,
-  type Board,
-  type Claimant,
-  type TransactionRow,
-} from './board';
+import { boardOf, endOf, queueAt, sayWaiting, type Board, type Claimant, type TransactionRow } from './board';
+import { arrowOf, drawLifelines } from './lifelines';
 import styles from './transactions.module.css';
+import { roundsOf, tripOf } from './trip';
 
-/** The owner of each lock and the transactions that wait for it, and the state of each transaction at each node. */
+/** Up to this speed, the messages of a trip can be watched one by one. */
+const SLOW = 0.25;
+/** The height of a trip in the list, and of the words under the list. */
+const LIST = { row: 48, foot: 60 };
+
+/** The messages of one trip between the lifelines of the nodes, their locks, and the ends of the other trips. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const nodes = useGivers<Shown>('transactions');
@@ -38,70 +39,89 @@ export function View() {
       </Empty>
     );
   }
-  if (board === null) return <Loading />;
-  return (
-    <section className={styles.view} aria-label="Transactions">
-      <Phases board={board} />
-      <Transactions board={board} followed={followed} />
-      <Locks board={board} followed={followed.id} />
-    </section>
-  );
+  return board === null ? <Loading /> : <Drawn board={board} followed={followed} />;
 }
 
-/** The rounds of messages of one transaction. Each is a question to every participant, and its answer. */
-function Phases({ board: { nodes, participants, hasPreCommit } }: { board: Board }) {
-  const messages = String(2 * participants.length);
-  // The phase is of use only while the coordinator is down.
-  const [extra, why] = !hasPreCommit
-    ? ['off', 'only the coordinator knows the votes']
-    : nodes.at(0)?.up
-      ? ['costs', `${messages} more messages a trip`]
-      : ['on', 'nobody commits before all know the votes'];
-  return (
-    <ol className={styles.phases} aria-label="Phases">
-      <li>
-        <b>Phase 1: all vote</b> <span>{messages} messages a trip</span>
-      </li>
-      <li data-extra={extra}>
-        <b>{hasPreCommit ? 'Phase 2: pre-commit' : 'No pre-commit phase'}</b> <span>{why}</span>
-      </li>
-      <li>
-        <b>Phase {hasPreCommit ? 3 : 2}: all commit</b> <span>{messages} messages a trip</span>
-      </li>
-    </ol>
+function Drawn({ board, followed }: { board: Board; followed: Followed }) {
+  const room = useRef<HTMLDivElement>(null);
+  const size = useSize(room);
+  const troubleUs = useLab(({ clips, position }) =>
+    Math.max(0, ...clips.map(({ input }) => input.atUs).filter((us) => us <= position.us)),
   );
-}
-
-/** Under each participant the locks that matter most. */
-function Locks({ board, followed }: { board: Board; followed: number | null }) {
-  const { nodes, participants } = board;
+  const isSlow = useLab(({ speed }) => speed <= SLOW);
+  const trip = board.transactions.find(({ id }) => id === followed.id) ?? tripOf(board, troubleUs, isSlow);
+  const { nodes, participants, hasPreCommit } = board;
+  const width = size?.width ?? 0;
+  const side = width > 860 ? 170 : width > 500 ? 100 : 52;
   const queues = participants.map((_, i) => queueAt(board, i));
   const isBlocked = queues.some((queue) => queue.at(0)?.standing === 'blocked');
+  const style: CSSProperties = { gridTemplateColumns: `${side}px repeat(${nodes.length}, minmax(0, 1fr))` };
   return (
-    <table className={styles.locks} aria-label="Locks">
-      <tbody>
-        <tr data-bad={isBlocked || undefined}>
-          <th scope="row">Locks</th>
-          {nodes.map(({ id, up }) => {
-            const claimants = queues[participants.findIndex((one) => one.id === id)];
-            return (
-              <td key={id}>
-                {claimants && <span className="visually-hidden">{id}: </span>}
-                {claimants &&
-                  (up ? (
-                    <Queue claimants={claimants} followed={followed} />
-                  ) : (
-                    <span className={styles.pill}>down</span>
-                  ))}
-              </td>
-            );
-          })}
-          <td className={styles.end}>
-            {isBlocked ? 'others cannot book these places' : 'a lock lasts until the decision'}
-          </td>
-        </tr>
-      </tbody>
-    </table>
+    <section className={styles.view} aria-label="Transactions">
+      <div className={styles.trip} style={style} role="group" aria-label="One trip">
+        <h2>{trip ? `trip ${trip.id}` : 'no trip'}</h2>
+        {nodes.map(({ id }) => (
+          <div key={id} className={styles.name} data-node={id}>
+            <NodeName id={id} />
+          </div>
+        ))}
+        <div ref={room} className={styles.lifelines}>
+          <svg aria-hidden="true">
+            {size && trip && <Drawing marks={drawLifelines(board, trip, size, side)} />}
+          </svg>
+          <ol className="visually-hidden" aria-label="Messages">
+            {(trip ? roundsOf(board, trip) : [])
+              .flatMap(({ hops }) => hops.map((hop) => sayArrow(arrowOf(hop, hasPreCommit))))
+              .map((says, i) => (
+                <li key={i}>{says}</li>
+              ))}
+          </ol>
+        </div>
+        <b data-bad={trip?.blockedSinceUs !== undefined || undefined}>
+          {trip && (trip.blockedSinceUs === undefined ? endOf(trip) : 'waits')}
+        </b>
+        {nodes.map(({ id }, i) => (
+          <span
+            key={id}
+            className={styles.pill}
+            data-standing={trip?.cells[i]?.standing}
+            data-next={id === followed.nextNode || undefined}
+          >
+            <span className="visually-hidden">{id}: </span>
+            {trip?.cells[i]?.says}
+          </span>
+        ))}
+        <b className={styles.locks} data-bad={isBlocked || undefined}>
+          Locks
+        </b>
+        {nodes.map(({ id, up }) => {
+          const claimants = queues[participants.findIndex((one) => one.id === id)];
+          return (
+            <div key={id}>
+              {claimants && <span className="visually-hidden">Locks of {id}: </span>}
+              {claimants &&
+                (up ? (
+                  <Queue claimants={claimants} followed={followed.id} />
+                ) : (
+                  <span className={styles.pill}>down</span>
+                ))}
+            </div>
+          );
+        })}
+      </div>
+      <div className={styles.others}>
+        <ol aria-label="Trips">
+          {board.transactions
+            .slice(0, Math.max(1, Math.floor(((size?.height ?? 0) + LIST.foot) / LIST.row)))
+            .map((one) => (
+              <Listed key={one.id} trip={one} board={board} isShown={one === trip} />
+            ))}
+        </ol>
+        <p data-bad={isBlocked || undefined}>
+          {isBlocked ? 'Others cannot book the locked places.' : 'A lock lasts until the decision.'}
+        </p>
+      </div>
+    </section>
   );
 }
 
@@ -130,78 +150,28 @@ function Queue({ claimants, followed }: { claimants: readonly Claimant[]; follow
   );
 }
 
-function Transactions({ board: { nodes, transactions }, followed }: { board: Board; followed: Followed }) {
-  const scroller = useRef<HTMLDivElement>(null);
-  useFollowedInSight(scroller, followed.id);
+/** A trip counts as blocked from the first question for its decision on, as in the chart. */
+function Listed({ trip, board, isShown }: { trip: TransactionRow; board: Board; isShown: boolean }) {
+  const { id, row, atUs, blockedSinceUs } = trip;
+  const askedUs = board.hops.get(id)?.find(({ says }) => says === 'ask')?.atUs;
+  const end = endOf(trip);
+  const isBad = blockedSinceUs !== undefined || end === 'partly booked';
   return (
-    <div ref={scroller} className={styles.scroller}>
-      <table className={styles.transactions} aria-label="Transactions">
-        <thead>
-          <tr>
-            <td />
-            {nodes.map(({ id }) => (
-              <th key={id} scope="col" data-node={id}>
-                <NodeName id={id} />
-              </th>
-            ))}
-            <td className={styles.end} />
-          </tr>
-        </thead>
-        <tbody>
-          {transactions.map((one) => (
-            <Row key={one.id} transaction={one} nodes={nodes} followed={followed} />
-          ))}
-        </tbody>
-      </table>
-    </div>
-  );
-}
-
-function Row({
-  transaction,
-  nodes,
-  followed,
-}: {
-  transaction: TransactionRow;
-  nodes: Board['nodes'];
-  followed: Followed;
-}) {
-  const { id, row, atUs, cells, blockedSinceUs, isRescued } = transaction;
-  const end = endOf(transaction);
-  const isFollowed = id === followed.id;
-  return (
-    <tr
-      aria-current={isFollowed || undefined}
-      data-good={isRescued}
-      data-bad={blockedSinceUs !== undefined || end === 'partly booked' || undefined}
-    >
-      <th scope="row">
-        <button
-          type="button"
-          title={`T${id}, row ${row}. Go to ${formatMoment(atUs)}`}
-          onClick={() => void controller.seek(atUs)}
-        >
-          trip {id}
-        </button>
-      </th>
-      {cells.map(({ standing, says }, i) => (
-        <td key={nodes[i]?.id}>
-          <span
-            className={styles.pill}
-            data-standing={standing}
-            data-next={(isFollowed && nodes[i]?.id === followed.nextNode) || undefined}
-          >
-            {says}
-          </span>
-        </td>
-      ))}
-      <td className={styles.end}>
-        {blockedSinceUs === undefined ? (
-          captionOf(transaction)
-        ) : (
-          <Waited sinceUs={blockedSinceUs}>locked, since their votes</Waited>
-        )}
-      </td>
-    </tr>
+    <li style={{ height: LIST.row }} aria-current={isShown || undefined} data-bad={isBad || undefined}>
+      <button
+        type="button"
+        title={`T${id}, row ${row}. Go to ${formatMoment(atUs)}`}
+        onClick={() => void controller.seek(atUs)}
+      >
+        trip {id}
+      </button>
+      {blockedSinceUs === undefined ? (
+        end
+      ) : askedUs === undefined ? (
+        'waits'
+      ) : (
+        <Waited sinceUs={askedUs}>blocked</Waited>
+      )}
+    </li>
   );
 }

@@ -9,6 +9,7 @@ import {
 } from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
 import { lastEntries, machineOf, type CommitDisk } from '../committing';
+import { hopsIn } from '../hops';
 import type { CoordinatorPicture, Transactions } from '../shown';
 import type { CoordinatorContext, CoordinatorState } from './state';
 
@@ -79,7 +80,11 @@ export const picture: Picture<
   CoordinatorContext['params']
 > = {
   name: 'transactions',
-  draw: (state, params) => ({ ...drawTransactions(state), hasPreCommit: params.protocol === 'threePhase' }),
+  draw: (state, params, _ask, world) => ({
+    ...drawTransactions(state),
+    hasPreCommit: params.protocol === 'threePhase',
+    ...(world && { hops: hopsIn(world, params.participants) }),
+  }),
 };
 
 /** The data for the view of transactions. While the node is down, only its disk is available. */

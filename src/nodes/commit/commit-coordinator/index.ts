@@ -30,6 +30,7 @@ import {
   showResult,
   type LogEntry,
 } from '../committing';
+import { noteArrived, noteSent } from '../hops';
 import { COMMIT_COORDINATOR } from '../kinds';
 import { coordinatorSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
@@ -123,6 +124,7 @@ function begin(ctx: CoordinatorContext, state: CoordinatorState, message: Client
 
 function hear(ctx: CoordinatorContext, state: CoordinatorState, message: Told<CommitMessages>): void {
   const { transaction, says, terms } = message.body;
+  noteArrived(ctx, ctx.params.participants, message);
   const one = state.open.get(transaction);
   const from = ctx.places(ctx.params.participants).indexOf(message.from);
   if (one !== undefined) {
@@ -224,6 +226,7 @@ function sender(ctx: CoordinatorContext, transaction: number, terms: (CommitTerm
   const places = ctx.places(ctx.params.participants);
   return (to: number, says: CommitMessage): void => {
     const note: CommitNote = { transaction, says, terms };
+    noteSent(ctx, ctx.params.participants, places[to], note);
     ctx.send(places[to], says, note);
   };
 }

@@ -34,6 +34,7 @@ import {
   showResult,
   type LogEntry,
 } from '../committing';
+import { noteArrived, noteSent } from '../hops';
 import { COMMIT_PARTICIPANT } from '../kinds';
 import { participantSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
@@ -152,6 +153,7 @@ function begin(ctx: ParticipantContext, state: ParticipantState, message: Client
 
 function hear(ctx: ParticipantContext, state: ParticipantState, message: Told<CommitMessages>): void {
   const { transaction: id, says, terms } = message.body;
+  noteArrived(ctx, ctx.params.group, message);
   const from = ctx.places(ctx.params.group).indexOf(message.from);
   const part = state.parts.get(id);
   const committed = state.known.get(id);
@@ -219,7 +221,9 @@ function act(
   return carryOut(ctx, state, crashPoints, id, terms, effects, (to: number, says: CommitMessage) => {
     const begins = isOwn && says === 'yes';
     const note: CommitNote = { transaction: id, says: begins ? 'begin' : says, terms: begins ? terms : null };
-    ctx.send(to === COORDINATOR ? coordinator : members[to], note.says, note);
+    const receiver = to === COORDINATOR ? coordinator : members[to];
+    noteSent(ctx, group, receiver, note);
+    ctx.send(receiver, note.says, note);
   });
 }
 

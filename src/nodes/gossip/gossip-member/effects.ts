@@ -2,6 +2,7 @@
 import { US_PER_MS } from '../../../kernel/index';
 import { knowsRumour, listedAs, type Effect, type Gossip, type Turn } from '../../../patterns/gossip/index';
 import { membersWith } from '../group';
+import { noteSuspicion } from './countdown';
 import type { MemberContext, MemberState } from './state';
 
 /** The bit of an incarnation that flips. */
@@ -66,6 +67,7 @@ function noteChange(
   // Each piece of news changes every list. Only its origin is worth a mark on the timeline.
   const routine = event !== 'probeFailed' && event !== 'timeIsUp';
   state.last = { about, change: ctx.changeMode({ ...change, routine }, about) };
+  if (from === 'suspected' || to === 'suspected') noteSuspicion(ctx, about, to === 'suspected');
   if (from === to) return;
   if (to === 'suspected') ctx.count('turnedSuspected');
   if (to === 'dead') ctx.count('turnedDead');

@@ -1,10 +1,11 @@
 /** The inside of a group that gossips: what its members believe of one of them, and who has told whom. */
-import { stateOf, type Message, type SeenNode } from '../../../kernel/index';
+import { stateOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
 import type { Gossip } from '../../../patterns/gossip/index';
 import type { Circle, CircleTone } from '../../serving/insides/circle';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/log';
 import { GOSSIP_MEMBER } from '../kinds';
+import { countdownOf } from './countdown';
 import type { MemberParams, MemberState } from './state';
 
 type Group = Watched<MemberParams>;
@@ -83,6 +84,23 @@ function truthOf({ id, up, pauses }: SeenNode, hasObjected: boolean): Circle['li
   return { says: hasObjected ? `${id} objects: “I am alive”` : `${id} is alive`, tone: 'good' };
 }
 
+function countdownLine(id: string, members: readonly SeenNode[], seen: Group): Circle['lines'] {
+  const { dueUs = 0, spanUs = 0 } = countdownOf(id, members, seen.world, seen.params) ?? {};
+  const leftUs = dueUs - seen.nowUs;
+  if (leftUs <= 0) return [];
+  const says = `${(leftUs / US_PER_S).toFixed(1)} s until “suspected” becomes “dead”`;
+  return [{ left: leftUs / spanUs, says, tone: 'warns' }];
+}
+
+/** The key to the arrows of the news that matters most. */
+function newsLine(id: string, told: readonly Arrow[]): Circle['lines'] {
+  const standing = (['alive', 'dead', 'suspected'] as const).find((one) =>
+    told.some(({ tone }) => tone === TONES[one]),
+  );
+  if (!standing) return [];
+  return [{ isArrow: true, says: `one tells another: “${id} is ${standing}”`, tone: TONES[standing] }];
+}
+
 function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group): Circle {
   const [{ id, up }, heard] = [subject, heardIn(seen)];
   const own = stateOf(subject, GOSSIP_MEMBER)?.durable.incarnation ?? 0;
@@ -118,6 +136,7 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
       ...counted('good', 'have heard its objection'),
       ...counted('warns', up ? 'only suspect it, and wait' : 'only suspect it, and still send it requests'),
       ...counted('calm', 'have not heard it yet'),
+      ...countdownLine(id, members, seen),
       ...missed.map(({ from, tone }) => ({
         isArrow: true,
         says: `${from} probed it, and got no answer`,
@@ -126,9 +145,7 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
       ...lost
         .slice(0, 1)
         .map(({ tone }) => ({ isArrow: true, says: `a request is passed to ${id}, and fails`, tone })),
-      ...told
-        .slice(0, lost.length > 0 ? 0 : 1)
-        .map(({ tone }) => ({ isArrow: true, says: 'one member tells another', tone })),
+      ...newsLine(id, lost.length > 0 ? [] : told),
     ],
   };
 }
@@ -145,8 +162,7 @@ function beliefs(seen: Group): Circle {
     arrows: probes.map(({ from, to }) => ({ from, to, tone: 'calm' })),
     lines: [
       { says: 'Nobody doubts anybody', tone: 'calm' },
-      { isArrow: true, says: 'a probe: “Are you there?”', tone: 'calm' },
-      { isArrow: true, says: 'it also carries news about others', tone: 'calm' },
+      { isArrow: true, says: 'a probe asks “Are you there?”, and carries news about others', tone: 'calm' },
     ],
   };
 }

@@ -16,10 +16,15 @@ interface Memo {
 function onChosen(memo: Memo, ballots: Ballots, vote: Vote, world: SeenWorld): void {
   const { slot } = vote;
   const first = chosenIn(ballots.tally, slot) ?? vote;
-  if (first.value.name !== vote.value.name && memo.broken === '') {
+  const differs = first.value.name !== vote.value.name;
+  const areWrites = [first, vote].every(({ value }) => value.command?.operation.kind === 'write');
+  if (differs && !ballots.hasRivalWrites && (areWrites || ballots.brokenSlot === 0)) {
+    ballots.brokenSlot = slot;
+    ballots.hasRivalWrites = areWrites;
+  }
+  if (differs && memo.broken === '') {
     const [a, b] = [first, vote].map(({ value, ballot }) => `“${valueText(value)}” in ${ballotText(ballot)}`);
     memo.broken = `Two values were chosen for slot ${slot}: ${a}, and ${b}.`;
-    ballots.brokenSlot = slot;
     blame(memo.trail, world, slot);
   }
   mark(memo.trail, world, slot);

@@ -11,6 +11,7 @@ import { createDisk } from '../../serving/disk';
 import { RAFT_SERVER } from '../kinds';
 import type { RaftMessages } from '../messages';
 import { actions } from './actions';
+import { clash } from './clash';
 import { askServer, happen, isFromServer, onDisk } from './effects';
 import { firstDisk } from './first-logs';
 import { dial, face, inspect, log, machinesOf, member } from './face';
@@ -126,7 +127,7 @@ export const kind = defineNode({
   machines: machinesOf,
   noteMeaning: meaningOf,
   dial,
-  pictures: [log, member, election],
+  pictures: [log, member, election, clash],
   steps,
   tells: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'leads' } },
   unaffectedBy: ({ preVote, checkQuorum, reads, diskMs }) => {

@@ -8,6 +8,9 @@ export type Circle = {
   /** Clockwise from the top. `isSubject`: the colours of the others tell what they believe of it. */
   members: readonly { name: string; tone: CircleTone; isSubject?: boolean; isDown?: boolean }[];
   arrows: readonly { from: string; to: string; tone: CircleTone }[];
-  /** Beside the circle, the most important first. One with a count has a dot, and one with `isArrow` an arrow. */
-  lines: readonly { count?: number; isArrow?: boolean; says: string; tone: CircleTone }[];
+  /**
+   * Beside the circle, the most important first. One with `isArrow` has an arrow. `left` is the remaining share of a
+   * countdown, which is also drawn around the subject.
+   */
+  lines: readonly { count?: number; isArrow?: boolean; left?: number; says: string; tone: CircleTone }[];
 };

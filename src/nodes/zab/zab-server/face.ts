@@ -1,4 +1,5 @@
 /** The display of a Zab server. */
+import { stateOf } from '../../../kernel/index';
 import type { ClusterWords, Dial, Face, MachineView, Picture, Plain } from '../../../kernel/index';
 import {
   changeAt,
@@ -12,8 +13,9 @@ import {
   type Change,
 } from '../../../patterns/zab/index';
 import { counted } from '../../serving/phrases';
-import type { LogEntry, MemberVote, Membership, ReplicatedLog } from '../../serving/shown';
+import type { Clash, LogEntry, MemberVote, Membership, ReplicatedLog } from '../../serving/shown';
 import { stretchOf } from '../../serving/stretch';
+import { ZAB_SERVER } from '../kinds';
 import type { ZabNodeState } from './state';
 
 const TITLES = new Map(roleChart.modes.map(({ id, title }) => [id, title.toLowerCase()]));
@@ -142,6 +144,25 @@ export const log: Picture<ReplicatedLog, Holder> = {
       })),
       ...(role === 'joining' && upstream && { takesFrom: upstream.to }),
     };
+  },
+};
+
+/** The first entry that a follower has skipped. Null also when that place is in a snapshot. */
+export const clash: Picture<Clash, Holder> = {
+  name: 'clash',
+  draw({ memory, upstream }, _params, _ask, world) {
+    const node = world?.nodes.find(({ id }) => id === upstream?.to);
+    const leader = node && stateOf(node, ZAB_SERVER);
+    if (!memory || !leader) return null;
+    let found: Clash['picture'] | null = null;
+    for (let at = lengthOf(memory), count = 1; at > 0; at--, count++) {
+      const [own, right] = [changeAt(memory, at), changeAt(leader.memory, at)];
+      if (!own || !right) return null;
+      if (own.zxid === right.zxid || epochOf(own.zxid) !== epochOf(right.zxid)) break;
+      const [early, late] = [zxidText(own.zxid), zxidText(right.zxid)];
+      found = { at, skipped: { leader: leader.id, early, late, count } };
+    }
+    return found;
   },
 };
 

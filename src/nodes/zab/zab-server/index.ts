@@ -7,7 +7,7 @@ import { conflicts } from '../../serving/conflicts';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabMessages } from '../messages';
 import { happen } from './effects';
-import { cluster, dial, face, inspect, log, machines, member } from './face';
+import { clash, cluster, dial, face, inspect, log, machines, member } from './face';
 import { isFromServer, steps } from './letters';
 import { zabServerParams, zabSettings } from './params';
 import type { ZabContext, ZabNodeState } from './state';
@@ -107,7 +107,7 @@ export const kind = defineNode({
   machines,
   noteMeaning,
   dial,
-  pictures: [log, member, election],
+  pictures: [log, member, election, clash],
   cluster,
   steps,
   tells,

@@ -2,7 +2,18 @@
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';
-import { disc, line, ORIGIN, outline, text, type Ink, type Mark, type Paint, type Type } from '../marks';
+import {
+  disc,
+  line,
+  ORIGIN,
+  outline,
+  text,
+  type Ink,
+  type Leg,
+  type Mark,
+  type Paint,
+  type Type,
+} from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { fitted, paragraph } from '../type';
 
@@ -34,6 +45,15 @@ function arrow(from: Point, to: Point, pull: Point, tone: Tone, clear = 0): Mark
   ];
 }
 
+/** The remaining share of a countdown, clockwise from the top. */
+function dial({ x, y }: Point, radius: number, left: number): Mark[] {
+  const legs = Array.from({ length: 33 }, (_, i): Leg => {
+    const angle = (Math.PI * left * i) / 16;
+    return [x + radius * Math.sin(angle), y - radius * Math.cos(angle)];
+  });
+  return [disc({ x, y }, radius, { stroke: 'line2', thick: 4 }), line(legs, { stroke: 'warn', thick: 4 })];
+}
+
 /** Places at equal distances on an ellipse that fills a box, and that distance. */
 function placesIn({ x, y, width, height }: Box, count: number): [Point[], number] {
   const steps = Array.from({ length: 1441 }, (_, i): Point => ({
@@ -50,11 +70,12 @@ function placesIn({ x, y, width, height }: Box, count: number): [Point[], number
   return [Array.from({ length: count }, (_, i) => placeOf(i)), length / Math.max(1, count)];
 }
 
-function circleMarks({ members, arrows }: Circle, { width, height }: Size): Mark[] {
+function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size): Mark[] {
   const edge = Math.min(LARGEST + 5, 8 + height / 16);
   const inner = { x: edge, y: edge, width: width - 2 * edge, height: height - 2 * edge };
   const [places, apart] = placesIn(inner, members.length);
   const radius = Math.max(2, Math.min(edge - 5, apart / 2 - 3));
+  const left = lines.find((one) => one.left !== undefined)?.left;
   const size = radius > 18 ? 14 : 12;
   const placeOf = (id: string): Point | undefined => places[members.findIndex(({ name }) => name === id)];
   return [
@@ -73,7 +94,10 @@ function circleMarks({ members, arrows }: Circle, { width, height }: Size): Mark
         align: 'middle',
       };
       return [
-        ...(isSubject && !isDown ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })] : []),
+        ...(isSubject && left !== undefined ? dial(at, radius + 4, left) : []),
+        ...(isSubject && !isDown && left === undefined
+          ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })]
+          : []),
         disc(
           at,
           radius,
@@ -93,14 +117,15 @@ function linesMarks(lines: Circle['lines'], { x, width, height }: Box): Mark[] {
   const isLarge = width >= 300 && height >= 260;
   const [size, large, gap] = isLarge ? [20, 38, 22] : width >= 200 ? [15, 22, 10] : [13, 17, 6];
   let y = isLarge ? 40 : 10;
-  return lines.flatMap(({ count, isArrow, says, tone }, i) => {
+  return lines.flatMap(({ count, isArrow, left: share, says, tone }, i) => {
     const ink = INKS[tone];
     const number: Type = { size: large, ink, isBold: true };
-    const left = x + (count !== undefined ? widthOf(String(count), number) + 8 : isArrow ? 2 * size + 8 : 0);
+    const isKey = isArrow === true || share !== undefined;
+    const left = x + (count !== undefined ? widthOf(String(count), number) + 8 : isKey ? 2 * size + 8 : 0);
     const type: Type = {
       size: i === 0 && isLarge ? 28 : size,
-      ink: isArrow ? 'ink2' : ink,
-      isBold: !isArrow,
+      ink: isKey ? 'ink2' : ink,
+      isBold: !isKey,
     };
     const words = paragraph(says, { x: left, y }, x + width - left, 3, type);
     const [top, bottom] = [y, y + words.length * ((type.size ?? size) + 3)];
@@ -109,6 +134,7 @@ function linesMarks(lines: Circle['lines'], { x, width, height }: Box): Mark[] {
     return [
       ...(count === undefined ? [] : [text(String(count), { x, y: top }, number)]),
       ...(isArrow ? arrow({ x, y: top }, { x: left - 8, y: top }, { x: x + 8, y: top }, tone) : []),
+      ...(share === undefined ? [] : dial({ x: x + size, y: top }, 0.55 * size, share)),
       ...words,
     ];
   });

@@ -25,8 +25,9 @@ export type Ballots = {
   /** The present promise of each server. */
   promised: Map<string, Ballot>;
   newestSlot: number;
-  /** The first slot for which two values were chosen; 0 for none. */
+  /** The first slot for which two writes were chosen, or else the first with two values; 0 for none. */
   brokenSlot: number;
+  hasRivalWrites: boolean;
 };
 
 const ASKINGS_KEPT = 8;
@@ -40,6 +41,7 @@ export function createBallots(server: Readonly<PaxosNodeState>): Ballots {
     promised: new Map(),
     newestSlot: 0,
     brokenSlot: 0,
+    hasRivalWrites: false,
   };
 }
 

@@ -1,5 +1,6 @@
 /** The board of ballots by acceptors. It shows the newest slots, and under them all ballots of the last contested one. */
-import { isHigher, isSame, type Ballot } from '../../../../patterns/paxos/index';
+import { isHigher, isSame, type Ballot, type Value } from '../../../../patterns/paxos/index';
+import { shortCommand } from '../../../serving/commands';
 import { counted } from '../../../serving/phrases';
 import type { BoardFrame, BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
 import { slotsText, valueText } from '../../words';
@@ -19,6 +20,7 @@ const LOOKS: Readonly<Record<string, BoardLook>> = {
 /** The key has these only while a row does. */
 const RARE: Readonly<Record<string, BoardLook>> = {
   r: { shape: 'bar', says: 'promise that reports an old vote', word: 'I had voted' },
+  n: { shape: 'bar', tone: 'muted', says: 'promise without an old vote', word: 'no old vote' },
   V: { shape: 'cross', tone: 'bad', says: 'forgotten vote', word: 'forgot vote' },
   P: { shape: 'bar', tone: 'bad', says: 'forgotten promise', word: 'forgot it' },
 };
@@ -31,6 +33,12 @@ interface Line {
   asking?: Asking;
   /** The line is the election of a new leader, which then made this proposal. */
   won?: Poll;
+}
+
+/** A write is shown as `x=57`, so that its value is not taken for the number of a slot. */
+function cellText(value: Value): string {
+  const operation = value.command?.operation;
+  return operation && operation.kind !== 'cas' ? shortCommand(operation) : valueText(value);
 }
 
 export function drawBoard(ballots: Ballots): BoardPicture {
@@ -67,10 +75,8 @@ function verdictOf(
     const polls = (tally.polls.get(brokenSlot) ?? []).filter(({ voters }) => voters.length >= tally.quorum);
     const voters = polls.flatMap((poll) => poll.voters);
     const why = new Set(voters).size === voters.length ? ' No server voted on both.' : '';
-    return {
-      text: `Slot ${brokenSlot} was the first to get two values.${why}`,
-      tone: 'bad',
-    };
+    const values = [...new Set(polls.map(({ proposal }) => cellText(proposal.value)))];
+    return { text: `Slot ${brokenSlot} got two values: ${values.join(' and ')}.${why}`, tone: 'bad' };
   }
   const { ballot, poll, asking } = lines.at(0) ?? {};
   const has = asking?.promisers.length ?? 0;
@@ -169,20 +175,25 @@ function electionRow(
   const letterOf = (id: string): string => {
     if (!promisers.includes(id)) return ' ';
     if (forgotten.includes(id)) return 'P';
-    return old?.voters.includes(id) && !old.forgotten.includes(id) ? 'r' : 'p';
+    if (old?.voters.includes(id) && !old.forgotten.includes(id)) return 'r';
+    return polls.some(({ proposal, voters }) => isHigher(ballot, proposal.ballot) && voters.includes(id))
+      ? 'p'
+      : 'n';
   };
   const { value } = won.proposal;
-  const remark = won.boundBy ? `reported to ${ballot.by}` : 'no old vote heard';
+  const [remark, text] = [`${ballot.by} asks for old votes`, cellText(value)];
   return {
     name: String(ballot.round),
     of: slotsText(slot),
     by: `by ${ballot.by}`,
-    values: won.boundBy ? [{ text: valueText(value), colour: colourOf(polls, value.name) }] : [],
+    words: { r: `I voted ${text}|had ${text}|${text}` },
+    feeds: won.boundBy ? 'r' : 'n',
+    colours: members.map(() => colourOf(polls, value.name)),
     remark,
     inFull: { name: 'election', by: `ballot ${ballot.round} by ${ballot.by}`, remark },
     marks: [members.map(letterOf).join('')],
     framed: [],
-    edge: { text: 'elected', detail: `${promisers.length} promised, ${promiseQuorum} needed`, tone: 'calm' },
+    edge: { text: 'elected', detail: `${promisers.length} answered, ${promiseQuorum} needed`, tone: 'calm' },
   };
 }
 
@@ -210,7 +221,7 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
     of: slotsText(slot),
     by: `by ${ballot.by}`,
     values: value
-      ? [{ text: valueText(value), colour: colourOf(tally.polls.get(slot) ?? [], value.name) }]
+      ? [{ text: cellText(value), colour: colourOf(tally.polls.get(slot) ?? [], value.name) }]
       : [],
     remark: `slot ${slot}${why}${isOld ? ', long ago' : ''}`,
     inFull: {

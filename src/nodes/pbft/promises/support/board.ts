@@ -2,7 +2,7 @@
 import { primaryOf, type Phase } from '../../../../patterns/pbft/index';
 import { counted, listed } from '../../../serving/phrases';
 import type { BoardFrame, BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
-import { caseOf, requestText } from '../../words';
+import { caseOf, quoted, requestText } from '../../words';
 import type { Certificate, Certificates } from './certificates';
 
 const ROWS = 3;
@@ -48,16 +48,25 @@ function argumentOf({ members, quorum, liars }: Certificates): string {
   return `If ${counted(liars, 'replica')} lied, two requests ${could} both get ${counted(quorum, 'signature')} for one number.`;
 }
 
+/** Names for each rival a replica that has committed it and signed no other. */
+function breachOf({ byNumber, brokenSeq }: Certificates): string {
+  const rivals = byNumber.get(brokenSeq) ?? [];
+  const sides = rivals.flatMap((own) => {
+    const isOnly = (id: string): boolean => rivals.every((one) => one === own || !one.phases.has(id));
+    const id = [...own.phases].find(([one, phase]) => phase === 'committed' && isOnly(one))?.[0];
+    return id === undefined ? [] : [`${quoted(own.proposal.request)} at ${id}`];
+  });
+  return sides.length === 2
+    ? `number ${brokenSeq} is ${sides.join(', but ')}`
+    : `two requests got through as number ${brokenSeq}`;
+}
+
 function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFrame['verdict'] {
   const { brokenSeq, quorum, members, silent } = all;
-  if (brokenSeq > 0)
-    return {
-      text: `Honest replicas disagree: two requests got through as number ${brokenSeq}.`,
-      tone: 'bad',
-    };
+  if (brokenSeq > 0) return { text: `Honest replicas disagree: ${breachOf(all)}.`, tone: 'bad' };
   if (silent.length > 0 && members.length - silent.length < quorum)
     return {
-      text: `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} silent. Each round needs ${quorum} replicas, and so does a view change to a new primary.`,
+      text: `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} silent. Each round needs ${quorum} replicas. So does a view change, which replaces the primary.`,
       tone: 'warn',
     };
   const rivals = shown.find((some) => some.length > 1);
@@ -98,6 +107,13 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
   const { seq, view, request } = proposal;
   const sameView = rivals.filter((one) => one !== own && one.proposal.view === view);
   const hasLied = (id: string): boolean => phases.has(id) && sameView.some((one) => one.phases.has(id));
+  const confirmers = members.filter((id) => (phases.get(id) ?? 'proposed') !== 'proposed');
+  // A liar keeps no phase for its second request. A commit with too few other confirmations proves its own.
+  const needsLiar = confirmers.length < quorum && [...phases.values()].includes('committed');
+  const rounds = [
+    members.map((id) => (hasLied(id) ? 'l' : phases.has(id) ? 's' : ' ')),
+    members.map((id) => (confirmers.includes(id) || (needsLiar && hasLied(id)) ? 'p' : ' ')),
+  ];
   const remark = rivals.length > 1 ? 'rival' : isRepeated ? 'proposed again' : '';
   return {
     name: String(seq),
@@ -114,6 +130,7 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
       members.map((id) => (hasLied(id) ? 'l' : ' ')).join(''),
       members.map((id) => LETTERS[phases.get(id) ?? 'empty']).join(''),
     ],
+    rounds: rounds.map((letters) => ({ marks: letters.join(''), needs: quorum })),
     framed: phases.size >= quorum ? [...phases.keys()].map((id) => members.indexOf(id)) : [],
     edge: edgeOf(all, own, rivals),
   };
@@ -130,18 +147,20 @@ function edgeOf(
   const isStuck = (done: readonly string[]): boolean =>
     members.filter((id) => done.includes(id) || !silent.includes(id)).length < quorum;
   const [signed, confirmed] = [`${signers.length} signed`, `${confirmers.length} confirmed`];
-  const [needs, stuck] = [`needs ${quorum}`, { detail: `stuck: needs ${quorum}`, tone: 'warn' } as const];
+  const needs = `needs ${quorum}`;
+  const stuck = ({ length }: readonly string[], did: string) =>
+    ({ text: 'stuck', detail: `${length} of ${quorum} ${did}`, tone: 'warn' }) as const;
   if (signers.length < quorum)
     return isStuck(signers)
-      ? { text: signed, ...stuck }
+      ? stuck(signers, 'signed')
       : { text: signed, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
   const isBroken = proposal.seq === brokenSeq;
   if ([...phases.values()].includes('committed'))
     return isBroken
       ? { text: 'committed', detail: 'and so is its rival', tone: 'bad' }
-      : { text: 'committed', detail: signed, tone: 'good' };
+      : { text: 'committed', detail: 'passed both rounds', tone: 'good' };
   const tone = isBroken ? 'bad' : 'calm';
-  if (isStuck(confirmers) && !isBroken) return { text: confirmed, ...stuck };
+  if (isStuck(confirmers) && !isBroken) return stuck(confirmers, 'confirmed');
   if (confirmers.length === 0) return { text: signed, detail: `now ${quorum} must confirm`, tone };
   return {
     text: confirmed,

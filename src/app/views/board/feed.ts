@@ -1,0 +1,48 @@
+/** The arrow from the answers in one row into the value of the row below. Pure. */
+import { widthOf } from '../../../ui/text-width';
+import { arrowMarks } from '../../diagram/instruments/arrows';
+import { line, type Mark } from '../../diagram/instruments/marks';
+import { pillIn, TWO_LINES_PX, type Layout, type Table } from './layout';
+
+const PAINT = { stroke: 'acc', thick: 2 } as const;
+
+export function feedMarks({ rows }: Table, { nameW, valueW, left, top, cellW, cellH }: Layout): Mark[] {
+  return rows.flatMap(({ feeds, marks, of }, i) => {
+    const next = rows.at(i + 1);
+    const value = next?.values?.at(0);
+    const xs = Array.from(marks.at(-1) ?? '').flatMap((letter, column) =>
+      letter === feeds ? [left + (column + 0.5) * cellW] : [],
+    );
+    if (!value || next?.of !== of || xs.length === 0) return [];
+    const between = top + (i + 1) * cellH;
+    const below = between - (cellH - pillIn(cellW, cellH).height) / 2;
+    // The type of a value grows with the board, as its column does. A remark under it lifts it.
+    const size = Math.min(20, Math.max(15, valueW / 8.8));
+    const isLifted = next?.inFull?.remark !== undefined && cellH >= TWO_LINES_PX;
+    const turn = { x: left - 6, y: between + cellH / 2 - (isLifted ? 9 : 0) };
+    const tip = {
+      x: Math.min(turn.x - 10, nameW + widthOf(value.text, { size, isBold: true }) + 21),
+      y: turn.y,
+    };
+    return [
+      ...xs.map((x) =>
+        line(
+          [
+            [x, below],
+            [x, between],
+          ],
+          PAINT,
+        ),
+      ),
+      line(
+        [
+          [Math.max(...xs), between],
+          [turn.x, between],
+          [turn.x, turn.y],
+        ],
+        PAINT,
+      ),
+      ...arrowMarks(turn, tip, { text: '', look: 'asks' }, 0),
+    ];
+  });
+}

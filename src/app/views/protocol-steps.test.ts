@@ -1,0 +1,108 @@
+/** Where the steps of the protocols pause, the data behind the marks shows what the line claims. */
+import { expect, it } from 'vitest';
+import type { Transactions } from '../../nodes/commit/shown';
+import type { Board, Clash } from '../../nodes/serving/shown';
+import { glanceAt } from '../../run/cards/faces';
+import { viewOf } from '../../run/metrics/view';
+import type { Session } from '../../run/session';
+import { pausedStep, pressesOf } from '../diagram/instruments/testing/steps';
+import { feedMarks } from './board/feed';
+import { layoutOf, regrouped } from './board/layout';
+import { boardOf, endOf } from './transactions/board';
+import { answerOf, roundsOf, tripOf } from './transactions/trip';
+
+const PRESSES = pressesOf(7);
+
+const clashesOf = ({ sim }: Session) =>
+  sim.world.nodes.flatMap((node) => glanceAt<Clash>(sim, node, { name: 'clash', ask: null }).picture ?? []);
+
+it.each([...PRESSES, { seed: 7, atSec: 0.8 }])(
+  'Raft: two clients are told different writes for one place, %o',
+  async (press) => {
+    const [one, other] = clashesOf((await pausedStep('raft', 2, press)).session);
+    expect(one.at).toBe(other.at);
+    expect([one.told?.client, other.told?.client].sort()).toEqual(['c1', 'c2']);
+    expect(one.told?.write).not.toBe(other.told?.write);
+  },
+);
+
+it.each(PRESSES)('Zab: the follower has as many wrong entries as the chart counts, %o', async (press) => {
+  const { session } = await pausedStep('zab', 2, press);
+  const [{ skipped }] = clashesOf(session);
+  expect(skipped?.count).toBe(viewOf(session).count('conflicts'));
+  expect(skipped?.early).not.toBe(skipped?.late);
+});
+
+it.each(PRESSES)(
+  'two-phase commit: the trip that is blocked is the one that the cure ends, %o',
+  async (press) => {
+    const [broken, cured, paid] = await Promise.all(
+      [0, 1, 2].map(async (index) => {
+        const { sim, branch } = (await pausedStep('two-phase-commit', index, press)).session;
+        const ask = { name: 'transactions', ask: null } as const;
+        const board = boardOf(sim.world.nodes.map((node) => glanceAt<Transactions>(sim, node, ask)));
+        const trip = board && tripOf(board, branch.inputs.at(-1)?.atUs ?? 0);
+        if (!board || !trip) throw new Error('No trip is shown.');
+        const rounds = roundsOf(board, trip);
+        return { trip, rounds, answer: answerOf(rounds[rounds.length - 1], board.hasPreCommit).says };
+      }),
+    );
+    expect(broken.answer).toBe('Nobody knows, so all must wait');
+    expect(cured.trip.id).toBe(broken.trip.id);
+    expect(cured.answer).toMatch(
+      endOf(cured.trip) === 'all booked' ? /commit is safe$/ : /abort is safe$|knows the outcome$/,
+    );
+    expect(cured.trip.blockedSinceUs).toBeUndefined();
+    expect(paid.rounds.map(({ id, hops }) => `${id} ${hops.length}`)).toEqual([
+      'vote 6',
+      'pre 6',
+      'decide 6',
+    ]);
+  },
+);
+
+it.each(PRESSES)(
+  'PBFT: a committed request has a quorum in both rounds, and only the last step has two, %o',
+  async (press) => {
+    for (const [index, winners] of [
+      [0, 1],
+      [2, 2],
+    ]) {
+      const { rows } = viewOf((await pausedStep('pbft', index, press)).session).picture<Board>('board');
+      const committed = rows.filter(({ edge }) => edge?.text === 'committed');
+      expect(committed.filter(({ remark }) => remark === 'rival')).toHaveLength(winners);
+      for (const { marks, needs } of committed.flatMap(({ rounds = [] }) => rounds))
+        expect(marks.replaceAll(' ', '').length).toBeGreaterThanOrEqual(needs);
+    }
+  },
+);
+
+it.each(PRESSES)(
+  'Paxos: an arrow leads from the answers to the new leader into its proposal, %o',
+  async (press) => {
+    for (const index of [0, 2]) {
+      const { frame, rows } = viewOf((await pausedStep('paxos', index, press)).session).picture<Board>(
+        'board',
+      );
+      if (!frame) throw new Error('The board has no frame.');
+      const table = regrouped({ frame, rows }, []);
+      expect(feedMarks(table, layoutOf(table, 1216, 380))).not.toEqual([]);
+      if (index === 2)
+        expect(frame.verdict?.text).toMatch(/got two values: .+ and .+\. No server voted on both/);
+    }
+  },
+);
+
+it.each(PRESSES)(
+  'gossip: the objection spreads while others still suspect, with time left, %o',
+  async (press) => {
+    const { insides } = await pausedStep('gossip', 1, press);
+    const [{ lines, arrows }] = Object.values(insides.cards).flatMap(
+      (card) => card?.instruments.flatMap((one) => (one.is === 'circle' ? [one] : [])) ?? [],
+    );
+    expect(lines[0].says).toContain('objects');
+    expect(lines.filter(({ tone }) => tone === 'hurts')).toEqual([]);
+    expect(lines.find(({ left }) => left !== undefined)?.left).toBeGreaterThan(0);
+    expect(arrows.some(({ from, tone }) => from === 'm7' && tone === 'good')).toBe(true);
+  },
+);

@@ -1,0 +1,204 @@
+/** One trip as a sequence diagram: a lifeline for each node, and an arrow for each message. Pure. */
+import type { Hop } from '../../../nodes/commit/shown';
+import type { Arrow } from '../../../protocol/messages';
+import { counted } from '../../../scenario/wording';
+import type { Size } from '../../../ui/use-size';
+import { arrowMarks } from '../../diagram/instruments/arrows';
+import { box, group, line, type Ink, type Mark } from '../../diagram/instruments/marks';
+import { cross, pieceMarks, pieceWidth } from '../../diagram/instruments/signs';
+import { fitted, paragraph } from '../../diagram/instruments/type';
+import type { Board, TransactionRow } from './board';
+import { answerOf, isDecision, roundsOf, type Round } from './trip';
+
+const LABELS: Readonly<Record<Hop['says'], readonly [text: string, look: Arrow['look']]>> = {
+  begin: ['yes, ask the others|yes', 'asks'],
+  prepare: ['prepare: can you book?|prepare', 'asks'],
+  yes: ['yes', 'answers'],
+  no: ['no', 'repeat'],
+  preCommit: ['pre-commit: all said yes|pre-commit|pre', 'asks'],
+  ready: ['pre-committed|ready', 'answers'],
+  commit: ['commit', 'asks'],
+  abort: ['abort', 'repeat'],
+  done: ['done', 'answers'],
+  ask: ['what was decided?|decided?|ask', 'repeat'],
+  unsure: ['I do not know|no idea', 'wrong'],
+  lost: ['I do not know|no idea', 'wrong'],
+};
+
+export function arrowOf({ from, to, says, fate }: Hop, hasPreCommit: boolean): Arrow {
+  const [text, look] = LABELS[says];
+  if (hasPreCommit && says === 'unsure')
+    return { from, to, fate, text: 'not pre-committed|not pre', look: 'answers' };
+  if (hasPreCommit && says === 'ask') return { from, to, fate, text: 'pre-committed?|pre?', look: 'asks' };
+  return { from, to, fate, text, look };
+}
+
+/** A message, the crash of a node, or neither in a round without messages. `at` counts rows from the top. */
+interface Item {
+  round: Round;
+  hop?: Hop;
+  crashed?: number;
+  at: number;
+}
+
+/** The height of a row. Labels are twice as high, so those of neighbouring rows stand between different lifelines. */
+const PITCH = { least: 10, most: 22 };
+
+interface Sheet extends Size {
+  board: Board;
+  trip: TransactionRow;
+  items: readonly Item[];
+  /** The width of the names of the rounds, and the distance between lifelines. */
+  side: number;
+  gap: number;
+  pitch: number;
+}
+
+const columnOf = ({ nodes }: Board, id: string): number => nodes.findIndex((node) => node.id === id);
+const xOf = ({ side, gap }: Sheet, column: number): number => side + (column + 0.5) * gap;
+const farOf = (board: Board, { from, to }: Hop): number =>
+  Math.max(columnOf(board, from), columnOf(board, to));
+const isAt = (id: string, hop?: Hop): boolean => hop?.from === id || (hop?.to === id && !hop.fate);
+
+/** A node that is down has crashed after its last message. */
+function itemsOf(board: Board, rounds: readonly Round[]): Item[] {
+  const items = rounds.flatMap((round): Item[] =>
+    round.hops.length > 0 ? round.hops.map((hop) => ({ round, hop, at: 0 })) : [{ round, at: 0 }],
+  );
+  board.nodes.forEach(({ id, up }, crashed) => {
+    const last = items.findLastIndex(({ hop }) => isAt(id, hop));
+    const { round } = items[Math.max(0, last)] ?? {};
+    if (!up && round) items.splice(last + 1, 0, { round, crashed, at: 0 });
+  });
+  let at = 0;
+  return items.map((item, i) => {
+    const before = items[i - 1];
+    const isFree = before?.hop && item.hop && farOf(board, before.hop) !== farOf(board, item.hop);
+    at += !before || (isFree && before.round === item.round) ? 1 : 2;
+    if (!item.hop && item.crashed === undefined) at += 0.5;
+    else if (before && !before.hop && before.crashed === undefined) at += 0.5;
+    return { ...item, at };
+  });
+}
+
+function wordsOf(
+  round: Round,
+  { hasPreCommit, nodes }: Board,
+): { title: string[]; detail: string; ink: Ink } {
+  const { id, hops } = round;
+  if (id === 'ask') {
+    const { says, isSolved } = answerOf(round, hasPreCommit);
+    const asker = hops.at(0)?.from ?? '';
+    const title = [`${asker} asks the others`, `${asker} asks`, 'ask'];
+    return { title, detail: says, ink: isSolved ? 'ok' : says === '' ? 'warn' : 'bad' };
+  }
+  const [phase, name] = {
+    vote: [1, 'vote'],
+    pre: [2, 'pre-commit'],
+    decide: [hasPreCommit ? 3 : 2, 'decision'],
+  }[id];
+  const title = [`Phase ${phase}: ${name}`, `${phase}: ${name}`, `${name}`, `${phase}`];
+  if (hops.length === 0) return { title, detail: 'never sent', ink: 'you' };
+  // The third phase is of use only while the coordinator is down.
+  const isCost = id === 'pre' && nodes.at(0)?.up === true;
+  const detail = counted(hops.length, isCost ? 'extra message' : 'message');
+  return { title, detail, ink: isCost ? 'warn' : 'ink' };
+}
+
+const BANDS: Partial<Record<Ink, Ink>> = { ok: 'ok2', bad: 'bad2', warn: 'warn2' };
+
+function band(round: Round, { board, items, side, width, pitch }: Sheet): Mark[] {
+  const rows = items.filter((item) => item.round === round);
+  const edge = round.hops.length === 0 ? 1.5 : 1;
+  const [y, bottom] = [
+    ((rows.at(0)?.at ?? 0) - edge) * pitch + 1,
+    ((rows.at(-1)?.at ?? 0) + edge) * pitch - 1,
+  ];
+  const { title, detail, ink } = wordsOf(round, board);
+  const [size, x] = side > 160 ? [15, 12] : [12, 4];
+  const top = y + 0.5 * size + 4;
+  const lines = Math.floor((bottom - top - 4) / (size + 1));
+  const small = { size: Math.max(12, size - 2), ink: BANDS[ink] ? ink : 'ink2' } as const;
+  return [
+    box({ x: 0, y, width, height: bottom - y }, 8, { fill: BANDS[ink] ?? 'panel' }),
+    ...fitted(title, { x, y: top }, side + 6, { size, ink, isBold: true }),
+    ...paragraph(detail, { x, y: top + size + 3 }, side + 16, lines, small),
+  ];
+}
+
+/** The line of a node. It ends at a crash, and is thick from its yes to the decision: so long it must keep its lock. */
+function lifeline(column: number, sheet: Sheet): Mark[] {
+  const { board, trip, items, pitch, height, gap } = sheet;
+  const [id, x] = [board.nodes[column]?.id ?? '', xOf(sheet, column)];
+  const crash = items.find(({ crashed }) => crashed === column);
+  const endY = crash ? crash.at * pitch : height;
+  const marks: Mark[] = [
+    line(
+      [
+        [x, 0],
+        [x, endY],
+      ],
+      { stroke: 'link' },
+    ),
+  ];
+  const own = items.filter(({ hop }) => isAt(id, hop));
+  const vote = own.find(({ hop }) => hop?.from === id && (hop.says === 'yes' || hop.says === 'begin'));
+  const { standing, says } = trip.cells[column] ?? {};
+  if (vote) {
+    const isOpen = standing === 'doubt' || standing === 'blocked';
+    const decided = own.find(({ hop }) => hop && isDecision(hop)) ?? own.at(-1) ?? vote;
+    const [y, bottom] = [vote.at * pitch - 3, isOpen ? height : decided.at * pitch + 3];
+    const fill = isOpen && trip.blockedSinceUs !== undefined ? 'bad' : 'warn';
+    marks.push(box({ x: x - 4, y, width: 8, height: Math.max(6, bottom - y) }, 3, { fill }));
+  }
+  if (!crash) return marks;
+  const isSilent = column === 0 && !own.some(({ hop }) => hop && isDecision(hop));
+  const hasDecided = says === 'decided, not sent' || standing === 'committed';
+  const why = isSilent ? [hasDecided ? 'decides, then crashes' : 'crashes before it decides'] : [];
+  const way = column === 0 ? 1 : -1;
+  const type = {
+    size: gap > 190 ? 15 : 12,
+    ink: 'you',
+    isBold: true,
+    align: way > 0 ? 'start' : 'end',
+  } as const;
+  return [
+    ...marks,
+    ...cross({ x, y: endY }, 7, 'you'),
+    ...fitted([...why, 'crashes'], { x: x + 13 * way, y: endY }, gap - 18, type),
+  ];
+}
+
+/** The label stands beside the participant that it is about, and not in the middle of a long arrow. */
+function message(hop: Hop, y: number, sheet: Sheet): Mark[] {
+  const { board, gap, pitch } = sheet;
+  const arrow = arrowOf(hop, board.hasPreCommit);
+  const [from, to] = [xOf(sheet, columnOf(board, hop.from)), xOf(sheet, columnOf(board, hop.to))];
+  const way = Math.sign(to - from);
+  const height = Math.min(24, 2 * pitch - 4);
+  const room = hop.fate ? 0.68 * gap : gap - 12;
+  const pieces = arrow.text.split('|').map((text) => ({ text, look: arrow.look }));
+  const piece = pieces.find((one) => pieceWidth(one, height) <= room) ?? pieces.at(-1);
+  const x = xOf(sheet, farOf(board, hop)) - gap / 2 - way * (hop.fate ? 0.12 * gap : 3);
+  return [
+    ...arrowMarks({ x: from + 4 * way, y }, { x: to - 5 * way, y }, { ...arrow, text: '' }, 0),
+    ...(piece ? [group(`${hop.from} ${hop.to} ${hop.says} ${y}`, { x, y }, pieceMarks(piece, height))] : []),
+  ];
+}
+
+/** Where room is short, the first rounds are left out. @param side the width left of the columns */
+export function drawLifelines(board: Board, trip: TransactionRow, size: Size, side: number): Mark[] {
+  const rounds = roundsOf(board, trip);
+  const pitchOf = (items: readonly Item[]): number => size.height / ((items.at(-1)?.at ?? 0) + 1.5);
+  while (rounds.length > 1 && pitchOf(itemsOf(board, rounds)) < PITCH.least) rounds.shift();
+  const items = itemsOf(board, rounds);
+  const pitch = Math.min(PITCH.most, Math.max(PITCH.least, pitchOf(items)));
+  const sheet = { ...size, board, trip, items, side, pitch, gap: (size.width - side) / board.nodes.length };
+  return [
+    ...rounds.flatMap((round) => band(round, sheet)),
+    ...board.nodes.flatMap((_, column) => lifeline(column, sheet)),
+    ...items.flatMap(({ hop, at }) =>
+      hop && (at + 0.5) * pitch <= size.height ? message(hop, at * pitch, sheet) : [],
+    ),
+  ];
+}

@@ -1,0 +1,97 @@
+/** The trip that the view follows, and its messages in rounds. Pure. */
+import type { Hop } from '../../../nodes/commit/shown';
+import { endOf, type Board, type TransactionRow } from './board';
+
+/** `ask`: a participant without a decision turns to the others. */
+export type RoundId = 'vote' | 'pre' | 'decide' | 'ask';
+
+/** Without messages, it is the round that a crash has prevented. */
+export interface Round {
+  id: RoundId;
+  hops: readonly Hop[];
+}
+
+/** The usual end is that of most of so many trips. */
+const LAST = 7;
+/** A trip of three phases holds its locks about so long. */
+const LOCK_US = 700_000;
+
+/**
+ * A trip that a fault has hit, or else the newest one with the usual end. Of several that are hit, it is the last that
+ * began before the trouble, because a break and its cure share that one.
+ * @param isSlow the run is slow enough to watch a trip that is under way
+ */
+export function tripOf(board: Board, troubleUs: number, isSlow = false): TransactionRow | undefined {
+  const { transactions, nodes } = board;
+  const hopsOf = ({ id }: TransactionRow): readonly Hop[] => board.hops.get(id) ?? [];
+  const trips = transactions.filter((trip) => hopsOf(trip).length > 0).sort((a, b) => b.id - a.id);
+  const hit = [
+    trips.filter((trip) => endOf(trip) === 'partly booked'),
+    trips.filter(({ blockedSinceUs }) => blockedSinceUs !== undefined),
+    trips.filter((trip) => !nodes.at(0)?.up && hopsOf(trip).some(({ says }) => says === 'ask')),
+  ].find((some) => some.length > 0);
+  const beganUs = (trip: TransactionRow): number => hopsOf(trip).at(0)?.atUs ?? 0;
+  // A trip that waits for the lock of another may vote yes in one run and no in the other.
+  const hasRival = (trip: TransactionRow): boolean =>
+    trips.some((one) => one.id < trip.id && one.row === trip.row && beganUs(trip) - beganUs(one) < LOCK_US);
+  const early = hit?.filter((trip) => beganUs(trip) <= troubleUs) ?? [];
+  if (hit) return early.find((trip) => !hasRival(trip)) ?? early.at(0) ?? hit.at(-1);
+  const isOver = (trip: TransactionRow): boolean =>
+    endOf(trip) !== 'under way' &&
+    trip.cells.every(({ standing }) => ['none', 'committed', 'aborted'].includes(standing)) &&
+    hopsOf(trip).every(({ fate }) => fate !== 'on-its-way');
+  const open = isSlow ? trips.findLast((trip) => !isOver(trip)) : undefined;
+  const last = trips.filter(isOver).slice(0, LAST);
+  const booked = last.filter((trip) => endOf(trip) === 'all booked');
+  const usual = 2 * booked.length >= last.length ? booked : last.filter((trip) => !booked.includes(trip));
+  return open ?? usual.at(0) ?? trips.at(-1);
+}
+
+export const isDecision = ({ says }: Hop): boolean => says === 'commit' || says === 'abort';
+
+function roundOf({ from, to, says }: Hop, lead: string): RoundId {
+  if ((from !== lead && to !== lead) || ['ask', 'unsure', 'lost'].includes(says)) return 'ask';
+  if (says === 'preCommit' || says === 'ready') return 'pre';
+  return ['commit', 'abort', 'done'].includes(says) ? 'decide' : 'vote';
+}
+
+/** All that wait ask the same, so only the questions of the first one are shown. */
+function isShown(hop: Hop, lead: string, asker: string | undefined): boolean {
+  const { from, to, says, fate } = hop;
+  if (says === 'done') return fate !== 'lost' || asker === undefined;
+  if (roundOf(hop, lead) !== 'ask' || isDecision(hop)) return true;
+  return says === 'ask' || says === 'preCommit' ? from === asker : to === asker;
+}
+
+/** The rounds in the order of time. In each, equal messages stand together, in the order of the columns. */
+export function roundsOf({ nodes, hops: all, hasPreCommit }: Board, { id }: TransactionRow): Round[] {
+  const columns = nodes.map((node) => node.id);
+  const [lead = ''] = columns;
+  const own = all.get(id) ?? [];
+  const asker = own.find(({ says }) => says === 'ask')?.from;
+  const shown = own.filter((hop) => isShown(hop, lead, asker));
+  const far = ({ from, to }: Hop): number => Math.max(columns.indexOf(from), columns.indexOf(to));
+  const rounds = [...new Set(shown.map((hop) => roundOf(hop, lead)))].map((round): Round => {
+    const hops = shown.filter((hop) => roundOf(hop, lead) === round);
+    const turn = (hop: Hop): number => hops.findIndex(({ says }) => says === hop.says);
+    return { id: round, hops: hops.toSorted((a, b) => turn(a) - turn(b) || far(a) - far(b)) };
+  });
+  const has = (round: RoundId): boolean => rounds.some((one) => one.id === round);
+  if (nodes.at(0)?.up || has('decide')) return rounds;
+  const missing: Round = { id: hasPreCommit && !has('pre') ? 'pre' : 'decide', hops: [] };
+  return rounds.toSpliced(rounds.length - Number(rounds.at(-1)?.id === 'ask'), 0, missing);
+}
+
+/** What came of the questions of a participant, from the messages of that round. */
+export function answerOf({ hops }: Round, hasPreCommit: boolean): { says: string; isSolved: boolean } {
+  const asker = hops.at(0)?.from;
+  const decision = hops.find(isDecision);
+  if (!decision) {
+    const isStuck = !hasPreCommit && hops.some(({ says }) => says === 'unsure');
+    return { says: isStuck ? 'Nobody knows, so all must wait' : '', isSolved: false };
+  }
+  if (!hasPreCommit || decision.from !== asker)
+    return { says: `${decision.from} knows the outcome`, isSolved: true };
+  const who = decision.says === 'commit' ? 'One' : 'Nobody';
+  return { says: `${who} is pre-committed, so ${decision.says} is safe`, isSolved: true };
+}
