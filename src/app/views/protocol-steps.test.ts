@@ -34,7 +34,7 @@ it.each(PRESSES)('Zab: the follower has as many wrong entries as the chart count
 });
 
 it.each(PRESSES)(
-  'two-phase commit: the trip that is blocked is the one that the cure ends, %o',
+  'two-phase commit: the shown trip is blocked, ended by the peers, and then costs a round, %o',
   async (press) => {
     const [broken, cured, paid] = await Promise.all(
       [0, 1, 2].map(async (index) => {
@@ -48,7 +48,6 @@ it.each(PRESSES)(
       }),
     );
     expect(broken.answer).toBe('Nobody knows, so all must wait');
-    expect(cured.trip.id).toBe(broken.trip.id);
     expect(cured.answer).toMatch(
       endOf(cured.trip) === 'all booked' ? /commit is safe$/ : /abort is safe$|knows the outcome$/,
     );

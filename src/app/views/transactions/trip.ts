@@ -13,12 +13,10 @@ export interface Round {
 
 /** The usual end is that of most of so many trips. */
 const LAST = 7;
-/** A trip of three phases holds its locks about so long. */
-const LOCK_US = 700_000;
 
 /**
  * A trip that a fault has hit, or else the newest one with the usual end. Of several that are hit, it is the last that
- * began before the trouble, because a break and its cure share that one.
+ * began before the trouble, which a break and its cure both have. It may be hit in only one of them.
  * @param isSlow the run is slow enough to watch a trip that is under way
  */
 export function tripOf(board: Board, troubleUs: number, isSlow = false): TransactionRow | undefined {
@@ -30,12 +28,7 @@ export function tripOf(board: Board, troubleUs: number, isSlow = false): Transac
     trips.filter(({ blockedSinceUs }) => blockedSinceUs !== undefined),
     trips.filter((trip) => !nodes.at(0)?.up && hopsOf(trip).some(({ says }) => says === 'ask')),
   ].find((some) => some.length > 0);
-  const beganUs = (trip: TransactionRow): number => hopsOf(trip).at(0)?.atUs ?? 0;
-  // A trip that waits for the lock of another may vote yes in one run and no in the other.
-  const hasRival = (trip: TransactionRow): boolean =>
-    trips.some((one) => one.id < trip.id && one.row === trip.row && beganUs(trip) - beganUs(one) < LOCK_US);
-  const early = hit?.filter((trip) => beganUs(trip) <= troubleUs) ?? [];
-  if (hit) return early.find((trip) => !hasRival(trip)) ?? early.at(0) ?? hit.at(-1);
+  if (hit) return hit.find((trip) => (hopsOf(trip).at(0)?.atUs ?? 0) <= troubleUs) ?? hit.at(-1);
   const isOver = (trip: TransactionRow): boolean =>
     endOf(trip) !== 'under way' &&
     trip.cells.every(({ standing }) => ['none', 'committed', 'aborted'].includes(standing)) &&
