@@ -66,7 +66,7 @@ export const claims: Claims = {
   },
   'b-without-a': (run) => {
     const log = [...new Set(chosen(run))].join(', ');
-    return { held: isSafe(run) && log === 'write 3, write 2', says: `The chosen values are ${log}.` };
+    return { held: isSafe(run) && log === 'x=3, x=2', says: `The chosen values are ${log}.` };
   },
   'forgets-vote': twoValues,
   'forgets-promise': twoValues,

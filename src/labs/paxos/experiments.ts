@@ -164,7 +164,7 @@ export const experiments: readonly Experiment[] = [
     id: 'b-without-a',
     title: 'B without A',
     expect:
-      'The leader s3 is cut off and votes for write 1 (A) and write 2 (B). The others choose write 3 in the slot of A. A third leader finds the vote for B, so B is chosen without A.',
+      'The leader s3 is cut off and votes for x=1 (A) and x=2 (B). The others choose x=3 in the slot of A. A third leader finds the vote for B, so B is chosen without A.',
     knobs: B_WITHOUT_A.knobs,
     inputs: ['100ms do s3 lead', ...B_WITHOUT_A.inputs],
     pace: 0.7,
