@@ -15,7 +15,7 @@ test('a service is crashed from the head of its column, and orders get stuck', a
 test('the first break of two-phase commit blocks a trip', async ({ page }) => {
   await openReleased(page, 'two-phase-commit');
   await page.getByRole('button', { name: 'Crash coordinator' }).click();
-  await expect(page.getByRole('list', { name: 'Trips' })).toContainText(/[1-9]\.\d s blocked/);
+  await expect(page.getByRole('list', { name: 'Trips' })).toContainText(/[3-9]\.\d s blocked/);
   await expect(page.getByRole('list', { name: 'Messages' })).toContainText(
     /to coordinator: what was decided\?\. It is lost/,
   );

@@ -51,7 +51,7 @@ export const beats: ProtocolBeats = {
       trouble: 'split; two votes are enough',
       during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
       outcome:
-        'Two of five are no majority, so each side has a leader of its own. The two logs differ, and so does what the clients are told.',
+        'Two of five are no majority, so each side has a leader. The two tell their clients different things.',
     },
   },
 };

@@ -17,7 +17,7 @@ export const beats: CureBeats = {
       during:
         '{coordinator} crashes at its next decision. A database that has voted yes keeps its lock until it hears the decision.',
       outcome:
-        'The databases voted yes, and only {coordinator} may decide. It is down, so they wait, and {#figure locks} stay blocked.',
+        'Only {coordinator} may decide, and it is down. So the databases wait, and {#figure locks} stay blocked.',
     },
   },
   harm: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },

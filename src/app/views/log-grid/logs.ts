@@ -52,7 +52,12 @@ export function rivalOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[])
 
 function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): ShownEntry['state'] {
   const { index, epoch } = entry;
-  if (rivalOf(log, entry, logs)) return 'rival';
+  const rival = rivalOf(log, entry, logs);
+  const right = entryOf(leaderOf(logs), index);
+  // Within one term the leader's order is the right one.
+  if (right?.epoch === epoch && entryOf(rival, index)?.epoch === epoch)
+    return differs(entry, right) ? 'gap' : 'settled';
+  if (rival) return 'rival';
   const source = logs.find(({ id }) => id === log.takesFrom);
   const standard = source ? entryOf(source, index) : standardAt(logs, index);
   if ((source && index > source.lastIndex) || differs(entry, standard)) return 'gap';

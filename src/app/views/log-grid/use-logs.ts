@@ -15,7 +15,7 @@ export interface ShownLogs {
 
 const COUNT = MOST_COLUMNS + AROUND;
 /** The columns end so many places after a clash. */
-const AFTER_CLASH = 3;
+const AFTER_CLASH = 2;
 
 /**
  * The logs with the entries that can be in sight: their ends, the end of the shortest, and what the next message names.

@@ -114,7 +114,7 @@ function Drawn({ board, followed }: { board: Board; followed: Followed }) {
           {board.transactions
             .slice(0, Math.max(1, Math.floor(((size?.height ?? 0) + LIST.foot) / LIST.row)))
             .map((one) => (
-              <Listed key={one.id} trip={one} board={board} isShown={one === trip} />
+              <Listed key={one.id} trip={one} isShown={one === trip} />
             ))}
         </ol>
         <p data-bad={isBlocked || undefined}>
@@ -150,10 +150,8 @@ function Queue({ claimants, followed }: { claimants: readonly Claimant[]; follow
   );
 }
 
-/** A trip counts as blocked from the first question for its decision on, as in the chart. */
-function Listed({ trip, board, isShown }: { trip: TransactionRow; board: Board; isShown: boolean }) {
+function Listed({ trip, isShown }: { trip: TransactionRow; isShown: boolean }) {
   const { id, row, atUs, blockedSinceUs } = trip;
-  const askedUs = board.hops.get(id)?.find(({ says }) => says === 'ask')?.atUs;
   const end = endOf(trip);
   const isBad = blockedSinceUs !== undefined || end === 'partly booked';
   return (
@@ -165,13 +163,7 @@ function Listed({ trip, board, isShown }: { trip: TransactionRow; board: Board; 
       >
         trip {id}
       </button>
-      {blockedSinceUs === undefined ? (
-        end
-      ) : askedUs === undefined ? (
-        'waits'
-      ) : (
-        <Waited sinceUs={askedUs}>blocked</Waited>
-      )}
+      {blockedSinceUs === undefined ? end : <Waited sinceUs={blockedSinceUs}>blocked</Waited>}
     </li>
   );
 }
