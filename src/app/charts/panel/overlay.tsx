@@ -6,22 +6,14 @@ import { thinMarks } from '../slider/range';
 import { pixelOf } from '../time-axis';
 import { usePlayhead } from '../use-playhead';
 import styles from './charts.module.css';
+import { LABEL_ROW, LABEL_ROWS } from './label-room';
 import { clampTo } from './ranges';
 import { valueAt, type ChartShot, type ShownLine } from './shot';
 import { useChartView } from './view';
 
-const LABEL_ROW = 12;
-const LABEL_ROWS = 3;
 /** Layers above the lines. */
 const MARKS_Z = 1100;
 const CURSOR_Z = 1200;
-
-/** The room above a plot that the names of the faults take. */
-export function useLabelRoom({ range, headUs }: ChartShot, width: number): number {
-  const clips = useLab((state) => state.clips);
-  const rows = layoutBands(clips, range, width, headUs, LABEL_ROWS).map(({ label }) => label?.row ?? -1);
-  return (Math.max(-1, ...rows) + 1) * LABEL_ROW;
-}
 
 /** A band for each fault, ticks for events, and the playhead. @param isNamed the names of the faults stand above */
 export function Marks({ shot: { range, headUs }, isNamed }: { shot: ChartShot; isNamed: boolean }) {

@@ -13,7 +13,8 @@ import {
 import type { Size } from '../../../ui/use-size';
 import { formatTimeTick, timeTicks } from '../time-axis';
 import styles from './charts.module.css';
-import { Cursor, Marks, useLabelRoom } from './overlay';
+import { useLabelRoom } from './label-room';
+import { Cursor, Marks } from './overlay';
 import { ENOUGH_SAMPLES, type ChartShot, type ShownLine } from './shot';
 import { formatValueTick } from './ticks';
 
