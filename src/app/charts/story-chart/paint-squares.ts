@@ -146,7 +146,11 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   // Two runs without harm have nothing to compare.
   if (total === 0 && picture.now.every(({ down }) => down === 0)) return;
   // A run that plays on pushes the name before it.
-  const end = Math.max(last.atUs + axis.columnUs, endUs > last.atUs + 2 * axis.columnUs ? endUs : 0);
+  const end = Math.max(
+    last.atUs + axis.columnUs,
+    endUs > last.atUs + 2 * axis.columnUs ? endUs : 0,
+    staged?.toldUs ?? 0,
+  );
   const x =
     Math.max(pixelOf(axis, width, end), pixelOf(axis, width, picture.playheadUs)) + Math.min(14, pitch + 2);
   const room = width - x;

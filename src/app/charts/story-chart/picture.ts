@@ -1,6 +1,7 @@
 /** Everything that is drawn, with its place. */
 import type { Clip, Mark, Story, Told } from '../../../protocol/messages';
 import type { ChartSpec } from '../../../scenario/types';
+import { numberAt } from '../../state/beats/line';
 import type { Range } from '../time-axis';
 import type { Axis } from './axis';
 import { columnsOf } from './columns';
@@ -104,7 +105,13 @@ export function pictureOf({ shot, ...around }: Around): Picture {
   const { counted } = subject;
   const ghostSpan = ghostSpanOf(shot);
   const level = isOwn ? levelOf(shot, future, ghostSpan) : null;
-  const ghost = ghostSpan ? between(shot.ghost, ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2) : [];
+  const ghost = ghostSpan
+    ? upToTotal(
+        between(shot.ghost, ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2),
+        subject,
+        ghostSpan.toUs,
+      )
+    : [];
   const all = [...now, ...ahead];
   const share = isOwn ? 0 : 1 / 2;
   const most = {
@@ -134,6 +141,14 @@ export function pictureOf({ shot, ...around }: Around): Picture {
     endUs,
     lanes: shownLanes(shot, { future, ghostSpan, isOwn }),
   };
+}
+
+/** The ghost has run on, and knows of failures that its number does not count yet. Its outline ends before them. */
+function upToTotal(bars: Bar[], { staged, ghost }: Subject, us: number): Bar[] {
+  if (!staged || ghost?.counted?.stat !== 'count' || ghost.counted.fromSec) return bars;
+  let left = numberAt(staged, staged.before, 'total', us);
+  const beyond = bars.findIndex(({ down }) => (left -= down) < -down / 2 && down >= 1);
+  return beyond > 0 ? bars.slice(0, beyond) : bars;
 }
 
 function ghostSpanOf({ subject: { staged, unmended }, atUs }: StoryShot): Range | null {

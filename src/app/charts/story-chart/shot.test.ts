@@ -72,6 +72,17 @@ it('the squares of harm begin where its count begins', () => {
   expect(withHarm('count', [2, 4, 3, 20, 60]).now.map(({ down }) => down)).toEqual([0, 0, 0, 20, 60]);
 });
 
+it('the outline of a ghost holds no more than its number', () => {
+  const shot = shotOf(6);
+  const ghost = { ...shot.story, harm: { ...shot.story.harm, failed: [0, 5, 5, 5, 5, 5] } };
+  const track = { knobs: {}, inputs: [], atUs: 1_000_000, numbers: { total: [10] } };
+  const staged = { now: track, before: track, everyUs: 100_000, toldUs: 6e6, endUs: 6e6 } as never;
+  const counted = { says: 'failed', metric: 'errorsPerSec', stat: 'count' as const };
+  const compared = { ...subject, staged, ghost: { ask: {} as never, counted, name: '' } };
+  const picture = pictureOf({ shot: nextShot({ ...shot, ghost, subject: compared }, log, null), ...around });
+  expect(picture.ghost.map(({ down }) => down)).toEqual([5, 5]);
+});
+
 it('failed requests beside another harm have a lane, when there are any', () => {
   expect(withHarm('count', [0, 0, 0, 4, 5]).lanes).toEqual([]);
   const [lane] = withHarm('count', [0, 0, 0, 4, 5], [0, 0, 0, 2, 7]).lanes;
