@@ -34,6 +34,19 @@ export function paintCountStart(to: CanvasRenderingContext2D, picture: Picture, 
     to.fillText(text, x + GAP, heights.band + 10);
 }
 
+/** The words for the part of a ghost that has no outline. */
+export function paintFailsLater(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+  const { failsLater, now, axis, width, heights, pitch, level } = picture;
+  const fromUs = failsLater.at(0)?.atUs ?? Infinity;
+  const text = 'failed later';
+  to.font = `450 12px ${ink.sans}`;
+  const hasRoom = failsLater.length * pitch >= to.measureText(text).width + GAP;
+  if (level || heights === SLIM || !hasRoom || now.some(({ atUs, down }) => atUs >= fromUs && down > 0))
+    return;
+  to.fillStyle = ink.ink2;
+  to.fillText(text, pixelOf(axis, width, fromUs) + GAP / 2, heights.axis + ROW);
+}
+
 const ROW = 14;
 
 /** While somebody steps: the newest changes of the nodes, each at its time and in a row of its own. */

@@ -109,8 +109,8 @@ export function paintLevel(
 }
 
 /** The outline of the other run: of its harm, or of its answers where it has no figure of harm. */
-export function ghostPath(picture: Picture): Path2D {
-  const { ghost, subject, stack, pitch, axis: range, width, heights } = picture;
+export function ghostPath(picture: Picture, ghost = picture.ghost): Path2D {
+  const { subject, stack, pitch, axis: range, width, heights } = picture;
   if (picture.level) return levelPath(picture.level.ghost, picture);
   const path = new Path2D();
   const isUp = subject.ghost?.counted === null;

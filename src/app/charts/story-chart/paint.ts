@@ -4,7 +4,7 @@ import { formatNumber } from '../../../ui/format';
 import { bandsFor, layoutBands } from '../bands';
 import { formatTimeTick, pixelOf, timeTicks } from '../time-axis';
 import { FAILED, inLargerUnit, topOf, type Lane, type LanePoint } from './lanes';
-import { paintActs, paintCountStart, paintKey, paintMarks } from './paint-notes';
+import { paintActs, paintCountStart, paintFailsLater, paintKey, paintMarks } from './paint-notes';
 import { laneBox, SLIM } from './layout';
 import { DASHES, depthOf, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
 import type { Picture } from './picture';
@@ -34,6 +34,7 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   to.fillStyle = ink.ink3;
   to.globalAlpha = 0.18;
   to.fill(ghost);
+  if (!level) to.fill(ghostPath(picture, picture.failsLater));
   to.save();
   // The column of the playhead is only begun.
   to.beginPath();
@@ -68,6 +69,7 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
     paintLane(to, { ...lane, top }, box, picture, colour, 1);
     if (later) paintLane(to, { ...later, top }, box, picture, colour, FAINT);
   }
+  paintFailsLater(to, picture, ink);
   paintCountStart(to, picture, ink);
   paintKey(to, picture, ink);
   paintGhostName(to, picture, ink);

@@ -68,6 +68,8 @@ export interface Picture {
   ahead: readonly Bar[];
   /** Columns of the other run of a beat, from the press to the end. */
   ghost: readonly Bar[];
+  /** Its further columns, whose requests still waited at the end, and failed later. */
+  failsLater: readonly Bar[];
   lanes: readonly { spec: ChartSpec; now: Lane; ahead: Lane | null; ghost: Lane | null }[];
   clips: readonly Clip[];
   headUs: number;
@@ -105,20 +107,15 @@ export function pictureOf({ shot, ...around }: Around): Picture {
   const { counted } = subject;
   const ghostSpan = ghostSpanOf(shot);
   const level = isOwn ? levelOf(shot, future, ghostSpan) : null;
-  const ghost = ghostSpan
-    ? upToTotal(
-        between(shot.ghost, ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2),
-        subject,
-        ghostSpan.toUs,
-      )
-    : [];
+  const other = ghostSpan ? between(shot.ghost, ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2) : [];
+  const ghost = upToTotal(other, subject, ghostSpan?.toUs ?? 0);
   const all = [...now, ...ahead];
   const share = isOwn ? 0 : 1 / 2;
   const most = {
-    up: Math.max(0, ...[...all, ...ghost].map(({ up, undecided }) => up + undecided * (1 - share))),
+    up: Math.max(0, ...[...all, ...other].map(({ up, undecided }) => up + undecided * (1 - share))),
     down: Math.max(
       0,
-      ...[...all, ...ghost].map(({ down, beside, undecided }) => down + beside + undecided * share),
+      ...[...all, ...other].map(({ down, beside, undecided }) => down + beside + undecided * share),
     ),
   };
   const pitch = (around.width * story.columns.columnUs) / (axis.toUs - axis.fromUs);
@@ -137,6 +134,7 @@ export function pictureOf({ shot, ...around }: Around): Picture {
     now,
     ahead,
     ghost,
+    failsLater: other.slice(ghost.length),
     playheadUs: shot.atUs,
     endUs,
     lanes: shownLanes(shot, { future, ghostSpan, isOwn }),

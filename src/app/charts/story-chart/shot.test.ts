@@ -81,6 +81,7 @@ it('the outline of a ghost holds no more than its number', () => {
   const compared = { ...subject, staged, ghost: { ask: {} as never, counted, name: '' } };
   const picture = pictureOf({ shot: nextShot({ ...shot, ghost, subject: compared }, log, null), ...around });
   expect(picture.ghost.map(({ down }) => down)).toEqual([5, 5]);
+  expect(picture.failsLater).toHaveLength(3);
 });
 
 it('failed requests beside another harm have a lane, when there are any', () => {
