@@ -70,7 +70,15 @@ export function isRepeating({ done, committed }: Pick<SeenPartition, 'done' | 'c
 /** Rows whose columns all cards of the partition share. */
 export function logOf(one: SeenPartition | undefined, rows: (one: SeenPartition) => LogRow[]): LogRows {
   const keep = one ? [one.followed, one.done - 1, one.committed - 1, one.done, one.committed] : [];
-  return { is: 'log', form: 'row', group: 'partition', rows: one ? rows(one) : [], keep, most: COLUMNS + 1 };
+  return {
+    is: 'log',
+    form: 'row',
+    group: 'partition',
+    rows: one ? rows(one) : [],
+    keep,
+    most: COLUMNS + 1,
+    bookmark: one && { at: one.committed, says: 'the commit' },
+  };
 }
 
 /** An entry for each offset that has a look. */

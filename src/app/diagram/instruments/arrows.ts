@@ -157,9 +157,8 @@ function between(a: Box, b: Box, arrows: readonly (Shown & { isBack: boolean })[
           { x: atA ?? 0, y: a.y + a.height },
           { x: atB ?? 0, y: b.y },
         ];
-    const marks = arrow.isBack
-      ? arrowMarks(end, start, arrow, pitch)
-      : arrowMarks(start, end, arrow, pitch - 14 * Number(!isLevel));
+    const room = pitch - 14 * Number(!isLevel);
+    const marks = arrow.isBack ? arrowMarks(end, start, arrow, room) : arrowMarks(start, end, arrow, room);
     return group(`${arrow.from} ${arrow.to} ${i}`, { x: 0, y: 0 }, marks);
   });
 }

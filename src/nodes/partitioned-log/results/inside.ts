@@ -33,4 +33,10 @@ function screen(seen: Watched): Screen {
   return { ...empty, items: [order, ...handled], verdict };
 }
 
-export const inside = defineInside({ kind: RESULTS, lasting: { screen } });
+/** A reader that commits first works at other times, so a crash can meet it one record earlier or later. */
+function follows(seen: Watched): string | undefined {
+  const one = partitionSeen(seen);
+  return one && `an order of partition ${one.partition}`;
+}
+
+export const inside = defineInside({ kind: RESULTS, lasting: { screen }, follows });

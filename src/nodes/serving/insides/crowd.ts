@@ -23,6 +23,8 @@ export type Crowd = {
   parts: readonly CrowdPart[];
   /** `says` are the words for those who are let in: `counted`. `mostPerSec`: so many could be. */
   door?: { inPerSec: number; mostPerSec?: number; refusedPerSec: number; says: string };
+  /** The one that is followed has so many before it in the order of the places. Its dot has a ring. */
+  followed?: number;
   /** The things are machines, and not people: squares, and not discs. */
   isSquare?: boolean;
   /** The field is the place of a cure that is off, with these words. */

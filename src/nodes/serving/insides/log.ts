@@ -53,6 +53,8 @@ export type LogRows = {
   until?: number;
   /** The group has at most so many columns, and so wider cells. */
   most?: number;
+  /** A line through all rows, before this position. */
+  bookmark?: { at: number; says: string };
   /** Positions that stay in sight while the log grows, the most important first. */
   keep?: readonly number[];
 };
@@ -71,6 +73,8 @@ export type LogList = {
   shows?: 'oldest' | 'newest';
   /** At most so many entries are shown. */
   most?: number;
+  /** The entries spread over the whole height, so that each stands beside its arrows. */
+  isSpread?: true;
   /** It stands in place of no entries. */
   empty?: string;
   /** What the node did before and after it looked at the list. */

@@ -28,7 +28,7 @@ function pairUp(entries: readonly TraceEntry[]): Sent[] {
       byNumber.set(id, sent);
       const asked = role === 'reply' && byCall.get(`${to} ${call} ${attempt}`);
       if (asked) asked.reply = sent;
-      if (role === 'request') byCall.set(`${from} ${call} ${attempt}`, sent);
+      if (role === 'request' || role === 'control') byCall.set(`${from} ${call} ${attempt}`, sent);
       if (role !== 'reply') all.push(sent);
     }
     if (kind === 'drop') sent.fate = 'lost';

@@ -27,6 +27,8 @@ export type Vessel = {
   calls?: number;
   /** A line across it: where a breaker opens, or where a limit would be. */
   mark?: { level: number; says: string };
+  /** The level at which a pile without a limit overflows. */
+  brim?: { level: number; says: string };
   /** What is the matter with it now. */
   state?: Said;
   /** What it is, or what its level means. */

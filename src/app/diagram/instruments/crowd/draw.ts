@@ -1,8 +1,8 @@
 /** Crowd: exact numbers above a field of dots. A dot stands for many, and the field says for how many. */
 
-import type { Box } from '../../canvas/geometry';
+import type { Box, Point } from '../../canvas/geometry';
 import type { Drawer, Named, Place } from '../drawers';
-import { around, box, line, type Ink, type Mark } from '../marks';
+import { around, box, disc, line, text, type Ink, type Mark } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { fitted, paragraph } from '../type';
 import { placesOf, unitOf } from './places';
@@ -130,6 +130,17 @@ function offMarks(words: string, { width, height }: Place<Crowd>): Mark[] {
   ];
 }
 
+/** A ring around one dot, with a label on the side that has room. */
+function youMarks(dot: Point | undefined, field: Box): Mark[] {
+  if (!dot || field.height < 60) return [];
+  const at = { x: dot.x + (dot.x - field.x > 50 ? -29 : 29), y: Math.max(field.y + 11, dot.y - 6) };
+  return [
+    disc(dot, 7, { stroke: 'ink', thick: 2.5 }),
+    box(around(at, 40, 22), 11, { fill: 'ink' }),
+    text('you', at, { size: 14, ink: 'ground', isBold: true, align: 'middle' }),
+  ];
+}
+
 function draw(data: Crowd, place: Place<Crowd>): Mark[] {
   const { noun, form, parts, door, off } = data;
   const { width, height, alike } = place;
@@ -179,6 +190,7 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
     ...counts(named, isLow ? left - 4 : width, data.isSquare),
     ...free,
     ...drawn,
+    ...(data.followed === undefined ? [] : youMarks(places[Math.floor(data.followed / unit)], field)),
     ...(door ? doorMarks(door, { ...field, x: width - doorWidth, width: doorWidth }) : []),
     ...(turnWidth > 0 ? turnMarks({ ...field, x: field.x + field.width, width: turnWidth }) : []),
     ...(hasUnit && unit > 1

@@ -70,7 +70,8 @@ function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number
     const fold = { x: x + width / 2, y: y + FOLD / 2 - GAP / 2 };
     const marks = left > 0 ? [text(`${left} more`, fold, { size: 12, align: 'middle' })] : [];
     const at = { x, y: y + (left > 0 ? FOLD : 0) };
-    y = at.y + row + GAP;
+    const isWhole = list.isSpread && shown.length === list.entries.length && shown.length > 1;
+    y = at.y + (isWhole ? (height - row) / (shown.length - 1) : row + GAP);
     return [...marks, group(entry.at, at, entryMarks(entry, width, row))];
   });
 }

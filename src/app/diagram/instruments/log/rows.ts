@@ -185,14 +185,33 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
       ...fitted(row.empty.split('|'), { x: grid.left + grid.width / 2, y }, grid.width, type),
     ];
   }
+  // Cells are keyed by their column. One that glided would pass over the cell that takes its place.
   const cells = grid.columns.flatMap((column, i) => {
     const own = columnAt(grid, i);
     const at = { x: own.x, y: 0 };
-    if (isFold(column)) return group(`fold ${i}`, at, foldMarks(row, column, own, height));
+    if (isFold(column)) return group(i, at, foldMarks(row, column, own, height));
     const entry = row.entries.find((one) => one.at === column.from);
-    return entry ? group(entry.at, at, entryMarks(entry, own, height)) : [];
+    return entry ? group(i, at, entryMarks(entry, own, height)) : [];
   });
   return [...name, ...cells, ...(row.said ? saidAtRight(row.said, width - SAID / 2 + 2, y, height) : [])];
+}
+
+/** The line in one row. A row that begins at it has room for its name. */
+function bookmarkMarks({ bookmark }: Rows, { entries }: Row, grid: Grid, height: number): Mark[] {
+  const column = grid.columns.findIndex(({ from }) => from === bookmark?.at);
+  if (!bookmark || column < 0 || entries.length === 0) return [];
+  const x = columnAt(grid, column).x - GAP / 2;
+  const room = entries.every(({ at }) => at >= bookmark.at) ? x - grid.left - 8 : 0;
+  return [
+    line(
+      [
+        [x, -RING],
+        [x, height + RING],
+      ],
+      { stroke: 'ink', thick: 3 },
+    ),
+    ...fitted([bookmark.says], { x: x - 8, y: height / 2 }, room, { ...NAME, align: 'end' }),
+  ];
 }
 
 export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
@@ -210,6 +229,7 @@ export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
   return rows.map((row, i) =>
     group(i, { x: 0, y: i * pitch + top }, [
       ...rowMarks(row, grid, height, place.width),
+      ...bookmarkMarks(log, row, grid, height),
       ...(note === NOTE ? noteMarks(row, grid, height, place.width) : []),
     ]),
   );

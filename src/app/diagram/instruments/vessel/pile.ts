@@ -1,8 +1,9 @@
 /** A vessel of items. The more there are, the smaller they get; its limit gives its height. */
 import type { Said } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
+import type { Box } from '../../canvas/geometry';
 import type { Named, Place } from '../drawers';
-import { around, box, disc, group, ORIGIN, type Mark } from '../marks';
+import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { inkOf, pieceMarks, pieceWidth } from '../signs';
 import { fitted, paragraph, saidMarks, saidWidth } from '../type';
@@ -94,20 +95,42 @@ function acrossOf(most: number, limit: number | null, rows: number): number {
   return even ?? most;
 }
 
+/** A caller who has gone keeps the shape of a ghost. */
+function smallMarks(item: NonNullable<Vessel['items']>[number], cell: number): Mark[] {
+  return item.look === 'gone'
+    ? pieceMarks(item, cell - 2)
+    : [disc(ORIGIN, cell * 0.4, { fill: inkOf(item) })];
+}
+
+/** A dashed line across the vessel, with its words above the row that overflows. */
+function brimMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
+  const type = { ink: 'bad', isBold: true, size: 15, align: 'middle' } as const;
+  return [
+    line(
+      [
+        [x, y],
+        [x + width, y],
+      ],
+      { stroke: 'bad', thick: 2, dash: [8, 5] },
+    ),
+    ...(y - top >= 34 ? fitted([says], { x: x + width / 2, y: y - 34 }, width - 8, type) : []),
+  ];
+}
+
 export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
   const { width, height } = place;
   if (height < LOW)
     return data.isOff
       ? lacking(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
       : drawRow(data, place);
-  const { level, limit, mark, items = [], state } = data;
+  const { level, limit, mark, brim, items = [], state } = data;
   const [head, below] = headOf(data, width, width < 150 || saidWidth(countOf(data), 24) > width);
   const note = height >= 200 && !data.isOff ? data.note : undefined;
   const top = below + (note ? 42 : 0);
   const hasWorkers = data.workers !== undefined && height >= 190;
   const floor = height - (hasWorkers ? 58 : data.workers ? 2 : 24);
   const inner = Math.min(width - 12, WIDEST);
-  const most = Math.max(level, limit ?? 0);
+  const most = Math.max(level, limit ?? brim?.level ?? 0);
   const placesIn = (one: (typeof CELLS)[number]): number =>
     Math.floor(inner / one.width) * Math.floor((floor - top - 4) / one.height);
   const cell =
@@ -132,9 +155,7 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
     group(
       item.id,
       placeOf(i),
-      cell === CELLS[0]
-        ? pieceMarks(item, 23, cell.width)
-        : [disc(ORIGIN, cell.width * 0.4, { fill: inkOf(item) })],
+      cell === CELLS[0] ? pieceMarks(item, 23, cell.width) : smallMarks(item, cell.width),
     ),
   );
   const free = Array.from({ length: Math.max(0, Math.min(limit ?? 0, placesIn(cell)) - level) }, (_, i) =>
@@ -151,6 +172,10 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
       ? saidMarks(state, { x: width / 2, y: floor + 15 }, 15, 'middle')
       : []),
   ];
+  if (brim) {
+    const y = Math.max(body.y, placeOf(brim.level).y + cell.height / 2);
+    return [...marks, ...brimMarks(brim.says, body, y)];
+  }
   if (limit !== null || !mark) return marks;
   const type = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;
   const y = body.y + 14;
