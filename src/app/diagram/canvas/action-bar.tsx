@@ -1,7 +1,7 @@
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { classes } from '../../../ui/classes';
-import type { Picture } from '../layout/types';
+import type { Card, Picture } from '../layout/types';
 import { useLab } from '../../state/run/store';
 import { THUMB } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
@@ -13,6 +13,7 @@ import type { Cable } from './scene';
 import { showsState } from './shows-state';
 
 const LEAST_WIDTH = 560;
+const IN_HEAD = { from: 720, width: 288, button: 44 };
 const LINK_BAR = { width: 264, height: 36 };
 
 /** The actions for the selected thing, beside it. The bar never moves the picture. */
@@ -43,12 +44,21 @@ export function ActionBar({ picture, cables }: { picture: Picture; cables: reado
   );
 }
 
+/** A wide opened card without room around it has the bar in its head, left of the button that closes it. */
+function inHeadOf({ level, x, y, width }: Card): { x: number; y: number; width: number } | null {
+  if (level !== 'opened' || width < IN_HEAD.from) return null;
+  return { x: x + width - IN_HEAD.width - IN_HEAD.button, y: y + 2, width: IN_HEAD.width };
+}
+
 function placeFor(
   selection: ReturnType<typeof useLab.getState>['selection'],
   { cards, width, height }: Picture,
   cables: readonly Cable[],
 ): { x: number; y: number; width: number } | null {
-  if (selection?.kind === 'node') return cards.find(({ nodes }) => nodes.includes(selection.id))?.bar ?? null;
+  if (selection?.kind === 'node') {
+    const card = cards.find(({ nodes }) => nodes.includes(selection.id));
+    return card ? (card.bar ?? inHeadOf(card)) : null;
+  }
   if (selection?.kind !== 'link') return null;
   const cable = cables.find(({ a, b }) => a === selection.from && b === selection.to);
   if (!cable) return null;
