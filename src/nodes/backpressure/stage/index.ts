@@ -11,7 +11,7 @@ import type { StageMessages } from '../messages';
 import { onItem, onReady, refill, useParams } from './intake';
 import { handOver, onAnswer, onDemand, sendOn, DOWNSTREAM, sendClosedAgain } from './outflow';
 import { stageParams } from './params';
-import { createState, showLoad, type StageContext, type StageState } from './state';
+import { createState, LOSSES, showLoad, type Losses, type StageContext, type StageState } from './state';
 
 /** The interval at which a publisher without demand reports that it is ready. */
 const READY_EVERY_US = 500 * US_PER_MS;
@@ -151,6 +151,7 @@ export const kind = defineNode({
     ),
     memoryMb: gauge('MB', 'memory used by the items in the stage', 'less', 'memory'),
     restarts: counter('restarts', 'times the stage restarted after a crash', 'less'),
+    itemsLost: counter('items', 'accepted items that a crash has lost', 'less'),
     taken: counter('items', 'items accepted', 'more'),
     worked: counter('items', 'items processed', 'more'),
     finished: counter('items', 'items processed by the last stage', 'more'),
@@ -168,6 +169,11 @@ export const kind = defineNode({
   onStart,
   timers: { ready: remind },
   works: { item: finishItem },
+  onLoss: (ctx, { buffer, busy, outgoing }) => {
+    const count = buffered(buffer) + busy + outgoing.length;
+    ctx.count('itemsLost', count);
+    ctx.observer.notes<Losses>(LOSSES, () => new Map()).set(ctx.id, count);
+  },
   comesBackAfterUs: ({ startMs }) => startMs * US_PER_MS,
   memoryLimitBytes: ({ memoryMb }) => memoryMb * 1e6,
   expects: { received: { ready: 'session', demand: 'subscription' } },

@@ -7,7 +7,7 @@ import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
-import type { StageContext, StageState } from './state';
+import { LOSSES, type Losses, type StageContext, type StageState } from './state';
 
 type Stage = Seen<StageState, StageContext['params']>;
 
@@ -29,11 +29,34 @@ function noteOf({ state, params, count, secondUs }: Stage): Remark {
   const danger =
     params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'nobody slows down';
   if (params.policy === 'unbounded') return level > params.bound ? remark('hurts', danger) : remark('calm');
-  if (count('refused', secondUs) > 0) return remark('hurts', 'no room left: new items are refused');
+  if (count('refused', secondUs) > 0) return remark('warns', 'no room left: new items are refused');
   const pushesBack = params.policy === 'credits' || params.policy === 'block';
   return pushesBack && level >= 0.7 * params.bound
     ? remark('warns', 'backpressure: its sender must wait')
     : remark('calm');
+}
+
+/** The items that fit into the memory, where they are few enough to be drawn. */
+function brimOf({ memoryMb, itemKb }: StageContext['params']): Vessel['brim'] {
+  const level = Math.floor((1000 * memoryMb) / itemKb);
+  return level > 0 && level <= MOST_ITEMS ? { level, says: 'end of its memory' } : undefined;
+}
+
+/** What a stage that is down has lost. */
+function lost({ node, params, world }: Watched<StageContext['params']>): Vessel | null {
+  const level = (world.notes.get(LOSSES) as Losses | undefined)?.get(node.id) ?? 0;
+  if (node.up || level === 0) return null;
+  return {
+    is: 'vessel',
+    name: 'items lost',
+    holds: 'items',
+    level,
+    limit: null,
+    isHarm: true,
+    ...(params.policy === 'unbounded' && { brim: brimOf(params) }),
+    note: remark('hurts', 'their clients were told “accepted”', 'they were accepted'),
+    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'gone' })),
+  };
 }
 
 function buffer(seen: Stage): Vessel {
@@ -42,12 +65,17 @@ function buffer(seen: Stage): Vessel {
   const { workers, busy, blocked } = state;
   const isBounded = params.policy !== 'unbounded';
   const waiting = items.slice(first, first + MOST_ITEMS).filter((item) => item !== null);
+  const isNextDown = seen.named(params.downstream).some(({ up }) => !up);
   const isHeld = blocked >= params.workers;
   // Any other blocked worker only waits for the receipt of its item.
   const isBlocked = (worker: number): boolean =>
     isHeld || state.outgoing.some((one) => one.worker === worker);
   const said: Said = isHeld
-    ? { value: '', says: `${counted(blocked, 'worker')} held back`, stress: 'warns' }
+    ? {
+        value: '',
+        says: `${counted(blocked, 'worker')} ${isNextDown ? 'stuck' : 'held back'}`,
+        stress: 'warns',
+      }
     : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };
   return {
     is: 'vessel',
@@ -55,7 +83,7 @@ function buffer(seen: Stage): Vessel {
     holds: 'items',
     level: buffered(state.buffer),
     limit: isBounded ? params.bound : null,
-    ...(!isBounded && { mark: { level: params.bound, says: 'no limit' } }),
+    ...(!isBounded && { mark: { level: params.bound, says: 'no limit' }, brim: brimOf(params) }),
     note: noteOf(seen),
     items: waiting.map(({ request }, i): Piece => {
       const look = !isBounded && waiting.length > params.bound ? 'wrong' : 'asks';
@@ -70,7 +98,7 @@ function buffer(seen: Stage): Vessel {
   };
 }
 
-/** Items go forwards. Backwards go a refusal, or the word that a stage has no room. */
+/** Items go forwards. Backwards go the answer to a client, or the word that a stage has no room. */
 function wires(
   _: readonly Wire[],
   { node, world, params, count, secondUs, recent }: Watched<StageContext['params']>,
@@ -84,7 +112,9 @@ function wires(
   const back = { from: node.id, to: from };
   const item: Wire = { from, to: node.id, pieces: [{ id: 'item', text: 'items', look: 'asks' }] };
   if (count('refused', secondUs) > 0)
-    return [item, { ...back, pieces: [{ id: 'back', text: 'refused', look: 'wrong' }] }];
+    return [item, { ...back, pieces: [{ id: 'back', text: 'refused', look: 'repeat' }] }];
+  if (node.up && world.nodes.some((one) => one.id === from && one.kind !== STAGE))
+    return [item, { ...back, pieces: [{ id: 'back', text: 'accepted', look: 'answers' }] }];
   const isHeld = world.nodes.some(
     (one) => one.id === from && (stateOf(one, STAGE)?.outgoing.length ?? 0) > 0,
   );
@@ -97,5 +127,6 @@ export const inside = defineInside<StageState, StageContext['params']>({
   kind: STAGE,
   head,
   parts: { buffer },
+  lasting: { lost },
   wires,
 });

@@ -18,6 +18,10 @@ const BYTES_PER_MB = 1e6;
 
 export type StageContext = Context<typeof stageParams, StageMessages>;
 
+/** The observer's notes: by stage, the number of items that its last crash has lost. */
+export const LOSSES = 'stage losses';
+export type Losses = Map<string, number>;
+
 /** An item inside a stage. */
 export type Item = {
   /** Number of the logical request of the item. */
