@@ -1,6 +1,16 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  picture: {
+    opening: {
+      cards: ['crowds', 'gateway1', 'gateway2'],
+      columns: [1, 2],
+      opened: [
+        { id: 'crowds', asOne: true, wide: 0.26 },
+        { id: 'gateway2', shows: ['doorWithPhone', 'connections'] },
+      ],
+    },
+  },
   invitation: {
     is: 'Two gateways hold 10,000 clients each. A client that is cut off comes back at once.',
     try: 'Stop gateway1.',

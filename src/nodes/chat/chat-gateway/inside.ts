@@ -7,6 +7,7 @@ import { NO_NUMBER } from '../../serving/insides/log';
 import { grouped, lasting } from '../../serving/phrases';
 import { offlineOf, type CrowdState } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
+import { typicalClient } from '../typical-client';
 import { openCount } from './connections';
 import type { GatewayContext, GatewayState } from './state';
 
@@ -20,7 +21,7 @@ function crowdsOf({ world, node }: Gateway): Readonly<CrowdState>[] {
   return all.filter(({ shares }) => shares.some(({ gateway }) => gateway === node.id));
 }
 
-/** After so long, being offline is a harm of its own. */
+/** After so long, the words tell the time offline. */
 const LONG_US = 10 * US_PER_S;
 
 /** The clients without a connection. */
@@ -36,7 +37,7 @@ function door(seen: Gateway): Crowd {
     if (isPressed) return { state: 'harmed', count, says: ['are offline, and all try at once', 'offline'] };
     if (goneUs < LONG_US)
       return { state: 'waits', count, says: ['are offline, and come one by one', 'offline'] };
-    return { state: 'harmed', count, says: [`are still offline after ${lasting(goneUs)}`, 'still offline'] };
+    return { state: 'waits', count, says: [`are still offline after ${lasting(goneUs)}`, 'still offline'] };
   };
   const mostPerSec = params.handshakesPerSec;
   return {
@@ -52,6 +53,12 @@ function door(seen: Gateway): Crowd {
       says: 'let in',
     },
   };
+}
+
+/** The same with the dot of the client whose phone is shown. It is shown only on request. */
+function doorWithPhone(seen: Gateway): Crowd {
+  const client = typicalClient(seen.world.nodes);
+  return { ...door(seen), ...(client?.isOffline && { followed: client.behind }) };
 }
 
 function connections(seen: Gateway): Crowd {
@@ -91,5 +98,5 @@ export const inside = defineInside<GatewayState, GatewayContext['params']>({
     said: NO_NUMBER,
     strip: jitterOf(seen),
   }),
-  parts: { door, connections },
+  parts: { door, connections, doorWithPhone },
 });

@@ -1,0 +1,75 @@
+/** The inside of crowds: the phone of one typical client. */
+import { US_PER_S } from '../../../kernel/index';
+import type { Arrow } from '../../serving/insides/arrows';
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Screen, ScreenItem } from '../../serving/insides/screen';
+import { grouped } from '../../serving/phrases';
+import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
+import { typicalClient } from '../typical-client';
+
+function seconds(us: number): string {
+  return `${(us / US_PER_S).toFixed(us < 9.95 * US_PER_S ? 1 : 0)} s`;
+}
+
+function screen({ members, world, nowUs }: Watched): Screen | null {
+  const client = typicalClient(members);
+  if (!client) return null;
+  const phone = {
+    is: 'screen',
+    title: 'Your chat',
+    of: '',
+    who: `one of ${grouped(client.share)} clients`,
+  } as const;
+  if (!client.isOffline)
+    return {
+      ...phone,
+      items: [{ form: 'value', small: 'Connected to', text: client.gateway }],
+      verdict: { text: 'You are online.', stress: 'calm' },
+    };
+  const { next } = client;
+  const gone = world.nodes.find(({ kind, present, up }) => kind === CHAT_GATEWAY && present && !up);
+  const small = gone && `${seconds(nowUs - gone.sinceUs)} ago`;
+  const items: ScreenItem[] = [{ form: 'row', text: 'Connection lost', small }];
+  if (next?.isAgain)
+    items.push({ form: 'row', text: 'Refused', small: `by ${client.gateway}`, state: 'harm' });
+  items.push(
+    next
+      ? {
+          form: 'value',
+          small: next.isAgain ? 'Tries again in' : 'Reconnects in',
+          text: seconds(next.atUs - nowUs),
+          isLarge: true,
+          state: 'waits',
+        }
+      : { form: 'row', text: 'Connecting…', state: 'waits' },
+  );
+  const verdict: Screen['verdict'] = next?.isAgain
+    ? { text: 'You cannot get in.', stress: 'hurts' }
+    : { text: 'You wait for your turn.', stress: 'warns' };
+  return { ...phone, status: 'offline', items, verdict };
+}
+
+/** A crowd of a group gives no arrow of its own, since the group has one. */
+function arrows({ members, node, world }: Watched): Arrow[] {
+  const client = typicalClient(members);
+  const isAll = members.length === world.nodes.filter(({ kind }) => kind === CHAT_CROWD).length;
+  const isUp = world.nodes.some(({ id, up }) => id === client?.gateway && up);
+  if (!isAll || !isUp || !client?.isOffline || !client.next?.isAgain) return [];
+  return [
+    {
+      from: node.id,
+      to: client.gateway,
+      text: 'connect',
+      look: 'wrong',
+      fate: 'turned-back',
+      note: 'refused',
+    },
+  ];
+}
+
+function follows({ members }: Watched): string | undefined {
+  const client = typicalClient(members);
+  return client && `client ${client.share - client.behind} of ${client.share} to come back`;
+}
+
+export const inside = defineInside({ kind: CHAT_CROWD, lasting: { screen }, arrows, follows });
