@@ -1,7 +1,21 @@
 import type { CureBeats } from '../../scenario/beats';
+import type { Opening } from '../../scenario/types';
+
+const split: Opening = {
+  cards: ['log', 'tallies', 'display'],
+  columns: [1, 1, 1],
+  opened: [
+    { id: 'log', asOne: true, shows: ['vote-tally:partitions'], wide: 0.58, apart: 140 },
+    { id: 'tallies' },
+    { id: 'display', wide: 0.42, isSpare: true },
+  ],
+};
+/** With one partition, two tallies have nothing to read. */
+const idle = ['tally1', 'tally2'].flatMap((tally) => ['log1', 'log2'].map((log) => [log, tally] as const));
 
 export const beats: CureBeats = {
   opening: { 'log-controller.partitions': 1 },
+  picture: { opening: { ...split, unused: idle } },
   invitation: {
     is: 'Votes go into a log with one partition. Each partition has one tally that counts its votes.',
     try: 'Start the rush.',
@@ -21,6 +35,7 @@ export const beats: CureBeats = {
     button: 'Split the log in three',
     knobs: { 'log-controller.partitions': 3 },
     words: {
+      picture: { opening: split },
       before: 'with one partition',
       now: 'with three',
       during:
@@ -35,6 +50,7 @@ export const beats: CureBeats = {
     pitfall: { 'intake.partitionBy': 'option' },
     figure: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
     words: {
+      picture: { opening: split },
       before: 'split by voter',
       now: 'split by option',
       trouble: '25 times the votes',

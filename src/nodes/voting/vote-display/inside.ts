@@ -1,10 +1,11 @@
 /** The inside of a display: the result as a viewer sees it, and whether it is up to date or final. */
-import { stateOf } from '../../../kernel/index';
+import { diskOf, stateOf } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
-import { grouped } from '../../serving/phrases';
-import { TALLY_STORE, VOTE_DISPLAY, VOTE_TALLY } from '../kinds';
+import { counted, grouped } from '../../serving/phrases';
+import { TALLY_STORE, VOTE_DISPLAY, VOTE_INTAKE, VOTE_TALLY } from '../kinds';
+import { talliesOf } from '../observing';
 import type { DisplayState } from './state';
 import { shownVotes, statusOf } from './status';
 
@@ -24,6 +25,20 @@ function verdictOf({ state, world }: Seen<DisplayState>): Screen['verdict'] {
     : { text: 'Keeps up.', stress: 'calm' };
 }
 
+/** A tally knows only its own voters. Split by option, a voter who changes sides counts in two partitions. */
+function votersTwice({ world: { nodes } }: Seen<DisplayState>): number {
+  if (!nodes.some(({ kind, params }) => kind === VOTE_INTAKE && params.partitionBy === 'option')) return 0;
+  const [first, twice] = [new Map<number, number>(), new Set<number>()];
+  for (const node of nodes)
+    for (const { partition, tally } of talliesOf(node))
+      for (const voters of [tally.voters, diskOf(node, VOTE_TALLY)?.get(partition)?.snapshot.voters])
+        for (const voter of voters?.keys() ?? []) {
+          if ((first.get(voter) ?? partition) === partition) first.set(voter, partition);
+          else twice.add(voter);
+        }
+  return twice.size;
+}
+
 function result(seen: Seen<DisplayState>): Screen {
   const items = shownVotes(seen.state).map((votes, id): ScreenItem => ({
     id,
@@ -31,6 +46,14 @@ function result(seen: Seen<DisplayState>): Screen {
     text: `Option ${OPTIONS[id]}`,
     end: grouped(votes),
   }));
+  const twice = votersTwice(seen);
+  if (twice > 0)
+    items.push({
+      id: 'twice',
+      form: 'hole',
+      text: `${counted(twice, 'voter')} counted twice`,
+      small: 'by two tallies',
+    });
   const verdict = verdictOf(seen);
   return { is: 'screen', title: 'Live result', of: '', who: 'one of the viewers', items, verdict };
 }

@@ -1,12 +1,12 @@
 /** The inside of a tally: the votes that wait in its partitions, in front of the door at which it counts them. */
 import { diskOf, stateOf } from '../../../kernel/index';
-import { OPTIONS, partitionFor } from '../../../patterns/tally/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { listed } from '../../serving/phrases';
-import { TALLY_STORE, VOTE_INTAKE, VOTE_TALLY } from '../kinds';
+import { TALLY_STORE, VOTE_TALLY } from '../kinds';
 import type { TallyContext, TallyState } from './counting';
+import { openedLog } from './inside-log';
 
 type Tally = Seen<TallyState, TallyContext['params']>;
 
@@ -32,22 +32,14 @@ function waiting({ node, params, world, rate }: Watched<Tally['params']>): Crowd
   };
 }
 
-function settingOf({ state, world }: Tally): string {
-  const intake = world.nodes.find(({ kind }) => kind === VOTE_INTAKE);
-  const partitions = intake && diskOf(intake, VOTE_INTAKE)?.partitions;
-  const isOwn = (option: number): boolean =>
-    state.readings.has(partitionFor({ voter: 0, option }, 'option', partitions ?? 1));
-  const options = intake?.params.partitionBy === 'option' ? OPTIONS.filter((_, option) => isOwn(option)) : [];
-  if (state.readings.size === 0) return '';
-  if (partitions === 1) return 'counts the only partition: all votes';
-  const own = `counts ${state.readings.size} of ${partitions ?? 1} partitions`;
-  return options.length > 0
-    ? `${own}: all votes for ${listed(options)}`
-    : `${own}, split by ${String(intake?.params.partitionBy)}`;
+function settingOf({ state }: Tally): string {
+  const own = [...state.readings.keys()].map(String);
+  return own.length === 0 ? '' : `counts ${own.length > 1 ? 'partitions' : 'partition'} ${listed(own)}`;
 }
 
 export const inside = defineInside<TallyState, Tally['params']>({
   kind: VOTE_TALLY,
   head: (seen) => ({ setting: settingOf(seen), said: NO_NUMBER }),
   lasting: { waiting },
+  lends: { partitions: openedLog },
 });
