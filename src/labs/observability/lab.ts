@@ -157,8 +157,8 @@ export const lab: Lab = {
     cards: ['front', 'orders', 'pay', 'collector'],
     columns: [3, 1],
     opened: [
-      { id: 'front', shows: ['sampling'], isSpare: true },
-      { id: 'collector', wide: 3 },
+      { id: 'front', shows: ['sampling'], apart: 190, isSpare: true },
+      { id: 'collector', wide: 2.8 },
     ],
   },
   views: ['waterfall', 'matrix', 'space-time'],

@@ -1,45 +1,57 @@
-/** Head sampling in a service: its last requests, and which of them it has chosen to trace. */
-import type { Seen } from '../insides/contract';
-import type { Piece } from '../insides/instruments';
-import { remark } from '../insides/notes';
-import { triesOf, type Try } from '../insides/tries';
-import type { Vessel } from '../insides/vessel';
+/** Head sampling in a service: the traces that it sends on, and the errors for which it has made none. */
+import type { Arrow } from '../insides/arrows';
+import type { Seen, Watched } from '../insides/contract';
+import { hasFaultyLink, remark } from '../insides/notes';
+import { MOST_ITEMS, type Vessel } from '../insides/vessel';
 import type { ServiceState } from './state';
 import type { ServiceContext } from './context';
-import { contextOf } from './telemetry';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-const SHOWN = 80;
+/** Errors and traces are counted over so many real seconds. */
+export const RECENT_SEC = 10;
 
 export function samplingWords({ params }: Service): string {
   return params.sampleRatio < 1 ? 'head sampling' : 'traces all';
 }
 
-/** It is shown only on request. */
-export function sampling(seen: Service): Vessel | null {
-  const { node, params, shows } = seen;
-  if (!shows.includes('sampling')) return null;
-  const pieceOf = ({ message, bar: { end } }: Try): Piece => {
-    const id = `${message.link} ${message.number}`;
-    const isTraced = contextOf(seen, message).isSampled;
-    const hasFailed = end !== undefined && end !== 'answer';
-    return { id, text: '', look: isTraced ? 'asks' : hasFailed ? 'wrong' : 'dim' };
-  };
-  const items = triesOf(seen, ({ to, role }) => to === node.id && role === 'request')
-    .slice(-SHOWN)
-    .map(pieceOf);
-  const ratio = params.sampleRatio;
-  const share = ratio === 0 ? 'none' : ratio < 1 ? `about 1 in ${Math.round(10 / ratio) / 10}` : 'all';
-  const missed = items.some(({ look }) => look === 'wrong') ? '. Orange: failed, not traced' : '';
-  const note = remark('calm', `Blue: traced (${share})${missed}`, `Blue: traced${missed}`);
+/** Errors without a trace, as ghosts. */
+export function untracedPile(level: number): Vessel {
   return {
     is: 'vessel',
-    name: 'last requests',
+    name: 'errors without a trace',
     holds: 'items',
-    level: items.length,
+    level,
     limit: null,
-    items,
-    note,
+    isHarm: true,
+    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'gone' })),
   };
+}
+
+/** It is shown only on request. */
+export function sampling({ params, shows, count, secondUs }: Service): Vessel | null {
+  if (!shows.includes('sampling')) return null;
+  const words =
+    params.sampleRatio < 1 ? 'it chooses before it knows what will fail' : 'it traces every request';
+  return {
+    ...untracedPile(Math.round(count('untracedErrors', RECENT_SEC * secondUs))),
+    note: remark('calm', words),
+  };
+}
+
+/** The shares of the requests whose traces go to the collector, and do not. */
+export function samplingArrows({ node, params, shows, named, world }: Watched<Service['params']>): Arrow[] {
+  const collector = shows.includes('sampling') ? named(params.exportsTo).at(0) : undefined;
+  if (!node.up || !collector?.up || hasFaultyLink(world, node, collector)) return [];
+  const [ends, percent] = [{ from: node.id, to: collector.id }, Math.round(100 * params.sampleRatio)];
+  if (params.sampleRatio === 1) return [{ ...ends, text: 'every trace|all', look: 'asks' }];
+  const rest: Arrow = {
+    ...ends,
+    text: `${100 - percent} % not traced|${100 - percent} %`,
+    look: 'dim',
+    fate: 'lost',
+  };
+  return params.sampleRatio > 0
+    ? [{ ...ends, text: `${percent} % traced|${percent} %`, look: 'asks' }, rest]
+    : [rest];
 }

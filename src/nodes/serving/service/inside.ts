@@ -13,7 +13,7 @@ import { awaitedBy, type ServiceState } from './state';
 import { policyKey } from './dependencies';
 import { breaker, hops } from './inside-calls';
 import { health, isUnused, loadNote, loadWires, withRefusals } from './inside-load';
-import { sampling, samplingWords } from './inside-sampling';
+import { sampling, samplingArrows, samplingWords } from './inside-sampling';
 import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
@@ -134,5 +134,6 @@ export const inside = defineInside<ServiceState, ServiceContext['params']>({
     sampling,
   },
   piece,
+  arrows: samplingArrows,
   wires: (sampled, seen) => (seen.shows.includes('load') ? loadWires(seen) : sampled),
 });

@@ -1,18 +1,18 @@
-/** The inside of a collector: the traces that it holds until they end, one trace, and the errors that have none. */
+/** The inside of a collector: the traces that it holds until they end, one trace, and those that it has stored. */
 import { US_PER_MS } from '../../../kernel/index';
 import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Piece } from '../../serving/insides/instruments';
+import type { Piece, Strip } from '../../serving/insides/instruments';
 import { NO_NUMBER, remark } from '../../serving/insides/notes';
 import type { Parts } from '../../serving/insides/tries';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
+import { RECENT_SEC, untracedPile } from '../../serving/service/inside-sampling';
 import { COLLECTOR } from '../kinds';
 import type { CollectorContext } from './index';
 import type { CollectorState } from './state';
 
 type Collector = Seen<CollectorState, CollectorContext['params']>;
 
-const RECENT_SEC = 10;
 /** The trace in sight changes after this time. */
 const STEP_SEC = 2;
 /** More traces in memory are told as a cost. */
@@ -23,29 +23,19 @@ function pileOf(name: string, level: number, pieceOf: (i: number) => Piece): Ves
   return { is: 'vessel', name, holds: 'items', level, limit: null, items };
 }
 
-function held({ state, params }: Collector): Vessel {
+function held({ state, params }: Collector): Vessel[] {
   const traces = [...state.undecided.keys()];
-  const isMany = traces.length > MANY;
-  if (!params.samplesTail && traces.length === 0)
-    return {
-      is: 'vessel',
-      name: 'tail sampling: no choice at the end',
-      holds: 'items',
-      isOff: true,
-      level: 0,
-      limit: null,
-    };
-  return {
-    ...pileOf('traces in memory', traces.length, (i) => ({
-      id: traces[i],
-      text: '',
-      look: state.undecided.get(traces[i])?.some(({ error }) => error !== '') ? 'wrong' : 'asks',
-    })),
-    isHarm: isMany,
-    note: isMany
-      ? remark('hurts', 'all are held, though few will be kept')
-      : remark('calm', 'tail sampling: each waits for its end'),
-  };
+  if (!params.samplesTail && traces.length === 0) return [];
+  const pile = pileOf('traces in memory', traces.length, (i) => ({
+    id: traces[i],
+    text: '',
+    look: 'repeat',
+  }));
+  const note =
+    traces.length > MANY
+      ? remark('warns', 'all are held, though few will be kept')
+      : remark('calm', 'each waits for its end');
+  return [{ ...pile, note }];
 }
 
 function untracedCount({ node, world, count, secondUs }: Collector): number {
@@ -98,22 +88,30 @@ function trace(seen: Collector): Parts {
   return { ...form, spanUs, rows: [rowOf(shown.spans, shown.root)] };
 }
 
-/** The errors without a trace, or else those that tail sampling has kept. */
-function errors(seen: Collector): Vessel {
-  const kept = Math.round(seen.count('errorsKept', RECENT_SEC * seen.secondUs));
-  if (seen.params.samplesTail && untracedCount(seen) === 0)
-    return {
-      ...pileOf('errors kept', kept, (id) => ({ id, text: '', look: 'failed' })),
-      note: remark('calm', 'it keeps errors, and drops most others', 'it keeps errors'),
-    };
+/** What it has stored of late: the errors while there are some, and else all traces. */
+function stored(seen: Collector): Vessel {
+  const recent = (metric: string): number => Math.round(seen.count(metric, RECENT_SEC * seen.secondUs));
+  if (recent('untracedErrors') > 0) return untracedPile(recent('untracedErrors'));
+  const hasErrors = recent('errorsKept') + untracedCount(seen) > 0;
+  const [name, metric] = hasErrors ? ['errors with a trace', 'errorsKept'] : ['traces stored', 'kept'];
   return {
-    ...pileOf('errors without a trace', untracedCount(seen), (id) => ({ id, text: '', look: 'failed' })),
-    isHarm: true,
+    ...pileOf(name, recent(metric), (id) => ({ id, text: '', look: 'asks' })),
+    note: remark('calm', `in the last ${RECENT_SEC} s`),
   };
+}
+
+function stripOf({ params }: Collector): Strip {
+  return params.samplesTail
+    ? { is: 'on', says: ['Tail sampling: it keeps the errors, and drops most other traces', 'Tail sampling'] }
+    : { is: 'off', says: ['No tail sampling: nobody chooses at the end', 'No tail sampling'] };
 }
 
 export const inside = defineInside<CollectorState, CollectorContext['params']>({
   kind: COLLECTOR,
-  head: () => ({ setting: 'stores traces: where a request spent its time', said: NO_NUMBER }),
-  parts: { traces: (seen) => [held(seen), trace(seen), errors(seen)] },
+  head: (seen) => ({
+    setting: 'stores traces: where a request spent its time',
+    said: NO_NUMBER,
+    strip: stripOf(seen),
+  }),
+  parts: { traces: (seen) => [...held(seen), trace(seen), stored(seen)] },
 });
