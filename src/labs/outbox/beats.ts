@@ -41,11 +41,11 @@ export const beats: CureBeats = {
     figure: { says: 'repeats ignored', metric: 'shipments.repeatsKeptOut', stat: 'count' },
     words: {
       picture: { opening: withOutbox('Repeats') },
-      trouble: 'answers lost',
+      trouble: 'confirmations lost',
       during:
         '{relay} hears no answer from {broker}, so it sends its events again. Repeats so far: {#total}.',
       outcome:
-        'The price: {relay} sends events again when answers are lost. An inbox had to ignore {#total repeat|repeats}.',
+        'The price: {relay} sends events again when confirmations are lost. An inbox had to ignore {#total repeat|repeats}.',
       atSec: 4.6,
     },
   },

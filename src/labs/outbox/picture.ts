@@ -8,13 +8,15 @@ export function openingOf(about: '' | 'Repeats' = ''): Opening {
     columns: [1, 3, 2],
     opened: [
       { id: 'database', shows: [`tables${about}`], high: 1.65 },
-      { id: 'broker', shows: lent('events') },
+      { id: 'broker', shows: lent('events'), high: 1.1 },
       { id: 'shipping', shows: lent('parcels') },
       { id: 'shipments', shows: lent('customer'), wide: 0.3 },
     ],
   };
 }
 
+/** The share of the outer columns at which their names still fit on the stage. */
+const SIDE = 0.53;
 const DRAWN = ['database', 'broker', 'shipping', 'shipments'];
 
 /** The service writes twice, and the relay has no work. */
@@ -23,5 +25,9 @@ export const withoutOutbox: Opening = { ...openingOf(), cards: ['orders', ...DRA
 /** The service writes once, and only the relay talks to the broker. */
 export function withOutbox(about?: 'Repeats'): Opening {
   const cards = ['orders', 'relay', ...DRAWN];
-  return { ...openingOf(about), cards, columns: [2, 3, 1], unused: [['orders', 'broker']] };
+  const relay = { id: 'relay', shows: [`steps${about ?? ''}`], wide: SIDE, apart: 180, isSpare: true };
+  const drawn = (openingOf(about).opened ?? []).map((card) =>
+    card.id === 'shipments' ? { ...card, wide: SIDE } : { ...card, apart: 56 },
+  );
+  return { opened: [relay, ...drawn], cards, columns: [2, 3, 1], unused: [['orders', 'broker']] };
 }

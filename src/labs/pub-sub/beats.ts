@@ -25,12 +25,12 @@ export const beats: CureBeats = {
     setting: 'a durable subscription',
     knobs: { 'screen.subscription': 'durable' },
     words: {
-      before: 'without keeping',
-      now: 'with keeping',
+      before: 'without copies',
+      now: 'with copies',
       during:
-        'Now {broker} keeps the copies while {screen} is down. Messages missed: {#total.before without keeping}, {#total with it}.',
+        'Now {broker} keeps the copies while {screen} is down. Messages missed: {#total.before without copies}, {#total with them}.',
       outcome:
-        '{broker} kept the copies until {screen} was back. Missed: {#total.before without keeping}, {#total with it}.',
+        '{broker} kept the copies until {screen} was back. Missed: {#total.before without copies}, {#total with them}.',
       atSec: 6.5,
     },
   },

@@ -1,9 +1,30 @@
 import type { CureBeats } from '../../scenario/beats';
+import type { Opening } from '../../scenario/types';
+
+const direct: Opening = {
+  cards: ['sync', 'chain', 'stock'],
+  columns: [1, 1, 1],
+  opened: [
+    { id: 'sync', wide: 0.42, apart: 170 },
+    { id: 'chain', shows: ['order-desk:direct'], apart: 170 },
+  ],
+};
+const queued: Opening = {
+  cards: ['async', 'desk', 'queue', 'worker', 'stock'],
+  columns: [1, 2, 1, 1],
+  opened: [
+    { id: 'async', wide: 0.7 },
+    { id: 'desk', high: 0.7 },
+    { id: 'queue', shows: ['waiting'] },
+    { id: 'worker', shows: ['load'], wide: 0.8, isSpare: true },
+  ],
+};
 
 export const beats: CureBeats = {
   opening: { 'async.ratePerSec': 0, 'chain.workers': 36, 'stock.showsRate': true },
+  picture: { opening: direct },
   invitation: {
-    is: 'For each order, chain calls stock while the customer waits. The queue is not used.',
+    is: 'For each order the shop, chain, calls stock while the customer waits.',
     try: 'Crash stock. What happens to the orders?',
   },
   break: {
@@ -21,12 +42,13 @@ export const beats: CureBeats = {
     knobs: { 'sync.ratePerSec': 0, 'async.ratePerSec': 10 },
     setting: 'a queue',
     words: {
-      before: 'with calls',
+      picture: { opening: queued },
+      before: 'without a queue',
       now: 'with a queue',
       during:
-        'Now {desk} puts each order into {queue}, and answers at once. Failed: {#total.before with calls}, {#total with a queue}.',
+        'Now {desk} puts each order into {queue}, and answers at once. Failed: {#total.before without a queue}, {#total with it}.',
       outcome:
-        '{stock} is still down, but {queue} keeps the orders for later. Failed: {#total.before with calls}, {#total with a queue}.',
+        '{stock} is still down, but {queue} keeps the orders for later. Failed: {#total.before without a queue}, {#total with it}.',
     },
   },
   price: {
@@ -35,11 +57,12 @@ export const beats: CureBeats = {
     inputs: ['0s set stock.declineRatio 1'],
     figure: { says: 'orders declined later', metric: '{sync,async}.declinedLater', stat: 'count' },
     words: {
+      picture: { opening: queued },
       trouble: 'stock is sold out',
       during:
-        '{stock} declines every order, but {desk} still accepts them. Taken back: {#total.before with calls}, {#total with a queue}.',
+        '{stock} declines every order, but {desk} still accepts them. Taken back: {#total.before without a queue}, {#total with it}.',
       outcome:
-        'The price: accepted is not done. Orders accepted, then declined: {#total.before with calls}, {#total with a queue}.',
+        'The price: accepted is not done. Orders accepted, then declined: {#total.before without a queue}, {#total with it}.',
     },
   },
 };

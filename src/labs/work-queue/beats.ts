@@ -13,11 +13,11 @@ export const beats: CureBeats = {
     when: { gauge: 'c1.busyWorkers', above: 2 },
     words: {
       trouble: 'c1 crashes',
-      atSec: 4.6,
+      atSec: 5.8,
       during:
         '{c1} crashed with its jobs, and {queue} kept no copy. Known to be lost so far: {#total job|jobs}.',
       outcome:
-        '{queue} kept no copy of the jobs that went to {c1}. {#total jobs} are lost so far, and nobody will do them.',
+        '{queue} kept no copy of the jobs that went to {c1}. {#total jobs} are lost, and nobody will do them.',
     },
   },
   harm: { says: 'jobs lost', metric: 'queue.losses', stat: 'count' },
@@ -26,12 +26,12 @@ export const beats: CureBeats = {
     knobs: { 'queue.delivery': 'atLeastOnce' },
     setting: 'acknowledgements',
     words: {
-      atSec: 4.6,
+      atSec: 5.8,
       now: 'with them',
       during:
         'Now {queue} keeps each job until a consumer says that it is done. Lost: {#total.before without that}, {#total with it}.',
       outcome:
-        '{c1} never said “done”, so {queue} sends its jobs to the others. Lost: {#total.before without acknowledgements}, {#total with them}.',
+        '{c1} never said “done”, so {queue} sent its jobs to the others. Lost: {#total.before without acknowledgements}, {#total with them}.',
     },
   },
   price: {
@@ -41,7 +41,7 @@ export const beats: CureBeats = {
     figure: { says: 'jobs done twice', metric: 'ledger.repeatsKeptOut', stat: 'count' },
     words: {
       trouble: '“done” from c1 is lost',
-      atSec: 5.4,
+      atSec: 6.2,
       during:
         'Now {c1} does its jobs, but its “done” does not reach {queue}. Done twice so far: {#total job|jobs}.',
       outcome:

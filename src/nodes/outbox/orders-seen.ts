@@ -17,6 +17,8 @@ export interface Order {
   publishedUs: number[];
   /** Its event was sent to a broker that was down. */
   metDown: boolean;
+  /** A confirmation of the broker was lost. */
+  isUnconfirmed: boolean;
   /** Its event came again, and had no effect, so many times. */
   ignored: number;
   parcels: number;
@@ -31,7 +33,7 @@ const KEPT_SEC = 1.3;
 const HELD_SEC = 9;
 export const COLUMNS = 7;
 
-type Traced = Pick<Order, 'storedUs' | 'hasEvent' | 'publishedUs' | 'metDown' | 'ignored'>;
+type Traced = Pick<Order, 'storedUs' | 'hasEvent' | 'publishedUs' | 'metDown' | 'isUnconfirmed' | 'ignored'>;
 
 /** By request, and the requests whose events are on a wire. */
 function tracedIn({ recent }: Watched): [Map<number, Traced>, number[]] {
@@ -46,6 +48,7 @@ function tracedIn({ recent }: Watched): [Map<number, Traced>, number[]] {
       hasEvent: false,
       publishedUs: [],
       metDown: false,
+      isUnconfirmed: false,
       ignored: 0,
     };
     all.set(request, one);
@@ -58,6 +61,7 @@ function tracedIn({ recent }: Watched): [Map<number, Traced>, number[]] {
     if (kind === 'send') travelling.set(id, request);
     else travelling.delete(id);
     if (lost?.why === 'down' && message.role === 'request') one.metDown = true;
+    if (lost && message.role === 'reply') one.isUnconfirmed = true;
     if (kind === 'send' && status && isGood(status)) one.publishedUs.push(atUs);
   }
   return [all, [...travelling.values()]];
@@ -102,7 +106,7 @@ export interface SeenOrders {
 }
 
 export function ordersSeen(seen: Watched): SeenOrders {
-  const { nowUs, secondUs, asked } = seen;
+  const { nowUs, secondUs, asked, troubleUs } = seen;
   const all = ordersIn(seen);
   const troubled = all.filter(({ trouble, storedUs }) => trouble && storedUs > nowUs - HELD_SEC * secondUs);
   const own = all.find(({ key }) => key === asked);
@@ -112,11 +116,11 @@ export function ordersSeen(seen: Watched): SeenOrders {
     const first = followed ? Math.max(0, all.indexOf(followed) - 2) : 0;
     return { orders: all.slice(first, first + COLUMNS), troubled, followed };
   }
-  // Every third order may be followed, so that two runs with nearly the same trouble have the same customer.
   const [from, to] = [troubled[0], troubled[troubled.length - 1]].map((one) => all.indexOf(one));
   return {
     orders: all.slice(Math.max(0, from - 1), Math.max(to + 2, from - 1 + COLUMNS)),
     troubled,
-    followed: own ?? troubled.find(({ key }) => key % 3 === 0) ?? troubled[0],
+    // An outbox also holds up orders from just before the trouble. A run without one shares only the later ones.
+    followed: own ?? troubled.find(({ storedUs }) => storedUs > (troubleUs ?? 0)) ?? troubled[0],
   };
 }

@@ -2,8 +2,9 @@
  * The inside of a database with an outbox: some orders, and below each its event. It lends the same columns to the
  * broker and to the consumer, and a customer's phone to the ledger.
  */
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Inside, Wire } from '../../serving/insides/instruments';
+import type { Inside } from '../../serving/insides/instruments';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { counted } from '../../serving/phrases';
@@ -139,42 +140,37 @@ function customer(seen: Watched): Inside {
   return { said: NO_NUMBER, instruments: [{ ...empty, items: [order, fate], verdict }] };
 }
 
-/** The two writes of the order that is followed. */
-function wires(_: readonly Wire[], seen: Watched): Wire[] {
+/** The writes of the order that is followed. */
+function arrows(seen: Watched): Arrow[] {
   const { followed } = ordersSeen(seen);
   const service = seen.world.nodes.find(({ kind }) => kind === PUBLISHING_SERVICE);
   if (!followed || !service) return [];
-  const [{ key: id, hasEvent, trouble }, from] = [followed, service.id];
-  const store = { id, text: hasEvent ? 'one write' : '1. store', look: 'asks' } as const;
-  const first = { from, to: seen.node.id, pieces: [store] };
-  const [relay, broker] = [
-    seen.world.nodes.find(({ kind }) => kind === RELAY)?.id,
+  const [{ key, hasEvent, trouble, publishedUs, metDown, waits, isUnconfirmed }, broker] = [
+    followed,
     String(service.params.broker),
   ];
-  if (hasEvent) {
-    const isAgain = trouble === 'repeated';
-    const sent = {
-      id,
-      text: isAgain ? `${id} again` : `publish ${id}`,
-      look: isAgain ? 'repeat' : 'asks',
-    } as const;
-    return relay && followed.publishedUs.length > 0
-      ? [first, { from: relay, to: broker, pieces: [sent] }]
-      : [first];
+  const store = { from: service.id, to: seen.node.id, look: 'asks' } as const;
+  const publish = { to: broker, text: `publish ${key}|publish`, look: 'asks' } as const;
+  const relay = seen.world.nodes.find(({ kind }) => kind === RELAY)?.id;
+  if (!hasEvent || !relay) {
+    const fate = trouble === 'lost' ? 'lost' : publishedUs.length === 0 ? 'on-its-way' : undefined;
+    return [
+      { ...store, text: `store ${key}|store`, order: 1 },
+      { ...publish, from: service.id, order: 2, fate },
+    ];
   }
-  const publish = {
-    id,
-    text: trouble ? '2. publish: lost' : '2. publish',
-    look: trouble ? 'wrong' : 'asks',
-  } as const;
-  return [
-    first,
-    {
-      from,
-      to: broker,
-      pieces: [publish],
-    },
-  ];
+  const all: Arrow[] = [{ ...store, text: 'order + event|both' }];
+  if (!metDown && publishedUs.length === 0) return all;
+  all.push({ from: seen.node.id, to: relay, text: `event ${key}|${key}`, look: 'answers' });
+  const [again, back] = [{ ...publish, from: relay, look: 'repeat' } as const, { from: broker, to: relay }];
+  if (metDown) all.push({ ...publish, from: relay, fate: 'lost' });
+  if (publishedUs.length > 1)
+    all.push({ ...again, text: `publish ${key}, ${publishedUs.length}×|${publishedUs.length}×` });
+  else if (publishedUs.length > 0)
+    all.push(metDown ? { ...again, text: `${key} again|again` } : { ...publish, from: relay });
+  if (isUnconfirmed && waits)
+    all.push({ ...back, text: 'confirmation lost|lost', look: 'answers', fate: 'lost' });
+  return all;
 }
 
 const lent =
@@ -197,5 +193,9 @@ export const inside = defineInside({
     parcelsRepeats: lent(inbox),
     customerRepeats: customer,
   },
-  wires,
+  arrows,
+  follows: (seen) => {
+    const { followed } = ordersSeen(seen);
+    return followed && `order ${followed.key}`;
+  },
 });

@@ -27,7 +27,7 @@ function stepsOf(
   const why = hasKeys && sent.length > 1 ? 'has a new key' : 'looks new';
   if (charges.length > 1) return { above, below: { text: `The retry ${why}: charge it`, state: 'harm' } };
   if (receipts < 2 || !hasKeys) return { above };
-  return { above, below: { text: 'The retry has the same key: no charge', state: 'good' } };
+  return { above, below: { text: 'Same key: no second charge', state: 'good' } };
 }
 
 function keys(seen: Service): LogList {

@@ -12,7 +12,7 @@ function keptRow(seen: Watched): LogRow {
   const down = seen.world.nodes.flatMap(({ id, up }) => (up ? [] : id));
   for (const [id, { connected, lifetime }] of subscriptions)
     for (const { at, state } of lifetime === 'ephemeral' ? [] : copiesFor(id, seen.node, seen)) {
-      if (state === 'due' && (!connected || down.includes(id))) kept.set(at, { at, state: 'harm' });
+      if (state === 'due' && (!connected || down.includes(id))) kept.set(at, { at, state: 'waits' });
       else if (state === 'late') kept.set(at, kept.get(at) ?? { at, state: 'good' });
       else continue;
       whom.add(id);
@@ -21,9 +21,9 @@ function keptRow(seen: Watched): LogRow {
   if (kept.size === 0 && unkept.length > 0)
     return { name: 'kept', entries: [], off: [`Nothing is kept for ${listed(unkept)}`, 'Nothing is kept'] };
   const [entries, names] = [[...kept.values()].sort((a, b) => a.at - b.at), listed([...whom])];
-  const { length } = entries.filter(({ state }) => state === 'harm');
+  const { length } = entries.filter(({ state }) => state === 'waits');
   const note =
-    noteOver(entries, 'harm', [`${length} copies pile up for ${names}`, 'they pile up'], 'hurts') ??
+    noteOver(entries, 'waits', [`${length} copies pile up for ${names}`, 'they pile up'], 'warns') ??
     noteOver(entries, 'good', [`kept for ${names}, and sent later`, 'sent later']);
   return { name: 'kept', entries, note };
 }

@@ -1,7 +1,8 @@
 /** The inside of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
 import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Inside, Wire } from '../../serving/insides/instruments';
+import type { Inside } from '../../serving/insides/instruments';
 import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/insides/log';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { SAGA_ORCHESTRATOR } from '../kinds';
@@ -35,7 +36,14 @@ function steps(seen: Watched<Record<string, unknown>>): LogList {
     text: `${taskOf({ step: at, undo: false })}|${ORDER_SAGA[at].id}`,
     ...LOOKS[state],
   }));
-  const list = { is: 'log', form: 'list', entries, shows: 'oldest', empty: 'no order yet' } as const;
+  const list = {
+    is: 'log',
+    form: 'list',
+    entries,
+    shows: 'oldest',
+    empty: 'no order yet',
+    isSpread: true,
+  } as const;
   if (seen.params.compensates === false)
     return { ...list, off: { name: 'No compensation', says: 'no step is undone' } };
   return { ...list, below: order && endOf(order) };
@@ -76,23 +84,28 @@ function buyer(seen: Watched): Inside {
 }
 
 /** The steps up to a refusal in their order, and then their undos on the way back. */
-function wires(_: readonly Wire[], seen: Watched<Record<string, unknown>>): Wire[] {
+function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
   const states = orderSeen(seen)?.saga.steps ?? [];
   const refused = states.indexOf('refused');
   const isReverse = seen.params.undoOrder === 'reverse';
-  return ORDER_SAGA.slice(0, stepOf('book') + 1).flatMap(({ id, at }, i): Wire[] => {
+  return ORDER_SAGA.slice(0, stepOf('book') + 1).flatMap(({ id, at }, i): Arrow[] => {
     const state = states.at(i) ?? 'waiting';
     if (state === 'waiting') return [];
-    const isUndo = state === 'undone' || state === 'undoing' || state === 'stuck';
-    const number = isReverse && refused > i ? `${2 * refused + 1 - i}. ` : '';
-    const undo = {
-      id: `undo ${id}`,
-      text: `${number}undo`,
-      look: state === 'stuck' ? 'wrong' : 'repeat',
-    } as const;
-    const step = { id, text: `${i + 1}. ${id}`, look: 'asks' } as const;
-    return [{ from: seen.node.id, to: String(seen.params[at]), pieces: [isUndo ? undo : step] }];
+    const ends = { from: seen.node.id, to: String(seen.params[at]) };
+    const step: Arrow = { ...ends, text: id, look: 'asks', order: i + 1 };
+    const order = isReverse && refused > i ? 2 * refused + 1 - i : undefined;
+    const undo: Arrow = { ...ends, text: 'undo', look: 'repeat', order };
+    if (state === 'running') return [{ ...step, fate: 'on-its-way' }];
+    if (state === 'refused') return [{ ...step, fate: 'turned-back', note: 'refused' }];
+    if (state === 'undoing') return [step, { ...undo, fate: 'on-its-way' }];
+    if (state === 'stuck') return [step, { ...undo, look: 'wrong', fate: 'turned-back' }];
+    return state === 'undone' ? [step, undo] : [step];
   });
+}
+
+function follows(seen: Watched): string | undefined {
+  const order = orderSeen(seen);
+  return order && `order ${order.saga.id} for ${order.price}`;
 }
 
 export const inside = defineInside({
@@ -100,5 +113,6 @@ export const inside = defineInside({
   head: () => ({ said: NO_NUMBER }),
   lasting: { steps },
   lends: { buyer },
-  wires,
+  arrows,
+  follows,
 });

@@ -36,7 +36,7 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
   const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
   const owed: List =
     again.size > 0
-      ? { title: `It had ${counted(again.size, 'job')}: sent again`, pieces: piecesOf(again, 'repeat') }
+      ? { title: 'It never said “done” for these', pieces: piecesOf([...again, ...kept], 'dim') }
       : {
           title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',
           pieces: piecesOf(kept, isForgotten ? 'wrong' : 'answers'),

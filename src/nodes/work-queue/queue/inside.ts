@@ -1,14 +1,15 @@
 /** The inside of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that are given up. */
-import { US_PER_MS, type LostMessage, type Message } from '../../../kernel/index';
+import { US_PER_MS, type Message } from '../../../kernel/index';
 import type { Entry } from '../../../patterns/work-queue/index';
-import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
-import type { Piece, Wire } from '../../serving/insides/instruments';
+import { defineInside, type Seen } from '../../serving/insides/contract';
+import type { Piece } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import type { DeliveryBody } from '../../serving/messages';
 import { lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
 import { messageName } from '../pieces';
+import { troubledJobs } from './inside-arrows';
 import { booksOf, lostJobs, type QueueContext, type QueueState } from './state';
 
 type Queue = Seen<QueueState, QueueContext['params']>;
@@ -41,7 +42,7 @@ function backlog(seen: Queue): Vessel {
   if (!isUsed) return { ...pile, name: 'job goes through the queue', isOff: true };
   return {
     ...pile,
-    name: 'jobs are kept until a worker is free',
+    name: 'kept for later',
     items: pile.items?.map((item) => ({ ...item, text: '' })),
   };
 }
@@ -91,18 +92,6 @@ function harm(seen: Queue): Vessel[] {
     .map((pile) => ({ ...pile, isHarm: true }));
 }
 
-/** The wires on which a fault has swallowed acknowledgements, and is still there. */
-function lostAcknowledgements({ recent, node, world, named }: Watched): Wire[] {
-  const senders = recent().flatMap(({ kind, subject }) => {
-    if (kind !== 'drop') return [];
-    const { type, role, from, to, link } = (subject as LostMessage).message;
-    const isCut = world.links[link].rules.length > 0 && named(from).every(({ up }) => up);
-    return type === 'delivery' && role === 'reply' && to === node.id && isCut ? from : [];
-  });
-  const said = { value: '', says: '“done” is lost', stress: 'hurts' } as const;
-  return [...new Set(senders)].map((from) => ({ from, to: node.id, pieces: [], said }));
-}
-
 export const inside = defineInside<QueueState, QueueContext['params']>({
   kind: QUEUE,
   head: ({ params, shows }) => ({
@@ -126,8 +115,6 @@ export const inside = defineInside<QueueState, QueueContext['params']>({
     params.delivery !== 'atMostOnce'
       ? { text: 'done', look: 'answers' }
       : null,
-  wires: (sampled, seen) => [
-    ...lostAcknowledgements(seen),
-    ...sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
-  ],
+  wires: (sampled) => sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
+  arrows: (seen) => (seen.shows.includes('waiting') ? [] : troubledJobs(seen)),
 });
