@@ -70,7 +70,7 @@ test('a protocol holds, stops and loses a rule; another act leaves the beats, an
   await button(page, 'Back to “No majority”').click();
   await expect(step(page)).toHaveText('2No majority');
   await button(page, 'Step 3: Two leaders').click();
-  await expect(page.getByRole('button', { name: /^Promises broken/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Promise broken: Two servers committed/ })).toBeVisible();
   await press(page, 'ControlOrMeta+z');
   await expect(step(page)).toHaveText('2No majority');
 });

@@ -39,6 +39,8 @@ export interface BeatWords {
   during?: string;
   /** The line once the run has borne out the claim. */
   outcome?: string;
+  /** Id of the promise whose break the picture and the line explain. Until the pause, the top bar tells no other. */
+  breaks?: string;
   /** Notes for a speaker. */
   notes?: string;
   /** The time from the press at which the outcome is told, and the run pauses. By default the end of the window. */
@@ -85,6 +87,8 @@ interface Opened {
   notes?: string;
   /** What differs in the chart from the harm. */
   chart?: Partial<Counted>;
+  /** What has happened when a promise is broken, in the words of the picture, by its id. The main one comes first. */
+  broken?: Readonly<Record<string, string>>;
   /** More numbers for the sentences, by name. */
   figures?: Readonly<Record<string, Figure>>;
 }

@@ -1,5 +1,7 @@
 import { CircleAlert } from 'lucide-react';
 import { formatSince } from '../../ui/format';
+import { alarmsOf } from '../state/beats/alarms';
+import { beatOn, beatsFor } from '../state/beats/store';
 import { awaitsGuess, useGuide } from '../state/guide';
 import { pointing } from '../state/pointed';
 import { MenuButton } from '../state/loading/menus';
@@ -27,27 +29,34 @@ async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
 /** Says that promises are broken, and shows how they broke. */
 export function PromiseBadge() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;
-  const broken = useLab((state) => state.invariants).filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  const beats = useLab(beatsFor);
+  const step = useLab((state) => {
+    const staged = beatOn(state);
+    return staged && state.position.us <= staged.toldUs ? staged.index : null;
+  });
+  const standings = useLab((state) => state.invariants);
+  const broken = alarmsOf(standings, beats, step);
   const isSecret = useGuide(awaitsGuess);
-  const newest = broken.toSorted((a, b) => a.brokenAtUs - b.brokenAtUs).at(-1);
-  if (!newest || isSecret) return null;
+  const main = broken.at(0);
+  if (!main || isSecret) return null;
   const titleOf = (id: string): string => known.find((one) => one.id === id)?.title ?? id;
+  const wordsOf = (id: string): string => beats?.broken?.[id] ?? `“${titleOf(id)}”`;
   const mark = <CircleAlert size={16} aria-hidden="true" />;
   if (broken.length === 1) {
     return (
       <button
         type="button"
         className={styles.badge}
-        title={`${titleOf(newest.id)}: ${newest.says} Click to see how it broke.`}
-        onClick={() => void showBreak(newest)}
-        {...pointing({ event: newest.brokenAtEvent })}
+        title={`${titleOf(main.id)}: ${main.says} Click to see how it broke.`}
+        onClick={() => void showBreak(main)}
+        {...pointing({ event: main.brokenAtEvent })}
       >
         {mark}{' '}
         <span>
           Promise broken
           <span>
-            {' '}
-            at {formatSince(newest.brokenAtUs)}: “{titleOf(newest.id)}”
+            {/* The chart of a step shows when the harm was done. A check may find it later. */}
+            {step === null && ` at ${formatSince(main.brokenAtUs)}`}: {wordsOf(main.id)}
           </span>
         </span>
       </button>
@@ -61,7 +70,7 @@ export function PromiseBadge() {
           <span>
             Promises broken
             <span>
-              : “{titleOf(newest.id)}” and {broken.length - 1} more
+              : {wordsOf(main.id)}, and {broken.length - 1} more
             </span>
           </span>
         </button>
@@ -73,7 +82,7 @@ export function PromiseBadge() {
           title: 'See how it broke',
           items: broken.map((one) => ({
             id: one.id,
-            title: `${titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,
+            title: `${beats?.broken?.[one.id] ?? titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,
             note: one.says,
             run: () => void showBreak(one),
           })),

@@ -17,10 +17,12 @@ export const beats: CureBeats = {
     opposite: { says: 'answered', metric: 'shoppers.requests.completed', less: 'shoppers.hiddenFailures' },
     beside: { says: 'got 503', metric: 'shoppers.requests.{failed,rejected}' },
   },
+  broken: { 'failures-have-their-status': 'A failure was sent as 200 OK' },
   break: {
     button: 'Crash the database',
     inputs: ['0s crash db'],
     words: {
+      breaks: 'failures-have-their-status',
       trouble: 'db is down',
       during:
         '{db} is down, and {api} reports each failure in the body only. Failures sent as 200 OK: {#total}.',

@@ -15,10 +15,12 @@ export const beats: CureBeats = {
     is: 'Three servers keep their own copies of the prices in db.',
     try: 'Change some prices. Which price will a reader see?',
   },
+  broken: { 'no-stale-read': 'A reader got an old price' },
   break: {
     button: 'Change the prices',
     inputs: [WRITES],
     words: {
+      breaks: 'no-stale-read',
       trouble: 'prices change',
       atSec: 5,
       during: 'A new price goes through one server to {db}. The other servers keep their old copies.',
@@ -45,6 +47,7 @@ export const beats: CureBeats = {
     figure: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
     isLimit: true,
     words: {
+      breaks: 'no-stale-read',
       trouble: 'bus cannot reach app2',
       atSec: 5,
       picture: facing('bus'),

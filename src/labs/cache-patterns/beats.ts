@@ -14,11 +14,16 @@ export const beats: CureBeats = {
     is: 'The cache confirms each new price at once, and saves it to db later: write-behind.',
     try: 'Crash the cache in between.',
   },
+  broken: {
+    'acknowledged-writes-survive': 'A confirmed write was lost',
+    'no-stale-read': 'A reader got an old price',
+  },
   break: {
     button: 'Crash the cache before it can flush',
     inputs: ['0s..3s crash cache'],
     when: { gauge: 'cache.unsentWrites', above: 3 },
     words: {
+      breaks: 'acknowledged-writes-survive',
       trouble: 'cache crashes',
       during: '{cache} has crashed with prices that {db} does not have.',
       outcome:

@@ -17,10 +17,12 @@ export const beats: CureBeats = {
     is: 'Readers ask three apps for the page “home”. The cache has a copy, so db is idle.',
     try: 'Let that copy expire.',
   },
+  broken: { 'one-load-at-a-time': 'One page was loaded several times at once' },
   break: {
     button: 'Expire the hot key',
     inputs: ['0s do cache expire'],
     words: {
+      breaks: 'one-load-at-a-time',
       trouble: 'home expires',
       during: 'The copy of home has expired. Every reader who misses it asks {db}.',
       outcome:

@@ -7,10 +7,12 @@ export const beats: CureBeats = {
     try: 'Add a sixth node.',
   },
   chart: { says: 'keys moved' },
+  broken: { 'only-needed-keys-move': 'Keys moved between the old nodes' },
   break: {
     button: 'Add a node',
     inputs: ['0s join node-5'],
     words: {
+      breaks: 'only-needed-keys-move',
       trouble: 'node-5 joins',
       during: 'A sixth node joins, so {router} now divides each hash by six.',
       outcome:

@@ -6,10 +6,12 @@ export const beats: CureBeats = {
     is: 'Four databases move the same coins between shards. Only two use a transaction.',
     try: 'Crash a shard.',
   },
+  broken: { 'money-conserved': 'A transfer was left half done' },
   break: {
     button: 'Crash a shard amid transfers',
     inputs: ['0s crash shard2'],
     words: {
+      breaks: 'money-conserved',
       trouble: 'shard2 crashes',
       during: 'A shard has crashed. Transfers to its accounts can take the coins, but cannot give them.',
       outcome:

@@ -10,10 +10,12 @@ export const beats: CureBeats = {
     opposite: { says: 'updates', metric: 'storage.writes' },
     acts: { says: 'pauses', metric: 'c*.stalls' },
   },
+  broken: { 'no-update-undone': 'An old write overwrote a newer one' },
   break: {
     button: 'Pause the lock holder',
     inputs: ['0s do c1 stall'],
     words: {
+      breaks: 'no-update-undone',
       trouble: 'c1 pauses on its next turn',
       during:
         'The next time {c1} holds the lock, it pauses for 3 s before it writes. Its lock lasts only 2 s.',

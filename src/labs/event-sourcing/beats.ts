@@ -21,6 +21,7 @@ export const beats: CureBeats = {
     is: 'An account is a list of events. Their sum is only in the memory of the services.',
     try: 'Restart them. Where is the sum?',
   },
+  broken: { 'replay-matches-live': 'A balance is not the sum of its events' },
   break: {
     button: 'Restart the services',
     inputs: RESTART,
@@ -50,6 +51,7 @@ export const beats: CureBeats = {
     pitfall: { 'services.snapshotsWithoutVersion': true },
     figure: { says: 'wrong balances', metric: 'service-*.wrongLoads', stat: 'count' },
     words: {
+      breaks: 'replay-matches-live',
       trouble: 'services restart',
       before: 'with a version',
       now: 'without',

@@ -8,10 +8,12 @@ export const beats: CureBeats = {
   },
   notes:
     'Each circle is a server, called a member: m1 to m30. No leader watches them. Each second, every member pings one other: that is a probe. News about who is dead rides on these messages, and spreads like gossip. The hard question: is a silent member dead, or only slow?',
+  broken: { 'time-to-refute': 'A living member was declared dead' },
   break: {
     button: 'Pause m7 for 5 s',
     inputs: ['0s..5s pause m7'],
     words: {
+      breaks: 'time-to-refute',
       atSec: 4.9,
       notes:
         'A pause is common: think of a long garbage collection. Point at the dashed arrow: one probe got no answer. Each member that turns orange has heard “m7 is dead”, and tells others. But m7 is healthy.',

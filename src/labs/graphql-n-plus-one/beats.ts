@@ -6,6 +6,7 @@ export const beats: CureBeats = {
     is: 'A page sends one GraphQL query, and api makes 41 SQL queries of it.',
     try: 'Slow db down.',
   },
+  broken: { 'each-gets-its-own': 'A page got the wrong rows' },
   break: {
     button: 'Slow the database',
     inputs: ['0s slow db 5'],
@@ -36,6 +37,7 @@ export const beats: CureBeats = {
     inputs: ['0s set api.trustsOrder true'],
     figure: { says: 'wrong pages', metric: 'api.wrongAnswers', stat: 'count' },
     words: {
+      breaks: 'each-gets-its-own',
       trouble: 'api trusts the order',
       now: 'matched by order',
       during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',

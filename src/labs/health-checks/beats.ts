@@ -6,10 +6,12 @@ export const beats: CureBeats = {
     is: 'lb sends requests to four servers. ops probes them, but nobody acts on it.',
     try: 'Let one server get stuck. Who notices?',
   },
+  broken: { 'no-request-to-unready': 'A server that cannot answer kept getting requests' },
   break: {
     button: 'Deadlock s2',
     inputs: ['0s do s2 deadlock'],
     words: {
+      breaks: 'no-request-to-unready',
       trouble: 's2 is stuck',
       during:
         '{s2} is stuck and answers nothing, but {lb} still sends it requests. Failed so far: {#total request|requests}.',

@@ -6,10 +6,15 @@ export const beats: CureBeats = {
     is: 'Customers pay through pay1. Without an answer, they try again.',
     try: 'Lose the answers. Does anybody pay twice?',
   },
+  broken: {
+    'charged-once': 'A customer was charged twice',
+    'repeats-answered-alike': 'One payment got two different answers',
+  },
   break: {
     button: 'Lose the answers for 1 s',
     inputs: ['0s..1s cut pay1->clients'],
     words: {
+      breaks: 'charged-once',
       trouble: 'answers lost',
       during:
         'The answers of {pay1} are lost for 1 s, so customers try again. So far: {#total double charge|double charges}.',
@@ -39,6 +44,7 @@ export const beats: CureBeats = {
     pitfall: { 'clients.newKeyEachTime': true },
     figure: { says: 'double charges', metric: 'ledger.chargedAgain', stat: 'count' },
     words: {
+      breaks: 'charged-once',
       before: 'with the same key',
       now: 'with new keys',
       during:

@@ -7,10 +7,15 @@ export const beats: CureBeats = {
     try: 'Cut it off from the lease store.',
   },
   chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
+  broken: {
+    'one-lease-holder': 'Two leaders worked at once',
+    'no-update-undone': 'One leader overwrote a write of another',
+  },
   break: {
     button: 'Cut the leader off',
     inputs: ['0s cut $leader<->store'],
     words: {
+      breaks: 'one-lease-holder',
       trouble: 'the leader is cut off',
       during:
         '{$leader} cannot renew its lease at {store}, but it still writes to {storage}. A lease lasts 5 s.',

@@ -20,6 +20,7 @@ export const beats: CureBeats = {
     is: 'Votes go into a log with one partition. Each partition has one tally that counts its votes.',
     try: 'Start the rush.',
   },
+  broken: { 'tally-is-exact': 'A tally differs from the valid votes' },
   break: {
     button: 'Start the rush',
     inputs: ['0s spike voters 25x'],

@@ -31,6 +31,7 @@ export const beats: CureBeats = {
     is: 'A read passes six caches on its way to the disk. All six are switched off.',
     try: 'Send five times as many readers.',
   },
+  broken: { 'no-stale-read': 'A reader got an old page' },
   break: {
     button: 'Send a crowd',
     inputs: ['0s set clients.ratePerSec 200'],
@@ -65,6 +66,7 @@ export const beats: CureBeats = {
     inputs: ['0s set clients.writeRatio 0.1'],
     figure: { says: 'reads of an old page', metric: 'staleReads', stat: 'count' },
     words: {
+      breaks: 'no-stale-read',
       trouble: 'pages are changed',
       picture: { opening: versions },
       during: 'Now some requests change a page. A change does not reach every cache.',

@@ -6,6 +6,7 @@ export const beats: CureBeats = {
     try: 'Lose the east, and see how long its users wait.',
   },
   figures: { lost: { says: 'writes lost', metric: 'lostWrites', stat: 'count' } },
+  broken: { 'primary-has-acknowledged-writes': 'A write was lost before it was copied' },
   break: {
     button: 'Lose the east',
     inputs: ['0s crash east'],
@@ -29,6 +30,7 @@ export const beats: CureBeats = {
     knobs: { 'regions.readiness': 'activeActive', 'dns.ttlMs': 1000, 'dns.checkEveryMs': 500 },
     setting: 'fast failover',
     words: {
+      breaks: 'primary-has-acknowledged-writes',
       before: 'with slow failover',
       now: 'with fast',
       during:

@@ -6,10 +6,12 @@ export const beats: CureBeats = {
     is: 'A trace shows where a request spent its time. front traces one request in ten.',
     try: 'Let pay fail. Will the errors have traces?',
   },
+  broken: { 'errors-are-kept': 'An error has no trace' },
   break: {
     button: 'Let pay fail',
     inputs: ['0s set pay.failureRatio 1'],
     words: {
+      breaks: 'errors-are-kept',
       trouble: 'pay fails',
       during:
         '{pay} fails. {front} chooses what to trace before it knows that: {#total error has|errors have} no trace so far.',

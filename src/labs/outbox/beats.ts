@@ -9,10 +9,12 @@ export const beats: CureBeats = {
     try: 'Crash broker. Is every order shipped?',
   },
   chart: { says: 'orders never shipped' },
+  broken: { 'no-event-lost': 'An order was stored, but never announced' },
   break: {
     button: 'Crash the broker for 2 s',
     inputs: ['0s..2s crash broker'],
     words: {
+      breaks: 'no-event-lost',
       trouble: 'broker crashes',
       during:
         '{broker} is down for 2 s, but {orders} goes on storing. So far {#total order has|orders have} no event.',

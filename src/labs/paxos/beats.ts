@@ -6,6 +6,10 @@ export const beats: ProtocolBeats = {
     try: 'Crash the leader and see who takes over.',
   },
   chart: { says: 'slots with two values', metric: 'conflicts', stat: 'count', fromSec: 0 },
+  broken: {
+    'paxos-one-value': 'Two values were chosen for one slot',
+    'paxos-learnt-is-chosen': 'A server learnt a wrong value',
+  },
   holds: {
     title: 'New leader',
     button: 'Crash the leader',
@@ -46,6 +50,7 @@ export const beats: ProtocolBeats = {
     knobs: { 'servers.promiseQuorum': 3, 'servers.voteQuorum': 2 },
     figure: { says: 'promise broken', metric: 'paxos-one-value', stat: 'broken' },
     words: {
+      breaks: 'paxos-one-value',
       before: 'with a majority',
       trouble: 'split; two votes are enough',
       during: 'The network is split. A vote now needs two servers, and a new leader asks the other three.',

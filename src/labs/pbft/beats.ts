@@ -6,6 +6,7 @@ export const beats: ProtocolBeats = {
     try: 'Let r1 lie: it gives one number to two requests.',
   },
   chart: { says: 'numbers used twice', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
+  broken: { 'pbft-agreement': 'Two requests got through under one number' },
   holds: {
     title: 'Liar fails',
     button: 'Let the primary lie',
@@ -39,6 +40,7 @@ export const beats: ProtocolBeats = {
     knobs: { 'replicas.present': 3, 'replicas.threeFAreEnough': true },
     figure: { says: 'promise broken', metric: 'pbft-agreement', stat: 'broken' },
     words: {
+      breaks: 'pbft-agreement',
       before: 'with four replicas',
       trouble: 'primary lies to two',
       during: 'There are only three replicas now, and two signatures are enough. {$leader} lies again.',

@@ -15,10 +15,15 @@ export const beats: CureBeats = {
     try: 'Cut s3 off, and change the price.',
   },
   chart: { says: 'old prices read' },
+  broken: {
+    'no-stale-quorum-read': 'A read got an old price',
+    linearizable: 'Users got prices that contradict each other',
+  },
   break: {
     button: 'Cut s3 off, and write',
     inputs: ['0s partition s2,s3 | s1,s4,s5', '0s set clients.writeRatio 0.4'],
     words: {
+      breaks: 'no-stale-quorum-read',
       trouble: 's3 is cut off',
       during: '{s3} is cut off from {s1} and {s5}, and both sides answer. Old prices read so far: {#total}.',
       outcome: 'The write went to one side, and the read to the other. {#total reads} got an old price.',

@@ -7,6 +7,13 @@ export const beats: ProtocolBeats = {
     try: 'Crash the leader. Who takes over?',
   },
   chart: { says: 'entries in conflict', metric: 'conflicts', stat: 'count', fromSec: 0 },
+  broken: {
+    'raft-state-machine-safety': 'Two servers committed different entries',
+    'raft-leader-completeness': 'A leader lacks a committed entry',
+    'raft-reads-are-fresh': 'A client read an old value',
+    'raft-exactly-once': 'A write did not take effect exactly once',
+    'raft-linearizable': 'Clients got answers that contradict each other',
+  },
   holds: {
     title: 'New leader',
     button: 'Crash the leader',
@@ -47,6 +54,7 @@ export const beats: ProtocolBeats = {
     atPress: true,
     figure: { says: 'promise broken', metric: 'raft-state-machine-safety', stat: 'broken', toSec: 3 },
     words: {
+      breaks: 'raft-state-machine-safety',
       before: 'with a majority',
       trouble: 'split; two votes are enough',
       during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',

@@ -13,11 +13,13 @@ export const beats: CureBeats = {
     try: 'Crash db1. Is every saved write still there?',
   },
   chart: { isAtFault: true },
+  broken: { 'primary-has-acknowledged-writes': 'A saved write was lost' },
   break: {
     button: 'Crash the primary',
     inputs: ['0s crash db1'],
     when: { gauge: 'db1.unsent', above: 2 },
     words: {
+      breaks: 'primary-has-acknowledged-writes',
       trouble: 'db1 crashes',
       during: '{db1} has crashed, and a replica must take over. Saved writes lost so far: {#total}.',
       outcome:

@@ -11,10 +11,12 @@ export const beats: CureBeats = {
     is: 'lb sends each user to one of four servers, which keeps the login in its memory.',
     try: 'Add a fifth server. What can go wrong?',
   },
+  broken: { 'sessions-kept': 'A user was logged out' },
   break: {
     button: 'Add a fifth server',
     inputs: ['0s join s5'],
     words: {
+      breaks: 'sessions-kept',
       trouble: 's5 joins',
       during:
         '{lb} moves some users to the new {s5}, which does not know them. Logged out so far: {#total user|users}.',

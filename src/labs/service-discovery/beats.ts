@@ -6,6 +6,7 @@ export const beats: CureBeats = {
     is: 'registry lists the servers that send it heartbeats, and balancer calls them.',
     try: 'Crash s2. How long does it stay listed?',
   },
+  broken: { 'healthy-stay-listed': 'A healthy server was dropped from the list' },
   break: {
     button: 'Crash s2',
     inputs: ['0s crash s2'],
@@ -42,6 +43,7 @@ export const beats: CureBeats = {
     inputs: ['s1', 's2', 's3'].map((id) => `0s cut ${id}<->registry`),
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 4 },
     words: {
+      breaks: 'healthy-stay-listed',
       trouble: 'heartbeats are lost',
       during:
         'All servers are well, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',

@@ -5,10 +5,15 @@ export const beats: CureBeats = {
     is: 'Users search their own orders in shop. It pastes the search text into its SQL.',
     try: 'Let attacker type SQL into the search box.',
   },
+  broken: {
+    'injection-stopped': 'The attacker read the orders of others',
+    'script-stopped': 'A script of the attacker ran in a browser',
+  },
   break: {
     button: 'Inject SQL',
     inputs: ['0s do attacker injection'],
     words: {
+      breaks: 'injection-stopped',
       trouble: 'SQL injection',
       atSec: 4,
       during: '{attacker} types SQL into the search box of {shop}. Tries that got through: {#total}.',
@@ -36,6 +41,7 @@ export const beats: CureBeats = {
     isLimit: true,
     figure: { says: 'scripts got through', metric: 'script.through', stat: 'count' },
     words: {
+      breaks: 'script-stopped',
       trouble: 'scripts in comments',
       atSec: 5,
       during:

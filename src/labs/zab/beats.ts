@@ -6,6 +6,10 @@ export const beats: ProtocolBeats = {
     try: 'Crash the leader and see who takes over.',
   },
   chart: { says: 'entries out of order', metric: 'conflicts', stat: 'count', fromSec: 0 },
+  broken: {
+    'zab-total-order': 'The logs of two servers differ',
+    'zab-primary-order': 'A server skipped an entry',
+  },
   holds: {
     title: 'New leader',
     button: 'Crash the leader',
@@ -40,6 +44,7 @@ export const beats: ProtocolBeats = {
     knobs: { 'servers.ignoresGaps': true },
     figure: { says: 'promise broken', metric: 'zab-total-order', stat: 'broken' },
     words: {
+      breaks: 'zab-total-order',
       trouble: 'messages change order',
       before: 'with the check for gaps',
       atSec: 1,

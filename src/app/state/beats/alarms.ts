@@ -1,0 +1,22 @@
+/** The broken promises that the top bar tells, and their words. */
+import { beatsOf, type Beats } from '../../../scenario/beats';
+
+interface Standing {
+  id: string;
+  brokenAtUs: number;
+}
+
+/**
+ * The main one comes first: by the lab's order, and else the newest.
+ * @param step index of the step that is playing or has just paused; null for none
+ */
+export function alarmsOf<T extends Standing>(
+  all: readonly T[],
+  beats: Beats | null,
+  step: number | null,
+): T[] {
+  const broken = all.filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  if (beats && step !== null) return broken.filter(({ id }) => id === beatsOf(beats)[step]?.words?.breaks);
+  const order = Object.keys(beats?.broken ?? {}).reverse();
+  return broken.sort((a, b) => order.indexOf(b.id) - order.indexOf(a.id) || b.brokenAtUs - a.brokenAtUs);
+}
