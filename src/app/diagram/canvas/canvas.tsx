@@ -271,7 +271,7 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
       const { glyph, title, hasInside = false } = node;
       const selected = selection?.kind === 'node' && members.includes(selection.id);
       const position = dragged?.id === id ? { x: dragged.x, y: dragged.y } : { x, y };
-      const data = { glyph, title, level, members, hasInside };
+      const data = { glyph, title, level, members, hasInside, picture };
       // Without `measured`, React Flow removes all links until it has measured the cards again: they lose the focus.
       const size = { width, height, measured: { width, height } };
       const card = { id, type: 'card', position, ...size, selected, data } as const;

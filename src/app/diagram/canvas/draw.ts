@@ -77,7 +77,9 @@ export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View
     const text = labelOf(state, flowing);
     if (text === '') continue;
     const at = curvePoint(middleOf(cable), 0.5);
-    labels.push({ text, at, isFault, isControl: isControlOnly(state), alpha: context.globalAlpha });
+    const next = curvePoint(middleOf(cable), 0.51);
+    const heading = Math.atan2(next.y - at.y, next.x - at.x);
+    labels.push({ text, at, heading, isFault, isControl: isControlOnly(state), alpha: context.globalAlpha });
   }
   drawLabels(context, labels, scene.covered ?? [], view.palette);
   context.globalAlpha = 1;

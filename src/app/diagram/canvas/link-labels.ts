@@ -7,6 +7,8 @@ export interface Label {
   text: string;
   /** The middle of its link. */
   at: Point;
+  /** The direction of the link there, in radians. */
+  heading: number;
   /** A fault is always told. A rate is left out where it has no room. */
   isFault: boolean;
   /** A rate of control messages gives way to other rates. */
@@ -16,10 +18,23 @@ export interface Label {
 
 const HEIGHT = 17;
 const PADDING = 3;
-/** Below the line, or else above it. */
-const TOPS = [9, -9 - HEIGHT];
+/** The distance from the line. */
+const CLEAR = 9;
 /** All rates ask for this room at least, so that they do not come and go with their digits. */
 const USUAL_RATE = '00 msg/s';
+
+/** The places on both sides of a link, the lower one first. */
+function placesBeside({ at, heading }: Label, width: number): Box[] {
+  const down = Math.cos(heading) < 0 ? -1 : 1;
+  const [x, y] = [-Math.sin(heading) * down, Math.cos(heading) * down];
+  const far = CLEAR + (Math.abs(x) * width + y * HEIGHT) / 2;
+  return [far, -far].map((by) => ({
+    x: at.x + x * by - width / 2,
+    y: at.y + y * by - HEIGHT / 2,
+    width,
+    height: HEIGHT,
+  }));
+}
 
 export function drawLabels(
   pen: Pen,
@@ -32,19 +47,21 @@ export function drawLabels(
   pen.textAlign = 'center';
   pen.textBaseline = 'middle';
   const least = pen.measureText(USUAL_RATE).width;
-  for (const { text, at, isFault, alpha } of labels.toSorted(
+  for (const label of labels.toSorted(
     (a, b) => Number(b.isFault) - Number(a.isFault) || Number(a.isControl) - Number(b.isControl),
   )) {
+    const { text, isFault, alpha } = label;
     const width = pen.measureText(text).width;
     const asked = Math.max(width, least);
-    const places = TOPS.map((top) => ({ x: at.x - asked / 2, y: at.y + top, width: asked, height: HEIGHT }));
+    const places = placesBeside(label, asked);
     const place = places.find((one) => !taken.some((other) => touch(one, other))) ?? (isFault && places[0]);
     if (!place) continue;
     taken.push(place);
+    const middle = place.x + asked / 2;
     pen.globalAlpha = alpha;
     pen.fillStyle = palette.ground;
-    pen.fillRect(at.x - width / 2 - PADDING, place.y, width + 2 * PADDING, HEIGHT);
+    pen.fillRect(middle - width / 2 - PADDING, place.y, width + 2 * PADDING, HEIGHT);
     pen.fillStyle = palette.ink2;
-    pen.fillText(text, at.x, place.y + 9);
+    pen.fillText(text, middle, place.y + 9);
   }
 }

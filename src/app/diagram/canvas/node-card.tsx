@@ -1,6 +1,6 @@
 import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@xyflow/react';
 import { Maximize2, Minimize2 } from 'lucide-react';
-import { memo, use } from 'react';
+import { memo, use, useMemo } from 'react';
 import { standsFor } from '../../../builder/stands-for';
 import type { Glyph, ShownFace } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
@@ -13,7 +13,7 @@ import { CanOpen, toggleCard } from '../inside/open-cards';
 import { CardInside } from '../inside/parts';
 import { useIsPointed } from '../../state/pointed';
 import { part } from '../../state/loading/part';
-import type { Level } from '../layout/types';
+import type { Level, Picture } from '../layout/types';
 import { faultOn } from '../../state/run/open-clips';
 import { NONE, useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
@@ -31,6 +31,7 @@ import {
 } from './card-words';
 import styles from './node-card.module.css';
 import { useCardFace, useSide } from './side';
+import { placeTag } from './tag-place';
 import { Tally } from './tally';
 
 const NodeInside = part('The inside of the node', async () => (await import('./node-inside')).NodeInside, {
@@ -44,6 +45,7 @@ export type CardNode = Node<
     level: Level;
     members: readonly string[];
     hasInside: boolean;
+    picture: Picture;
   },
   'card'
 >;
@@ -89,7 +91,7 @@ export const NodeCard = memo(function NodeCard({
   // A card tells a fault itself while it lasts.
   const tag =
     trouble !== '' && face?.life === 'up' && stateOf(face, fault)[1] !== 'chosen' ? (
-      <span className={styles.trouble}>{trouble}</span>
+      <TroubleTag id={id} words={trouble} picture={data.picture} />
     ) : (
       role && <span className={styles.role}>{ROLES[role].tag}</span>
     );
@@ -155,6 +157,18 @@ export const NodeCard = memo(function NodeCard({
     </>
   );
 });
+
+/** Where it has no room it is left out: the chart names the trouble too. */
+function TroubleTag({ id, words, picture }: { id: string; words: string; picture: Picture }) {
+  const box = useMemo(() => placeTag(picture, id, words), [picture, id, words]);
+  return (
+    box && (
+      <span className={styles.trouble} style={{ left: box.x, top: box.y, width: box.width }}>
+        {words}
+      </span>
+    )
+  );
+}
 
 function Handles() {
   return (
