@@ -98,7 +98,8 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
     if (subject.trouble) return { ...clip, words: i === 0 ? subject.trouble : '' };
     const together = heights === SLIM ? clips.filter(({ input }) => input.atUs === clip.input.atUs) : [];
     if (together.length > 1) return { ...clip, words: `${together.length} faults` };
-    return told?.aboutInput === clip.input.id && fits(told.deed) ? { ...clip, words: told.deed } : clip;
+    if (told?.aboutInput === clip.input.id && fits(told.deed)) return { ...clip, words: told.deed };
+    return clip.input.action === 'partition' ? { ...clip, words: 'Network split' } : clip;
   });
   const height = heights.foot - heights.band;
   const end = pixelOf(axis, width, picture.endUs);
