@@ -1,7 +1,7 @@
 /** What has become of the recent orders and their events, as an observer sees it. */
 import { diskOf, isGood, stateOf, type Message, type Sent } from '../../kernel/index';
 import type { Watched } from '../serving/insides/contract';
-import { LEDGER } from '../work-queue/kinds';
+import { LEDGER, QUEUE } from '../work-queue/kinds';
 import type { QueueMessages } from '../work-queue/messages';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE } from './kinds';
 import type { OutboxMessages } from './messages';
@@ -78,11 +78,14 @@ function ordersIn(seen: Watched): Order[] {
   const open = new Set([...tasks.map(({ key }) => key), ...travelling]);
   // The event of an order at the start of the trace may have been published before that start.
   const knownUs = recent()[0]?.event > 1 ? recent()[0].atUs + secondUs : 0;
+  const backUs = world.nodes.find(({ kind, up }) => kind === QUEUE && up)?.sinceUs ?? 0;
   const isAboutRepeats = shows.some((name) => name.endsWith('Repeats'));
   const troubleOf = (key: number, { hasEvent, publishedUs, storedUs, ignored }: Traced): Order['trouble'] => {
     if (isAboutRepeats) return ignored > 0 || publishedUs.length > 1 ? 'repeated' : undefined;
     if (!hasEvent) return publishedUs.length === 0 && !open.has(key) ? 'lost' : undefined;
-    return (publishedUs.at(0) ?? nowUs) - storedUs > KEPT_SEC * secondUs ? 'kept' : undefined;
+    const sentUs = publishedUs.at(0) ?? nowUs;
+    const hasMetOutage = storedUs < backUs && sentUs > backUs;
+    return hasMetOutage || sentUs - storedUs > KEPT_SEC * secondUs ? 'kept' : undefined;
   };
   return [...traced]
     .filter(

@@ -21,7 +21,7 @@ function direct(seen: Watched): Inside {
 
 export const inside = defineInside<DeskState, DeskContext['params']>({
   kind: ORDER_DESK,
-  head: () => ({ setting: 'the shop: it answers at once', said: NO_NUMBER }),
+  head: () => ({ setting: 'the shop', said: NO_NUMBER }),
   parts: {
     steps: ({ params: { outbox, queue } }) => ({
       is: 'log',
@@ -34,7 +34,7 @@ export const inside = defineInside<DeskState, DeskContext['params']>({
           state: 'settled',
         },
         { at: 2, text: '2. Answer “accepted”', state: 'settled' },
-        { at: 3, text: '3. Tell its end later', state: 'settled' },
+        { at: 3, text: '3. Tell the result later', state: 'settled' },
       ],
     }),
   },
