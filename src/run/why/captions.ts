@@ -8,12 +8,14 @@ import type { Case } from './case';
 import { blameCaption, type Blamed } from './blame';
 import { causeWords, isReason } from './cause';
 import type { Caption } from './story';
+import { togetherCaption } from './together';
 import { wentWell, type Trouble } from './trouble';
 import { caption, inOrder, senderWords, tookWords } from './wording';
 import { isStale, WRONGS } from './wrongs';
 
 export function captionsOf(told: Case): { captions: Caption[]; act: Blamed['act'] } {
-  const cause = told.fate === 'answered' ? null : blameCaption(told);
+  const single = told.fate === 'answered' ? null : blameCaption(told);
+  const cause = told.fate === 'answered' ? null : (togetherCaption(told, single) ?? single);
   const captions = [wanted(told), turned(told), ...(cause ? [cause.caption] : []), ended(told)];
   return { captions: inOrder(captions), act: cause?.act ?? null };
 }

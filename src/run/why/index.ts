@@ -12,7 +12,7 @@ import { scanRun, type Followed, type Scan } from './scan';
 import { sequenceOf } from './sequence';
 import type { Bar, Fate, Replay, ReplayAsk } from './story';
 import { lastUs, troubleOf } from './trouble';
-import { withoutBraces } from './wording';
+import { ofReport, withoutBraces } from './wording';
 import { WRONGS } from './wrongs';
 
 /** The stretch that is read again: so long at most, with about so many events, and from so long before the acts. */
@@ -29,6 +29,11 @@ const QUESTIONS: Readonly<Record<Exclude<Fate, 'wrong'>, string>> = {
 
 /** @returns null when there is nothing to replay */
 export function replayOf(traced: Traced, ask: ReplayAsk): Replay | null {
+  const replay = replayOfUser(traced, ask);
+  return replay && ask.isOfReport ? ofReport(replay) : replay;
+}
+
+function replayOfUser(traced: Traced, ask: ReplayAsk): Replay | null {
   const { untilUs, about, not = [], isAnswered = false } = ask;
   // The case of a promise is no single request: its chains of causes tell it.
   if (about?.about === 'event' && findingIn(traced.sim)) return null;

@@ -8,6 +8,8 @@ export interface ReplayAsk {
   untilUs: number;
   /** A request that went well is wanted. */
   isAnswered?: boolean;
+  /** A report has caused the faults of the run, and not the user. */
+  isOfReport?: boolean;
   /** Requests that were shown already. */
   not?: readonly number[];
   /** What the chart counts in a beat, and its total. */

@@ -2,7 +2,7 @@
 import { US_PER_MS } from '../../kernel/time';
 import { timeWords } from '../narration/quantities';
 import type { Moment } from './scan';
-import type { Caption } from './story';
+import type { Caption, Replay } from './story';
 
 const MOST_WORDS = 14;
 
@@ -50,4 +50,24 @@ export function senderWords(id: string): string {
 
 export function withoutBraces(says: string): string {
   return says.replace(/[{}]/g, '');
+}
+
+const OF_REPORT: Readonly<Record<string, string>> = {
+  You: 'The report',
+  you: 'the report',
+  'your act': 'the fault',
+  your: 'the',
+};
+
+/** The same replay with the report in the place of the user. */
+export function ofReport({ question, captions, act, ...rest }: Replay): Replay {
+  // A node may be called `you` too.
+  const told = (words: string): string =>
+    words.replace(/\{.*?\}|“.*?”|\b(?:your act|your|[yY]ou)\b/g, (one) => OF_REPORT[one] ?? one);
+  return {
+    ...rest,
+    question: told(question),
+    captions: captions.map((one) => ({ ...one, says: told(one.says), label: told(one.label) })),
+    act: act && { ...act, says: told(act.says) },
+  };
 }

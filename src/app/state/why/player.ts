@@ -2,6 +2,8 @@
 import { create } from 'zustand';
 import type { Position, Replay, ReplayAsk, WhyAsk } from '../../../protocol/messages';
 import { numberAt } from '../beats/line';
+import { isOnScreen } from '../resilience/on-screen';
+import { useOpenedRun } from '../resilience/opened';
 import { controller } from '../run/controller';
 import { notify, select, useLab, type Selection } from '../run/store';
 import { beatOn, useBeats } from '../beats/store';
@@ -15,6 +17,7 @@ interface Left {
   wasPlaying: boolean;
   selection: Selection | null;
   harm: ReplayAsk['harm'];
+  isOfReport: boolean;
 }
 
 interface PlayerState {
@@ -50,7 +53,8 @@ export async function begin(about: WhyAsk | null, isPaused: boolean): Promise<vo
   isAsking = true;
   const left = usePlayer.getState().left ?? (await leave());
   const { opened } = useLab.getState();
-  const replay = await controller.ask('replay', { about, untilUs: left.position.us, harm: left.harm });
+  const { position, harm, isOfReport } = left;
+  const replay = await controller.ask('replay', { about, untilUs: position.us, harm, isOfReport });
   isAsking = false;
   if (useLab.getState().opened !== opened) return;
   if (!replay) {
@@ -79,7 +83,8 @@ async function leave(): Promise<Left> {
   await controller.look('stop', {});
   const { selection, position } = useLab.getState();
   const at = controller.frames.latest?.position ?? position;
-  return { position: at, wasPlaying, selection, harm: harmAt(at.us) };
+  const isOfReport = useOpenedRun.getState().opened?.from === 'report' && isOnScreen(useLab.getState());
+  return { position: at, wasPlaying, selection, harm: harmAt(at.us), isOfReport };
 }
 
 /** The harm of the beat on screen. */
@@ -108,6 +113,7 @@ export async function another(isAnswered: boolean): Promise<void> {
     isAnswered,
     not: shown,
     harm: left.harm,
+    isOfReport: left.isOfReport,
   });
   if (usePlayer.getState().left !== left) return;
   if (replay) show(replay);

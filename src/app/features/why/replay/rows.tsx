@@ -24,6 +24,7 @@ function spread(wanted: readonly number[], widths: readonly number[], room: numb
 /** The captions, the request and the user's act on one time axis. */
 export function Rows({ replay: { captions, request, tries, act } }: { replay: Replay }) {
   const { atUs, index } = usePlayer();
+  const isOfReport = usePlayer(({ left }) => left?.isOfReport);
   const axis = useRef<HTMLDivElement>(null);
   const width = useSize(axis)?.width ?? 0;
   const fromUs = captions[0]?.atUs ?? 0;
@@ -72,7 +73,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
       )}
       {act && deed && (
         <div className={classes(styles.row, styles.act)}>
-          <b>your act</b>
+          <b>{isOfReport ? 'the fault' : 'your act'}</b>
           {isBefore ? (
             <span className={styles.before}>
               {deed}

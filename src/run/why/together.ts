@@ -1,0 +1,90 @@
+/** Harm that needed several faults: the run is replayed without each of them, and then the harm is gone. */
+import type { Model } from '../../kernel/model';
+import { RunStopped } from '../../kernel/stopped';
+import { US_PER_S } from '../../kernel/time';
+import type { Clip } from '../history/log';
+import { numberWord } from '../narration/quantities';
+import { actWords, overlaps } from './acts';
+import type { Blamed } from './blame';
+import type { Case } from './case';
+import { scanRun, type Followed, type Scan } from './scan';
+import { caption } from './wording';
+
+/** Each fault costs a replay, so only the newest are tried, and only within so many events. */
+const MOST_FAULTS = 3;
+const MOST_EVENTS = 120_000;
+/** Requests that began so long before the one that is told are counted with it. */
+const AROUND_US = 2 * US_PER_S;
+/** Two runs differ by chance. So at least this many requests are harmed, and this many times fewer without a needed fault. */
+const CLEARLY = 4;
+
+/** The cause, when it took several faults; else null. */
+export function togetherCaption(told: Case, cause: Blamed | null): Blamed | null {
+  const needed = neededFaults(told);
+  const last = needed.at(-1);
+  if (!last || needed.length < 2) return null;
+  const deeds = deedsWords(told.model, needed);
+  const all = needed.length === 2 ? 'both faults' : `${numberWord(needed.length)} faults`;
+  const at = cause?.caption ?? { node: told.trouble.node, atUs: told.one.start.atUs };
+  return {
+    act: cause?.act && needed.includes(cause.act) ? cause.act : last,
+    caption: caption(
+      at.atUs > last.input.atUs ? at : { node: at.node, atUs: last.input.atUs },
+      all,
+      `It took ${all}: you ${deeds}.`,
+      `You ${deeds}.`,
+      `It took ${all} together.`,
+    ),
+  };
+}
+
+/** `crashed {s1} and {s2}`, `crashed {s1} and paused {s2}`. */
+function deedsWords(model: Model, faults: readonly Clip[]): string {
+  const all = faults.map(({ input }) => actWords(model, input));
+  const verbs = all.map((words) => /^\w+ (?=\S+$)/.exec(words)?.[0] ?? '');
+  const short = all.map((words, i) => (verbs[i] === verbs[i - 1] ? words.slice(verbs[i].length) : words));
+  return `${short.slice(0, -1).join(', ')} and ${short[short.length - 1]}`;
+}
+
+function neededFaults(told: Case): Clip[] {
+  const { scan, acts, one, endUs } = told;
+  const { model, sim, recorder, marks, branch, kept } = scan.traced;
+  const fromUs = Math.max(scan.fromUs, one.start.atUs - AROUND_US);
+  const untilUs = Math.min(scan.untilUs, endUs + AROUND_US);
+  const earliestUs = untilUs - (MOST_EVENTS * sim.world.nowUs) / sim.world.events;
+  const faults = acts
+    .filter((act) => act.input.action !== 'set' && act.input.atUs > Math.max(0, earliestUs))
+    .filter((act) => overlaps(act, fromUs, endUs))
+    .slice(-MOST_FAULTS);
+  if (faults.length < 2) return [];
+  const sinceUs = faults[faults.length - 1].input.atUs;
+  const harmedIn = ({ requests }: Scan): number =>
+    [...requests.values()].filter((other) => {
+      const atUs = alikeAtUs(told, other, untilUs);
+      return other.start.atUs >= fromUs && atUs >= sinceUs && atUs <= untilUs;
+    }).length;
+  const harmed = harmedIn(scan);
+  if (harmed < CLEARLY) return [];
+  return faults.filter(({ input }) => {
+    const inputs = branch.inputs.filter((other) => other !== input);
+    const earlier = kept.filter(({ nowUs }) => nowUs < input.atUs);
+    const without = { model, sim, recorder, marks, branch: { inputs }, kept: earlier };
+    try {
+      const other = scanRun(without, fromUs, untilUs);
+      return other.untilUs === untilUs && CLEARLY * harmedIn(other) <= harmed;
+    } catch (error) {
+      // Without the fault the run ends earlier, so there is nothing to compare.
+      if (error instanceof RunStopped) return false;
+      throw error;
+    }
+  });
+}
+
+/** The time at which another request met the same harm as the one that is told; −1 when it did not. */
+function alikeAtUs({ one, fate, endUs }: Case, { start, end, wrong }: Followed, untilUs: number): number {
+  if (one.wrong) return wrong?.name === one.wrong.name ? wrong.atUs : -1;
+  const lastUs = Math.min(untilUs, end?.atUs ?? untilUs);
+  const hasFailed = end !== null && end.status !== 'completed';
+  const isLate = fate !== 'failed' && lastUs - start.atUs > (endUs - one.start.atUs) / 2;
+  return hasFailed || isLate ? lastUs : -1;
+}
