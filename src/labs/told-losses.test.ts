@@ -28,6 +28,7 @@ const LASTING = /lost|overwritten|double|skipped|s missed|half done|without an e
 
 /** A fault that causes such a loss in each of these labs, and the counter of the loss. */
 const LOSSES: Readonly<Partial<Record<string, readonly [metric: string, ...inputs: string[]]>>> = {
+  backpressure: ['writer.itemsLost', '4s..10s slow writer 10'],
   'cache-patterns': ['cache.writesLost', '3.99s..6s crash cache'],
   'database-choice': ['app.halfTransfers', '4s..6s crash shard2'],
   'distributed-lock': ['storage.updatesLost', '4s do c1 stall'],
@@ -63,6 +64,16 @@ describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
         );
     }
     expect(lost()).toBeGreaterThan(0);
+  });
+
+  it.runIf(LOSSES[id])('does not forget that loss for a second fault that does no harm', async () => {
+    const [metric = '', ...inputs] = LOSSES[id] ?? [];
+    const [{ id: first }] = (await openLab(id)).lab.scenario.nodes;
+    const open = [`3s slow ${first} 1`, ...inputs, `20s skew ${first} 1ms`];
+    const session = await opened(id, open);
+    const line = lineAt(session, 24);
+    expect(viewOf(session).count(metric, 0)).toBeGreaterThan(0);
+    expect(line).toMatch(/\d+ .*(lost|twice|half done|skipped|missed|overwritten|never arrived|logged out)/);
   });
 
   it('claims a spike only when it is seen', async () => {

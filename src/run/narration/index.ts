@@ -69,7 +69,14 @@ function firstOf(facts: Facts): Said | null {
 /** Good news gives way to a lasting loss. */
 function lossFirst({ look }: Facts, said: Said): Said {
   const isGood = said.tone === 'good' || ['none', 'early', 'needless', 'answer'].includes(said.rule);
-  const loss = isGood && lossOf(look);
+  const loss = isGood ? (lossOf(look) ?? olderLoss(look)) : said.rule === 'unaffected' && olderLoss(look);
   if (!loss) return said;
   return { rule: 'harm', tone: 'warn', parts: loss, addition: said.tone === 'calm' ? null : said.parts };
+}
+
+/** The lasting loss since the oldest fault that is still open. */
+function olderLoss({ session, deed }: Look): ToldPart[] | null {
+  const input = deed.alsoOpen.at(-1);
+  const loss = input && lossOf(new Look(session, { ...deed, input, beganUs: input.atUs, alsoOpen: [] }));
+  return loss ? say`${loss} since the first fault` : null;
 }

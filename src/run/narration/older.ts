@@ -3,7 +3,7 @@ import { takesDown, type Input } from '../../kernel/input';
 import { alsoWords, deedNoun } from './deed-words';
 import { factsOf, type Facts, type Said } from './facts';
 import { endsOf, inputsIn } from './group-faults';
-import { harmOf, harmsOf, newestBreak } from './harm';
+import { harmOf, harmsOf, lossOf, newestBreak } from './harm';
 import { Look } from './look';
 import { hasEnded, lossWords, outage, soFar, waits } from './losses';
 import { node, say } from './parts';
@@ -96,7 +96,9 @@ function harmWords(older: Facts, because: ToldPart[]): Said | null {
   if (fate.since.givenUp > 0 && !hasEnded(older))
     return { rule: 'loses', tone: 'bad', parts: say`${lossWords(older)} ${soFar(older)}${comma}` };
   const harm = harmOf(look, true, 'so far') ?? slowness(look);
-  return harm && { rule: 'harm', tone: 'warn', parts: say`${harm}${comma}` };
+  if (!harm) return null;
+  const loss = lossOf(look);
+  return { rule: 'harm', tone: 'warn', parts: say`${loss ? say`${loss} so far` : harm}${comma}` };
 }
 
 /** Requests fare worse than in the run without the deed. */

@@ -201,7 +201,10 @@ export const kind = defineNode({
   tells: {
     explains: ({ count }) =>
       count('requests.rejected') > 0 ? 'the buffers have filled up, back to {me}' : null,
-    harm: [{ metric: 'buffered', one: 'item waits', many: 'items wait' }],
+    harm: [
+      { metric: 'itemsLost', one: 'item was lost', many: 'items were lost', stays: true },
+      { metric: 'buffered', one: 'item waits', many: 'items wait' },
+    ],
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
