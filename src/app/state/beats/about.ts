@@ -16,6 +16,8 @@ export function useBeatTrouble(ids: readonly string[]): string {
   return useLab((state) => {
     const [beats, staged] = [beatsFor(state), beatOn(state)];
     if (!beats || !staged || state.position.us < staged.now.atUs) return '';
+    // A trouble that acts later than its input is drawn where it acts.
+    if (beats.chart?.acts && staged.index < 2) return '';
     const { inputs } = staged.now;
     const isHit = inputs.length > 0 && inputs.every(({ target }) => ids.includes(target.split('.')[0] ?? ''));
     // A knob of the clients changes what all of them do, and hits none.
