@@ -206,7 +206,7 @@ export interface OpenedCard {
   /** Its share of the width, and of the height of its column, beside other opened cards; 1 when left out. */
   wide?: number;
   high?: number;
-  /** The wished length of the links to its right, where arrows need more than 148 px. */
+  /** The wished length of the links to its right, where arrows need more than 148 px; also of the gap to unlinked, closed cards at its left. */
   apart?: number;
   /** The group is one card, which shows its members together. */
   asOne?: true;

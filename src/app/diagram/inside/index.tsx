@@ -6,7 +6,7 @@ import { GlyphMark } from '../../../ui/glyph';
 import { cardFace } from '../canvas/group-face';
 import { useReplaced } from '../canvas/replaced';
 import type { Picture } from '../layout/types';
-import { hasArrows, sayArrow } from '../instruments/arrows';
+import { cardOf, hasArrows, sayArrow } from '../instruments/arrows';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
 import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
@@ -105,12 +105,18 @@ export function Wires({ cards, scene, room }: WiresProps) {
   useFeed(cards);
   const { wires, arrows } = useInsides(({ insides }) => insides) ?? NOTHING;
   const links = useLab(({ opened }) => opened?.links);
+  const nodes = useLab(({ opened }) => opened?.nodes);
   // In a fast run the links tell their rates in this place.
   const isFlow = useLab(({ detail }) => detail === 'flow');
   const hasLetter = useLab(({ step }) => Boolean(step?.next?.letter));
   const followed = isFlow || hasLetter ? [] : arrows;
+  // A member that is absent has no card, but its links are drawn with those of its group.
+  const shownAs = (id: string): string =>
+    cardOf(room.cards, id) ? id : (nodes?.find((one) => one.id === id)?.group ?? id);
   const replaced = (links ?? [])
-    .flatMap(({ from, to }, link) => (hasArrows(followed, room.cards, from, to) ? [link] : []))
+    .flatMap(({ from, to }, link) =>
+      hasArrows(followed, room.cards, shownAs(from), shownAs(to)) ? [link] : [],
+    )
     .join(' ');
   useEffect(() => {
     useReplaced.setState({ links: new Set(replaced.split(' ').filter(Boolean).map(Number)) });

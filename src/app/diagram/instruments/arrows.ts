@@ -3,7 +3,7 @@ import type { Arrow, ShownInsides } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
 import type { Card } from '../layout/types';
-import { disc, group, line, text, type Ink, type Leg, type Mark } from './marks';
+import { disc, group, line, outline, text, type Ink, type Leg, type Mark } from './marks';
 import { cross, inkOf, pieceMarks, pieceWidth } from './signs';
 import { fitted } from './type';
 
@@ -21,6 +21,8 @@ const REACH = { 'on-its-way': 0.82, lost: 0.8, 'turned-back': 1 };
 const FAULT = 30;
 /** The most width of an upright arrow with its words. */
 const UPRIGHT = 420;
+/** A shorter upright arrow has no room for words. */
+const WORDLESS = 12;
 
 const along = (from: Point, to: Point, share: number): Point => ({
   x: from.x + (to.x - from.x) * share,
@@ -50,12 +52,23 @@ function bounce(to: Point, heading: number, stroke: Ink): Mark[] {
   ];
 }
 
+function heavy(from: Point, to: Point, ink: Ink): Mark[] {
+  const length = Math.max(13, Math.hypot(to.x - from.x, to.y - from.y));
+  const neck = along(to, from, 13 / length);
+  const wing = (side: number): Leg => [neck.x + side * (to.y - neck.y), neck.y - side * (to.x - neck.x)];
+  return [
+    line([leg(along(from, to, 3 / length)), leg(neck)], { stroke: ink, thick: 9 }),
+    outline([wing(-0.85), leg(to), wing(0.85)], { fill: ink }),
+  ];
+}
+
 const reachOf = ({ fate, isCut }: Label): number => (isCut ? 0.5 : fate ? REACH[fate] : 1);
 
 function shaft(from: Point, to: Point, arrow: Label): Mark[] {
-  const { fate, look } = arrow;
-  const stroke = look === 'dim' ? 'ink3' : inkOf({ look });
+  const { fate, look, isHeavy } = arrow;
+  const stroke = look === 'dim' ? 'ink3' : inkOf(arrow);
   const [end, heading] = [along(from, to, reachOf(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
+  if (isHeavy && !fate) return heavy(from, to, stroke);
   const drawn = line([leg(from), leg(end)], { stroke, thick: 2 });
   if (!fate) return [drawn, head(end, heading, stroke)];
   if (fate === 'turned-back') return [drawn, ...bounce(to, heading, stroke)];
@@ -71,10 +84,10 @@ const PILLS: Partial<Record<Arrow['look'], Arrow['look']>> = {
   gone: 'wrong',
 };
 
-function pill({ text: wordings, look }: Label, at: Point, room: number): Mark[] {
+function pill({ text: wordings, look, who }: Label, at: Point, room: number): Mark[] {
   const piece = wordings
     .split('|')
-    .map((words) => ({ text: words, look: PILLS[look] ?? look }))
+    .map((words) => ({ text: words, look: PILLS[look] ?? look, who }))
     .find((one) => one.text !== '' && pieceWidth(one, PILL) <= room);
   return piece ? [group('label', at, pieceMarks(piece, PILL))] : [];
 }
@@ -102,6 +115,7 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
   const [length, middle] = [Math.abs(to.x - from.x), along(from, to, 0.5)];
   const marks = shaft(from, to, arrow);
   if (length < PILL) {
+    if (Math.hypot(length, to.y - from.y) < WORDLESS) return marks;
     const type = { size: 12, ink: inkOf(arrow), isBold: true };
     const words = fitted(arrow.text.split('|'), { x: middle.x + 14, y: middle.y }, room - 18, type);
     const x = middle.x + 22 + widthOf(words[0]?.text ?? '', type);
@@ -144,7 +158,10 @@ function between(a: Box, b: Box, arrows: readonly (Shown & { isBack: boolean })[
   const isPlaced = isLevel && kept === 0 && whole > ROW.most * shown.length;
   return shown.map((arrow, i) => {
     const even = (i - (shown.length - 1) / 2) * pitch;
-    const upright = even - pitch / 2 + 14;
+    const { across } = arrow;
+    const upright = across === undefined ? even - pitch / 2 + 14 : (across - 0.5) * whole;
+    const next = Math.min(1, ...shown.flatMap(({ across: at = 0 }) => (at > (across ?? 1) ? at : [])));
+    const room = isLevel ? pitch : (across === undefined ? pitch : (next - across) * whole) - 14;
     const level =
       isPlaced && arrow.at !== undefined ? (arrow.at - 0.5) * whole : even + (even > 0 ? kept : -kept);
     const [atA, atB] = spans.map(([first, last]) => (first + last) / 2 + (isLevel ? level : upright));
@@ -157,7 +174,6 @@ function between(a: Box, b: Box, arrows: readonly (Shown & { isBack: boolean })[
           { x: atA ?? 0, y: a.y + a.height },
           { x: atB ?? 0, y: b.y },
         ];
-    const room = pitch - 14 * Number(!isLevel);
     const marks = arrow.isBack ? arrowMarks(end, start, arrow, room) : arrowMarks(start, end, arrow, room);
     return group(`${arrow.from} ${arrow.to} ${i}`, { x: 0, y: 0 }, marks);
   });

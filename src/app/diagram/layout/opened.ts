@@ -19,7 +19,7 @@ const INSET = 12;
 const PASSING = 8;
 const HEIGHTS = { tile: 76, name: 40, line: 46 };
 /** `inChain`: the least width where three or more opened cards stand side by side. */
-const LEAST = { width: 220, inChain: 156, height: 38 };
+const LEAST = { width: 220, inChain: 156, height: 38, besideName: 90 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
 const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64], none: [6, 20] } as const;
 const ARC = { width: 40, from: 1000 };
@@ -48,11 +48,12 @@ function bodyOf({ members: [node] }: Slot, level: Level, width: number, height: 
 }
 
 /** Divides a width by shares. What would be too narrow gets the least width, at the cost of the others. */
-function sharedOut(width: number, shares: readonly number[], least: number): number[] {
+function sharedOut(width: number, shares: readonly number[], least: readonly number[]): number[] {
   const parts = shares.map((share) => share && (width * share) / sum(shares));
-  const narrow = parts.findIndex((part, i) => shares[i] && part < least);
+  const narrow = parts.findIndex((part, i) => shares[i] && part < (least[i] ?? 0));
   if (narrow < 0) return parts;
-  return sharedOut(width - least, shares.with(narrow, 0), least).with(narrow, least);
+  const kept = least[narrow] ?? 0;
+  return sharedOut(width - kept, shares.with(narrow, 0), least).with(narrow, kept);
 }
 
 /** The widths of the lanes, and of the links between them. */
@@ -72,7 +73,9 @@ function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: n
     const isJoined = routes.some(({ slots }) =>
       [lanes[i], lane].every((side) => slots.some((slot) => side?.includes(slot))),
     );
-    const apart = Math.max(0, ...(lanes[i] ?? []).map((slot) => openedIn(slot)?.apart ?? 0));
+    // Closed cards that reach an opened one through hidden nodes have only its arrows, which need the same room.
+    const asking = isJoined || shares[i] ? (lanes[i] ?? []) : lane;
+    const apart = Math.max(0, ...asking.map((slot) => openedIn(slot)?.apart ?? 0));
     if (apart > 0) return [atOpened[0], apart] as const;
     return !isJoined ? LINKS.none : shares[i] || shares[i + 1] ? atOpened : LINKS.other;
   });
@@ -82,7 +85,16 @@ function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: n
   // Links grow only when the opened cards have about half of the picture.
   const kept = Math.max(room.width * 0.56, LEAST.width * count);
   const spare = Math.max(0, Math.min(1, (free - kept) / Math.max(1, more), room.width / 1216));
-  const opened = sharedOut(free - spare * more, shares, narrowest);
+  const opened = sharedOut(
+    free - spare * more,
+    shares,
+    lanes.map((lane) =>
+      Math.max(
+        narrowest,
+        ...lane.map(({ members: [node] }) => (node?.opened ? nameWidth(node.id) + LEAST.besideName : 0)),
+      ),
+    ),
+  );
   return {
     widths: least.map((width, i) => width + (opened[i] ?? 0)),
     links: ranges.map(([short, long]) => short + spare * (long - short)),

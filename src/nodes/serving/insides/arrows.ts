@@ -8,6 +8,10 @@ export type Arrow = {
   /** What it carries. Shorter wordings follow after a `|`. */
   text: string;
   look: Piece['look'];
+  /** The number of its sender, which gives the colour. */
+  who?: number;
+  /** It stands for a flood of messages, and is thick. */
+  isHeavy?: boolean;
   /** `lost`: it ends in a cross. `turned-back`: it bounces off the receiver. Left out, it has arrived. */
   fate?: 'on-its-way' | 'lost' | 'turned-back';
   /** It is lost at a partition, which is drawn halfway. */
@@ -18,4 +22,6 @@ export type Arrow = {
   order?: number;
   /** Its place along the edge of the cards, from 0 to 1. Arrows without one are spread evenly. */
   at?: number;
+  /** The same between cards that stand one above the other. */
+  across?: number;
 };
