@@ -49,7 +49,7 @@ export const beats: CureBeats = {
       during:
         'Now {reviews} is well, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
       outcome:
-        'The price: a full bulkhead refuses readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
+        'The price: whenever full, the bulkhead refused readers beside free threads. Failed: {#total.before without bulkheads}, {#total with them}.',
     },
   },
 };

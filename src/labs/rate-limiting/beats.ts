@@ -7,6 +7,16 @@ export const beats: CureBeats = {
     'clients.ratePerSec': 6,
     'api.serviceTimeMs': 64,
   },
+  picture: {
+    opening: {
+      cards: ['clients', 'bot', 'gateways', 'api'],
+      columns: [2, 1, 1],
+      opened: [
+        { id: 'gateways', asOne: true, apart: 165 },
+        { id: 'api', shows: ['load'], wide: 1.25 },
+      ],
+    },
+  },
   invitation: {
     is: 'Two clients and one bot share api. The gateways let every request through.',
     try: 'Let the bot flood. Who pays for it?',
@@ -20,7 +30,7 @@ export const beats: CureBeats = {
       during:
         '{bot} sends 48 requests a second, and nothing stops it. Of {clients}, {#total request|requests} failed.',
       outcome:
-        '{bot} keeps filling the queue of {api}, and a full queue refuses anybody. {#total requests} of {clients} failed.',
+        '{bot} floods the queue of {api}. Whenever that was full, anybody was refused: {#total requests} of {clients} failed.',
     },
   },
   harm: {
@@ -36,7 +46,7 @@ export const beats: CureBeats = {
       during:
         'Now each request costs a token from its sender’s bucket. Failed for {clients}: {#total.before without a limit}, {#total with it}.',
       outcome:
-        '{bot} has emptied its own bucket, and only its own. Failed for {clients}: {#total.before without a limit}, {#total with it}.',
+        '{bot} drains its own bucket, and only its own. Failed for {clients}: {#total.before without a limit}, {#total with it}.',
     },
   },
   price: {

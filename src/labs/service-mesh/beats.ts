@@ -10,7 +10,7 @@ export const beats: CureBeats = {
     button: 'Let one bank server fail',
     inputs: ['0s set bank1.failureRatio 1'],
     words: {
-      trouble: 'bank1 fails',
+      trouble: 'one bank fails',
       during:
         '{bank1} fails every call, and each error goes all the way back to {users}. Failed so far: {#total request|requests}.',
       outcome: 'Every third call goes to {bank1}, and nobody tries another server. {#total requests} failed.',
@@ -38,7 +38,7 @@ export const beats: CureBeats = {
     inputs: ['0s set bank.failureRatio 1'],
     figure: { says: 'calls that reach the bank', metric: 'bank*.requests.arrived', stat: 'count' },
     words: {
-      trouble: 'the whole bank fails',
+      trouble: 'all banks fail',
       during:
         'Now the whole bank fails, and each of three hops tries three times. Calls to it: {#total.before without retries}, {#total with them}.',
       outcome:

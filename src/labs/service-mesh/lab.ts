@@ -32,9 +32,13 @@ export const lab: Lab = {
   firstBreak: 'crash control',
   opening: {
     cards: ['users', 'web', 'orders', 'pay', 'bank'],
-    columns: [1, 1, 1, 1, 1],
-    folded: ['orders', 'pay'],
-    opened: [{ id: 'web', shows: ['hops'] }],
+    columns: [1, 4],
+    opened: [
+      { id: 'web', shows: ['hops'], high: 1.15 },
+      { id: 'orders', shows: ['hops'], asOne: true },
+      { id: 'pay', shows: ['hops'], asOne: true },
+      { id: 'bank', shows: ['hops'], asOne: true },
+    ],
   },
   scenario: {
     version: 1,

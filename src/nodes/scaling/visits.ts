@@ -45,3 +45,30 @@ export function visitsOf(seen: Watched): Visit[] {
     };
   });
 }
+
+/** Without news, the user in sight changes after this time. */
+const STEP_SEC = 4;
+
+/** Two visits in a row of the user whom the pictures follow. After an input it is the first user who has moved. */
+export function followedVisits(seen: Watched, door?: string): Visit[] {
+  const { nowUs, secondUs, troubleUs } = seen;
+  const previous = new Map<number, Visit>();
+  const pairs = visitsOf(seen).flatMap((visit) => {
+    if (!visit.end || visit.door !== (door ?? visit.door)) return [];
+    const before = previous.get(visit.client);
+    previous.set(visit.client, visit);
+    return before && visit.fromUs > nowUs - LATELY_SEC * secondUs ? [[before, visit]] : [];
+  });
+  const stepUs = STEP_SEC * secondUs;
+  const newest = pairs.filter(([, { fromUs }]) => fromUs >= (Math.floor(nowUs / stepUs) - 1) * stepUs);
+  const hasMoved = ([before, visit]: Visit[]): boolean => before.server !== visit.server;
+  const sinceUs = troubleUs !== null && troubleUs > nowUs - LATELY_SEC * secondUs ? troubleUs : Infinity;
+  return (
+    pairs.find(([, { session }]) => session === 'lost') ??
+    pairs.find(([, { end }]) => end !== 'answer') ??
+    pairs.find((pair) => pair[1].fromUs >= sinceUs && hasMoved(pair)) ??
+    newest.find(hasMoved) ??
+    newest.at(0) ??
+    []
+  );
+}

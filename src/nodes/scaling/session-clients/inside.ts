@@ -2,12 +2,9 @@
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { counted } from '../../serving/phrases';
-import { LATELY_SEC, visitsOf, type Visit } from '../visits';
+import { followedVisits, type Visit } from '../visits';
 
 type Clients = Watched<{ to: string; clients: number }>;
-
-/** Without news, the user in sight changes after this time. */
-const STEP_SEC = 4;
 
 function itemOf({ request: id, server, end, session }: Visit): ScreenItem {
   const row = { id, form: 'row', text: server === undefined ? 'Page' : `Page from ${server}` } as const;
@@ -17,19 +14,9 @@ function itemOf({ request: id, server, end, session }: Visit): ScreenItem {
 }
 
 function screen(seen: Clients): Screen {
-  const { params, nowUs, secondUs } = seen;
-  const ended = visitsOf(seen).filter(({ door, end }) => door === params.to && end);
-  const before = (visit: Visit): Visit | undefined =>
-    ended.findLast(({ client, fromUs }) => client === visit.client && fromUs < visit.fromUs);
-  const stepUs = STEP_SEC * secondUs;
-  const lately = ended.filter((visit) => visit.fromUs > nowUs - LATELY_SEC * secondUs && before(visit));
-  const hasMoved = (visit: Visit): boolean => before(visit)?.server !== visit.server;
-  const newest = lately.filter(({ fromUs }) => fromUs >= (Math.floor(nowUs / stepUs) - 1) * stepUs);
-  const last =
-    lately.find(({ session }) => session === 'lost') ??
-    lately.find(({ end }) => end !== 'answer') ??
-    newest.find(hasMoved) ??
-    newest.at(0);
+  const { params } = seen;
+  const visits = followedVisits(seen, params.to);
+  const last = visits.at(-1);
   const phone = {
     is: 'screen',
     title: 'Your account',
@@ -37,7 +24,7 @@ function screen(seen: Clients): Screen {
     of: '',
   } as const;
   if (!last) return { ...phone, items: [] };
-  const items = [before(last) ?? [], last].flat().map(itemOf);
+  const items = visits.map(itemOf);
   if (last.end !== 'answer')
     return { ...phone, items, verdict: { text: 'The page does not load.', stress: 'hurts' } };
   if (last.session === 'lost')
@@ -46,10 +33,17 @@ function screen(seen: Clients): Screen {
     ...phone,
     items,
     verdict: {
-      text: hasMoved(last) ? 'You are still logged in.' : 'Logged in.',
+      text: visits[0].server !== last.server ? 'You are still logged in.' : 'Logged in.',
       stress: 'calm',
     },
   };
 }
 
-export const inside = defineInside({ kind: 'session-clients', lasting: { screen } });
+export const inside = defineInside<unknown, Clients['params']>({
+  kind: 'session-clients',
+  lasting: { screen },
+  follows: (seen) =>
+    followedVisits(seen, seen.params.to)
+      .map(({ client }) => `user ${client}`)
+      .at(0),
+});

@@ -7,7 +7,7 @@ import { NO_NUMBER } from '../../serving/insides/notes';
 import { seatsOf, type Seats } from '../../serving/insides/seats';
 import type { Slot, Slots } from '../../serving/insides/slots';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
-import { LATELY_SEC, visitsOf } from '../visits';
+import { followedVisits, LATELY_SEC, visitsOf } from '../visits';
 import type { ServerContext, SessionServerState } from './index';
 
 type Server = Seen<SessionServerState, ServerContext['params']>;
@@ -50,6 +50,7 @@ function logins(seen: Server): Vessel | Slots | null {
     limit: null,
     items,
     isCounted: true,
+    ringed: came.length + left.length > 0 ? followedVisits(seen).at(0)?.client : undefined,
   };
 }
 

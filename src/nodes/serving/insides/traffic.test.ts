@@ -86,14 +86,6 @@ describe('the insides of the labs about traffic', () => {
     expect(new Set(lanes.filter(({ isLate }) => isLate).map(({ name }) => name))).toEqual(new Set(['a1']));
   });
 
-  it('count three tries at each of three hops', async () => {
-    const { all } = await cardAt('service-mesh', 'price', 'web', 6, ['hops']);
-    const rows = all('attempts').flatMap((one) => (one.form === 'parts' ? one.rows : []));
-    expect(rows.findLast(({ hasFailed }) => hasFailed)?.lanes.map(({ bars }) => bars.length)).toEqual([
-      3, 9, 27,
-    ]);
-  });
-
   it('show the window of an open breaker at its threshold, and free workers', async () => {
     const { all } = await cardAt('circuit-breaker', 'cure', 'caller', 4);
     const [window] = all('vessel');

@@ -50,6 +50,8 @@ export type Parts = {
   /** The time that the width stands for. Longer bars end at the edge. */
   spanUs: number;
   defence?: Defence;
+  /** The card is one hop of a request, whose calls a sidecar makes. `isFront`: it also tells how the request has ended. */
+  proxy?: Defence & { isFront: boolean };
   /** The time after which the user gives up. */
   limitUs?: number;
   /** It stands in place of the rows: why there is nothing to show. */
@@ -61,8 +63,8 @@ export type Parts = {
     /** Left out while it goes on. */
     untilUs?: number;
     hasFailed: boolean;
-    /** `isLate`: it holds up the answer. `said` stands behind its bars. `via`: a proxy that makes its calls. */
-    lanes: readonly { name: string; via?: string; bars: readonly Bar[]; isLate?: boolean; said?: Said }[];
+    /** `isLate`: it holds up the answer. `said` stands behind its bars. */
+    lanes: readonly { name: string; bars: readonly Bar[]; isLate?: boolean; said?: Said }[];
     /** What happened, from the longest wording to the shortest. */
     notes: readonly string[];
   }[];
@@ -134,18 +136,4 @@ export function sampledRequests(
   return [...chosen]
     .map((request) => tries.filter(({ message }) => message.request === request))
     .filter((some) => some.length > 0);
-}
-
-/** When the node has answered a request, and how; nothing while it has not. */
-export function endingOf(
-  { node, recent }: Watched,
-  request: number,
-): Pick<Parts['rows'][number], 'untilUs' | 'hasFailed'> {
-  const entry = recent().findLast(({ kind, subject }) => {
-    const sent = subject as Message;
-    return kind === 'send' && sent.request === request && sent.from === node.id && sent.role === 'reply';
-  });
-  return entry
-    ? { untilUs: entry.atUs, hasFailed: endOf(entry.subject as Message) !== 'answer' }
-    : { hasFailed: false };
 }

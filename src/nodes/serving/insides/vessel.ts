@@ -19,10 +19,14 @@ export type Vessel = {
   drain?: string;
   /** The oldest first. */
   items?: readonly Piece[];
+  /** The id of the item that the picture follows. */
+  ringed?: Piece['id'];
   /** The head of the card has its number. */
   isCounted?: boolean;
   /** Each item in it is a harm. */
   isHarm?: boolean;
+  /** What callers get in place of an answer while a breaker is open: `fallback`. */
+  returns?: string;
   /** The number of all calls in a window. */
   calls?: number;
   /** A line across it: where a breaker opens, or where a limit would be. */

@@ -54,11 +54,7 @@ function refusedByWall({ named }: Service, all: Seats, wall: Wall): Remark {
   const isHealthy = named(wall.around).every(isWell);
   if (!isHealthy && boundFor(all, wall).length >= wall.seats)
     return remark('warns', `the bulkhead refuses further ${sender}s at once`, `more ${sender}s are refused`);
-  return remark(
-    isHealthy && all.seats.includes(null) ? 'hurts' : 'warns',
-    `each time the bulkhead was full, it refused ${sender}s`,
-    `${sender}s were refused`,
-  );
+  return remark('warns', `each time the bulkhead was full, it refused ${sender}s`, `${sender}s were refused`);
 }
 
 function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): Remark {
@@ -118,7 +114,7 @@ export function health({ node, params, shows, count, secondUs }: Service): Slots
 }
 
 /** On the way back that requests are refused, and on the way on whose calls wait there. */
-export function loadWires({ node, world, named, recent, nowUs, secondUs }: Watched): Wire[] {
+export function loadWires({ node, world, named, recent, count, nowUs, secondUs }: Watched): Wire[] {
   const sent = recent().flatMap(({ kind, subject, atUs }) =>
     kind === 'send' && atUs > nowUs - secondUs && (subject as Message).from === node.id
       ? (subject as Message)
@@ -127,9 +123,10 @@ export function loadWires({ node, world, named, recent, nowUs, secondUs }: Watch
   const refused = new Set(
     sent.flatMap(({ role, status, to }) => (role === 'reply' && status === 'rejected' ? to : [])),
   );
+  const look = count('refusedByBulkhead', secondUs) > 0 ? 'repeat' : 'wrong';
   const back = [...refused]
     .slice(0, 1)
-    .map((to): Wire => ({ from: node.id, to, pieces: [{ id: 'back', text: 'refused', look: 'wrong' }] }));
+    .map((to): Wire => ({ from: node.id, to, pieces: [{ id: 'back', text: 'refused', look }] }));
   const state = stateOf(node, SERVICE);
   const on = (state?.dependencies ?? []).flatMap((to): Wire[] => {
     const held =

@@ -11,7 +11,9 @@ import { lasting, listed } from '../phrases';
 import { senderNames, senderOf } from '../senders';
 import { awaitedBy, type ServiceState } from './state';
 import { policyKey } from './dependencies';
-import { breaker, hops } from './inside-calls';
+import { answers } from './inside-answers';
+import { breaker } from './inside-calls';
+import { followedTrip, hops, tripArrows } from './inside-hops';
 import { health, isUnused, loadNote, loadWires, withRefusals } from './inside-load';
 import { sampling, samplingArrows, samplingWords } from './inside-sampling';
 import type { ServiceContext } from './context';
@@ -21,7 +23,6 @@ type Service = Seen<ServiceState, ServiceContext['params']>;
 function settingOf({ params, state, shows }: Service): string {
   if (params.hangRatio === 1) return 'hangs on every request';
   if (params.failureRatio === 1) return `fails every request${params.failsFast ? ' at once' : ''}`;
-  if (shows.includes('hops')) return 'all calls that one request causes';
   if (state.sidecar && state.routes.length > 0) return `calls ${params.downstream} through its sidecar`;
   if (params.calls !== '' && shows.includes('load'))
     return params.takesFrom === '' ? 'calls while the user waits' : 'calls later';
@@ -51,8 +52,8 @@ function saidOf({ rate }: Service): Said {
 function head(seen: Service): Pick<Inside, 'setting' | 'said'> {
   const { shows } = seen;
   if (shows.includes('load') && isUnused(seen)) return { setting: 'not in use', said: NO_NUMBER };
-  if (shows.includes('health')) return { said: NO_NUMBER };
-  const isTold = ['load', 'hops', 'sampling'].some((part) => shows.includes(part));
+  if (shows.includes('health') || shows.includes('hops')) return { said: NO_NUMBER };
+  const isTold = ['load', 'sampling'].some((part) => shows.includes(part));
   return {
     setting: shows.includes('sampling') ? samplingWords(seen) : settingOf(seen),
     said: isTold ? NO_NUMBER : saidOf(seen),
@@ -133,6 +134,9 @@ export const inside = defineInside<ServiceState, ServiceContext['params']>({
     load,
     sampling,
   },
+  lends: { answers },
+  follows: followedTrip,
+  arrows: tripArrows,
   piece,
   arrows: samplingArrows,
   wires: (sampled, seen) => (seen.shows.includes('load') ? loadWires(seen) : sampled),

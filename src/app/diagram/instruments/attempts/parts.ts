@@ -27,12 +27,13 @@ interface Scale {
   nowUs: number;
 }
 
-/** The room of a proxy beside the name of a lane. A place below `from` has none. */
-const VIA = { width: 84, from: 400 };
+/** The room of a sidecar left of its calls, and that of their number at the right. */
+const HOP = { proxy: 96, said: 84 };
 
 function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): Ink {
-  if (isLate === true || end === 'error' || end === 'timeout' || end === 'refused') return 'bad';
+  if (isLate === true || end === 'timeout') return 'bad';
   if (number > 1) return 'warn';
+  if (end === 'error' || end === 'refused') return 'bad';
   return end === 'cancelled' ? 'link' : 'acc';
 }
 
@@ -91,29 +92,8 @@ function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale
 function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
   const { left, width, lane } = scale;
   const size = lane >= 24 ? 15 : lane >= 15 ? 13 : 12;
-  const via = width >= VIA.from ? one.via : undefined;
-  const end = left - 8 - (via === undefined ? 0 : VIA.width);
-  const [ink, high] = [one.bars.length > 1 ? ('warn' as const) : ('ink' as const), Math.min(26, lane - 1)];
-  const place = { x: end + 7, y: y - high / 2, width: VIA.width - 14, height: high };
   return [
-    ...fitted([one.name], { x: end, y }, end, { ...NAME, size, ink: one.isLate ? 'bad' : 'ink2' }),
-    ...(via === undefined
-      ? []
-      : [
-          line(
-            [
-              [end + 2, y],
-              [left - 2, y],
-            ],
-            { stroke: 'ink3' },
-          ),
-          box(place, 7, { fill: 'panel', stroke: ink, thick: 2 }),
-          ...fitted([via], { x: place.x + place.width / 2, y }, place.width - 4, {
-            ink,
-            isBold: true,
-            align: 'middle',
-          }),
-        ]),
+    ...fitted([one.name], { x: left - 8, y }, left - 8, { ...NAME, size, ink: one.isLate ? 'bad' : 'ink2' }),
     ...barsMarks(one, row, scale, y),
     ...(one.said && lane >= 16 ? saidMarks(one.said, { x: width, y }, lane >= 24 ? 20 : 15, 'end') : []),
   ];
@@ -149,18 +129,59 @@ function missingMarks(words: string, { width, height }: Size): Mark[] {
 }
 
 /** The words below the rows: at the time at which the user gives up, or else at the end of the scale. */
-function axisMarks({ limitUs, spanUs, rows }: Parts, { xOf, left }: Scale, y: number): Mark[] {
-  if (rows[0]?.lanes[0]?.via) return [text('time →', { x: left, y })];
+function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number): Mark[] {
   const span = formatSpan(limitUs ?? spanUs);
   const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
   const x = xOf(limitUs ?? spanUs);
   return [text('0', { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
 }
 
+/** A sidecar, and to its right the calls that it has made for one request. */
+function hopMarks(
+  { rows, spanUs }: Parts,
+  proxy: NonNullable<Parts['proxy']>,
+  size: Size,
+  nowUs: number,
+): Mark[] {
+  const { width, height } = size;
+  const [high, left] = [Math.min(54, height - 2), HOP.proxy + 12];
+  const [x, y, hasRule] = [HOP.proxy / 2, height / 2, high >= 38];
+  const type = { ...BOLD, ink: 'ink', align: 'middle' } as const;
+  const sidecar = [
+    box({ x: 1, y: y - high / 2, width: HOP.proxy - 2, height: high }, 8, {
+      thick: 2,
+      ...(proxy.isOff ? { stroke: 'you', dash: [6, 6] } : { stroke: 'ok' }),
+    }),
+    text('sidecar', { x, y: hasRule ? y - 9 : y }, type),
+    ...(hasRule
+      ? fitted(proxy.says, { x, y: y + 9 }, HOP.proxy - 6, { ...type, ink: proxy.isOff ? 'you' : 'ok' })
+      : []),
+  ];
+  const [row, one] = [rows.at(0), rows.at(0)?.lanes.at(0)];
+  if (height < 24) return [];
+  if (!row || !one) return sidecar;
+  const top = proxy.isFront && height >= 44 ? HEADING - 2 : 0;
+  const xOf = (us: number): number =>
+    left + (width - HOP.said - left) * Math.max(0, Math.min(1, us / spanUs));
+  const [scale, middle] = [
+    { xOf, left, width, lane: Math.min(LANE.most, height - top), nowUs },
+    (top + height) / 2,
+  ];
+  const heading = { words: headingOf(row, false), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
+  const calls = [
+    ...barsMarks(one, row, scale, middle),
+    ...(one.said ? saidMarks(one.said, { x: width, y: middle }, 24, 'end') : []),
+  ];
+  const told = top > 0 ? noteMarks(heading, { x: left, y: 9 }, width - left - 50) : [];
+  const axis = top > 0 ? [text('time →', { x: width, y: 9 }, { align: 'end' })] : [];
+  return [...sidecar, ...told, ...axis, { ...group('calls', { x: 0, y: 0 }, calls), request: row.request }];
+}
+
 export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   const { rows, spanUs, defence, missing } = data;
   const { width, height } = size;
   if (missing !== undefined) return missingMarks(missing, size);
+  if (data.proxy) return hopMarks(data, data.proxy, size, nowUs);
   const top = defence && height >= 170 ? DEFENCE_HEIGHT : 0;
   const bottom = height - (height >= 130 ? 16 : 0);
   const laneOf = (some: readonly Row[]): number =>
@@ -171,11 +192,7 @@ export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   const lane = Math.max(LANE.least, Math.min(LANE.most, laneOf(shown)));
   const most = Math.floor((bottom - top - HEADING - 2) / lane + 0.01);
   const lanes = shown.flatMap((row) => row.lanes);
-  const proxies = width >= VIA.from && lanes.some(({ via }) => via) ? VIA.width : 0;
-  const left = Math.min(
-    width / 2,
-    Math.max(16, ...lanes.map(({ name }) => widthOf(name, BOLD))) + 10 + proxies,
-  );
+  const left = Math.min(width / 2, Math.max(16, ...lanes.map(({ name }) => widthOf(name, BOLD))) + 10);
   const right = width - (lanes.some(({ said }) => said) ? 76 : 3);
   const xOf = (us: number): number => left + (right - left) * Math.max(0, Math.min(1, us / spanUs));
   const scale = { xOf, left, width, lane, nowUs };
@@ -194,12 +211,14 @@ export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   ];
 }
 
-export function sayParts({ rows, missing, defence }: Parts): string[] {
+export function sayParts({ rows, missing, proxy, defence = proxy }: Parts): string[] {
   return [
     missing ??
       `A sample of the last requests, with their parts${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map((row) => {
-      const counts = row.lanes.flatMap(({ name, said }) => (said ? `${saidWords(said)} to ${name}` : []));
+      const counts = row.lanes.flatMap(({ name, said }) =>
+        said ? `${saidWords(said)} ${proxy ? 'by' : 'to'} ${name}` : [],
+      );
       return `${[headingOf(row)[0], ...counts].join('; ')} (number ${formatNumber(row.request)}).`;
     }),
   ];

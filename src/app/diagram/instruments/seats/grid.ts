@@ -34,6 +34,8 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): 
     seat.who === undefined || (seat.waitsFor === undefined && size < SEAT.withWords)
       ? seat.waitsFor
       : seat.text;
+  if (label === undefined && seat.text === '' && seat.look === 'asks' && size >= SEAT.withWords)
+    return [frame, ...fitted(['busy'], ORIGIN, size - 4, { ink, isBold: true, align: 'middle' })];
   if (label === undefined || size < SEAT.withTime) {
     const piece = isStuck ? { ...seat, look: 'repeat' as const } : seat;
     const high = Math.max(Math.min(size - 6, 20), size * (seat.text.length > 1 ? 0.36 : 0.52));

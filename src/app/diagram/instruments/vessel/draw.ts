@@ -163,11 +163,30 @@ function drawMany(
   ];
 }
 
+/** In an upright place a few buckets stand in two rows, the first alone in the lower one. */
+function drawTwoRows(data: Vessel, others: readonly Vessel[], { width, height }: Size): Mark[] {
+  const [top, pitch] = [26, width / others.length];
+  const size = { width: pitch - 8, height: (height - top) / 2 - 8 };
+  return [
+    ...noteMarks(data.note, { x: width / 2, y: 9 }, width, 1, { align: 'middle' }),
+    ...others.map((one, i) => group(one.name, { x: i * pitch + 4, y: top }, drawTokens(one, size))),
+    group(data.name, { x: (width - size.width) / 2, y: height - size.height }, drawTokens(data, size)),
+  ];
+}
+
 function draw(data: Vessel, place: Place<Vessel>): Mark[] {
   if (data.holds === 'items') return drawPile(data, place);
   if (data.holds === 'calls') return drawWindow(data, place);
-  if (data.isOff && place.width > 200)
+  if (data.isOff && place.width > 180)
     return lacking(data.name, { x: 2, y: 4, width: place.width - 4, height: place.height - 8 });
+  const { count = 0, first = [] } = data.others ?? {};
+  if (
+    count > 0 &&
+    count * BUCKET.least <= place.width &&
+    place.width < place.height * 1.2 &&
+    place.height >= 220
+  )
+    return drawTwoRows(data, first, place);
   return data.others ? drawMany(data, data.others, place) : drawTokens(data, place);
 }
 
@@ -185,7 +204,7 @@ function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers, n
 export const drawer: Drawer<Vessel> = {
   wants: ({ holds, others }, height) => {
     if (holds === 'items') return { least: 56, grows: 1 };
-    if (holds === 'calls') return { least: 170, grows: 0.7 };
+    if (holds === 'calls') return { least: 146, grows: 1.1 };
     return { least: height >= 250 ? 112 : 86, grows: others ? 1 : 0 };
   },
   draw,

@@ -56,7 +56,12 @@ function drawRow(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
       item.id,
       at,
       isPlain
-        ? [disc(ORIGIN, small / 2, { fill: inkOf(item) })]
+        ? [
+            disc(ORIGIN, small / 2, {
+              fill: inkOf(item),
+              ...(item.id === data.ringed && { stroke: 'ink', thick: 3 }),
+            }),
+          ]
         : pieceMarks(item, small, hasWords ? step : 0),
     );
   });

@@ -3,6 +3,7 @@ import type { Piece } from '../../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';
+import { arrowMarks } from '../arrows';
 import type { Named } from '../drawers';
 import { box, disc, line, text, type Ink, type Mark } from '../marks';
 import { noteMarks } from '../note';
@@ -77,6 +78,27 @@ function switchMarks(stress: keyof typeof TIPS, width: number, y: number, length
   ];
 }
 
+/** The calls turn back at the hinge of the open switch. */
+function returnMarks(words: string, { x, y }: Point): Mark[] {
+  const top = y - 30;
+  return [
+    line(
+      [
+        [x, y],
+        [x, top],
+      ],
+      { stroke: 'warn', thick: 2 },
+    ),
+    ...arrowMarks({ x, y: top }, { x: 0, y: top }, { text: '', look: 'repeat' }),
+    ...fitted([words], { x: (x + 14) / 2, y: top - 14 }, x - 10, {
+      ...CENTRED,
+      size: 15,
+      ink: 'warn',
+      isBold: true,
+    }),
+  ];
+}
+
 export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
   const { name, state, note, isOff } = data;
   const isHigh = height >= 250;
@@ -111,6 +133,7 @@ export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
   return [
     box(frame, 14, { stroke: 'ink', thick: 2 }),
     ...titles,
+    ...(isHigh && stress === 'hurts' ? returnMarks(data.returns ?? '', { x: x - 42, y }) : []),
     ...switchMarks(stress, width, y, isHigh ? 84 : 52),
     ...told,
     ...(isHigh
