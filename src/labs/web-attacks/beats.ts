@@ -44,6 +44,18 @@ export const beats: CureBeats = {
       breaks: 'script-stopped',
       trouble: 'scripts in comments',
       atSec: 5,
+      picture: {
+        opening: {
+          cards: ['attacker', 'shop', 'users'],
+          columns: [1, 1, 1],
+          unused: [['users', 'attacker']],
+          opened: [
+            { id: 'attacker', apart: 110, isSpare: true },
+            { id: 'shop', wide: 2.5, apart: 130 },
+            { id: 'users' },
+          ],
+        },
+      },
       during:
         'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of readers: {#total}.',
       outcome:

@@ -97,7 +97,10 @@ export const lab: Lab = {
   opening: {
     cards: ['attacker', 'shop'],
     columns: [1, 1],
-    opened: [{ id: 'attacker' }, { id: 'shop', wide: 3.8 }],
+    opened: [
+      { id: 'attacker', apart: 136 },
+      { id: 'shop', wide: 3.4 },
+    ],
   },
   invariants: [
     'injection-stopped',

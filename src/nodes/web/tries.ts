@@ -1,14 +1,15 @@
 /** What an observer knows of the recent requests to a shop. */
 import type { Message } from '../../kernel/index';
-import type { HttpResponse } from '../../patterns/edge/index';
+import { headerOf, jsonObjectOf, type HttpResponse } from '../../patterns/edge/index';
+import { fateOf, ORDERS } from '../../patterns/web-defences/index';
 import { httpRequestIn, httpResponseIn } from '../serving/http';
 import type { Watched } from '../serving/insides/contract';
-import { formOf, type WebQuestion } from './messages';
+import { formOf, type ShownComment, type WebQuestion } from './messages';
 
 /** An attack stays in sight for so many real seconds. */
 export const SHOWN_SEC = 10;
 
-export type Exchange = { from: string; request: WebQuestion; response: HttpResponse };
+export type Exchange = { from: string; atUs: number; request: WebQuestion; response: HttpResponse };
 
 /** The requests that were answered lately, the oldest first. One that was forwarded is there for each hop. */
 export function exchangesOf({ recent, nowUs, secondUs }: Watched): Exchange[] {
@@ -19,7 +20,7 @@ export function exchangesOf({ recent, nowUs, secondUs }: Watched): Exchange[] {
     const { role, from, to, call, body } = message;
     if (role === 'request') asked.set(`${from} ${call}`, httpRequestIn(message));
     const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
-    if (role === 'reply' && request && response) all.push({ from: to, request, response });
+    if (role === 'reply' && request && response) all.push({ from: to, atUs, request, response });
   }
   return all;
 }
@@ -28,4 +29,27 @@ export function exchangesOf({ recent, nowUs, secondUs }: Watched): Exchange[] {
 export function typedIn(request: WebQuestion): string {
   const { text, password } = formOf(request);
   return text ?? password ?? request.target;
+}
+
+export function ordersIn({ body }: HttpResponse): typeof ORDERS {
+  const content = jsonObjectOf(body);
+  const found = (Array.isArray(content?.orders) ? content.orders : [content]) as ({ id?: number } | null)[];
+  return ORDERS.filter(({ id }) => found.some((one) => one?.id === id));
+}
+
+/** The different comments with markup that pages have brought to readers, and whether a browser runs each. */
+export function commentsIn(exchanges: readonly Exchange[]): { html: string; runs: boolean }[] {
+  const fates = new Map<string, boolean>();
+  for (const { response } of exchanges) {
+    const comments = response.body.includes('postedAtUs') ? jsonObjectOf(response.body)?.comments : null;
+    for (const { html } of Array.isArray(comments) ? (comments as ShownComment[]) : [])
+      if (/<|&lt;/.test(html))
+        fates.set(html, fateOf(html, headerOf(response, 'Content-Security-Policy')) === 'runs');
+  }
+  return [...fates].map(([html, runs]) => ({ html, runs }));
+}
+
+/** Lets a line break between two tags. */
+export function breakable(html: string): string {
+  return html.replace(/(?<=\S)<\//, ' </');
 }

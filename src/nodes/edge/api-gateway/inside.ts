@@ -1,9 +1,10 @@
 /** The inside of a gateway: its checks in their order, and how far the requests of each sender get. */
-import { US_PER_S, type Message } from '../../../kernel/index';
+import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
 import { CAUSES, isSafe, type Cause, type HttpResponse } from '../../../patterns/edge/index';
 import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/http';
-import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { GateLane, Gates } from '../../serving/insides/gates';
+import type { Arrow } from '../../serving/insides/arrows';
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
+import type { Gate, GateLane, Gates } from '../../serving/insides/gates';
 import type { Strip } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
@@ -135,7 +136,7 @@ function laneOf(fate: Fate, fates: readonly Fate[], checks: readonly Check[], au
 
 /** Where each token costs a call, the order of the checks is the defence. */
 function orderOf(params: GatewayParams): Strip | undefined {
-  if (params.tokens === 'verifies' || params.tokens === 'none') return undefined;
+  if (!asksAuth(params)) return undefined;
   const checks = checksOf(params, false).filter(({ isOff }) => !isOff);
   const first = checks.slice(
     0,
@@ -155,6 +156,42 @@ function orderOf(params: GatewayParams): Strip | undefined {
     : { is: 'off', says: ['No limit before the token check: every request costs a call', 'No limit first'] };
 }
 
+const asksAuth = ({ tokens }: GatewayParams): boolean => tokens !== 'verifies' && tokens !== 'none';
+
+/** The gates have the middle three fifths of a wide card. */
+function callsOf(
+  { params, rate }: Watched<GatewayParams>,
+  checks: readonly Check[],
+  i: number,
+): Gate['calls'] {
+  if (!asksAuth(params) || !checks[i].causes.includes('authFailed')) return undefined;
+  return {
+    at: 0.2 + (0.6 * (i + 0.5)) / checks.length,
+    isFlood: rate(`${params.auth}.requests.rejected`) >= 1,
+  };
+}
+
+/** The calls of the token check, which begin at its gate. */
+function arrows(seen: Watched<GatewayParams>): Arrow[] {
+  const { node, params, rate } = seen;
+  const state = stateOf(node, API_GATEWAY);
+  const calls =
+    state && asksAuth(params) ? gates({ ...seen, state }).gates.find((one) => one.calls)?.calls : undefined;
+  if (!calls) return [];
+  const perSec = Math.round(rate(`${params.auth}.requests.arrived`));
+  const text = `${calls.isFlood ? 'a flood: ' : ''}${perSec} tokens to check a second|${perSec}/s`;
+  return [
+    {
+      from: node.id,
+      to: params.auth,
+      text,
+      look: calls.isFlood ? 'wrong' : 'asks',
+      isHeavy: calls.isFlood,
+      at: calls.at,
+    },
+  ];
+}
+
 function gates(seen: Gateway): Gates {
   const { params, state, nowUs, secondUs, recent } = seen;
   const sinceUs = Math.max(nowUs - COUNTED_SEC * secondUs, recent().at(0)?.atUs ?? 0);
@@ -171,7 +208,7 @@ function gates(seen: Gateway): Gates {
   );
   return {
     is: 'gates',
-    gates: checks.map(({ name, hint, isOff }) => ({ name, hint, isOff })),
+    gates: checks.map(({ name, hint, isOff }, i) => ({ name, hint, isOff, calls: callsOf(seen, checks, i) })),
     lanes: fates.map((fate) => ({
       ...laneOf(fate, fates, checks, params.auth),
       perSec: (fate.requests.length * US_PER_S) / Math.max(1, nowUs - sinceUs),
@@ -182,9 +219,10 @@ function gates(seen: Gateway): Gates {
 export const inside = defineInside<GatewayState, GatewayParams>({
   kind: API_GATEWAY,
   head: ({ state, params }) => ({
-    setting: state.without || 'checks each request, from left to right',
+    setting: state.without || (asksAuth(params) ? '' : 'checks each request, from left to right'),
     said: NO_NUMBER,
     strip: orderOf(params),
   }),
   parts: { gates },
+  arrows,
 });

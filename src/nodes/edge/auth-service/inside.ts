@@ -18,7 +18,7 @@ import type { AuthState } from './state';
 type Auth = Seen<AuthState, { tokenSec: number; queueCapacity: number }>;
 
 /** The scale does not follow the life of a token, so that a short one looks short. */
-const SCALE_SEC = 6;
+const SCALE_SEC = 7.5;
 
 function workers({ state, params, nowUs, world }: Auth): Seats {
   const isForged = forgeryTest(world);
@@ -57,6 +57,8 @@ function token(seen: Auth): Lease {
   const known = new Map([...held.map((one): [string, number | null] => [one, null]), ...issuedBy(seen)]);
   const all = [...known].flatMap(([text, atUs]): LeaseSpan[] => {
     const claims = readToken(text)?.claims;
+    // Beside the stolen token, the others of its user would look like parts of it.
+    if (stolen !== '' && text !== stolen) return [];
     if (claims?.sub !== user || claims.aud !== AUDIENCE || claims.iss !== ISSUER) return [];
     const endUs = trueTimeUs(node, claims.exp * US_PER_S);
     const isRevoked =
@@ -69,10 +71,16 @@ function token(seen: Auth): Lease {
     const ahead = [`valid for ${left} more${goesOn}`, `${left} left`, left];
     const stolenUs = Math.max(fromUs, notedUs(robbed?.index));
     if (text !== stolen || stolenUs >= untilUs) return [{ fromUs, untilUs, says, ahead, end }];
-    const used = end
-      ? [`the thief uses it, then it is ${end}`, `used, ${end}`]
-      : [`the thief can use it for ${left} more${goesOn}`];
-    return [{ fromUs, untilUs, says, ahead, stale: { fromUs: stolenUs, says: [...used, 'thief'] } }];
+    const used = end ? ['thief uses it'] : [`the thief can use it for ${left} more${goesOn}`];
+    return [
+      {
+        fromUs,
+        untilUs,
+        says: [`${user} uses it`, user],
+        ahead,
+        stale: { fromUs: stolenUs, says: [...used, 'thief'] },
+      },
+    ];
   });
   const spans = all
     .sort((a, b) => a.fromUs - b.fromUs)
@@ -92,21 +100,23 @@ function token(seen: Auth): Lease {
   const logins = spans.filter(({ fromUs }) => fromUs > nowUs - 1.5 * lastsUs);
   const says = [`${user} must log in again and again`, 'many logins'];
   const again =
-    logins.length > 2 ? ({ fromUs: logins[0].fromUs, untilUs: nowUs, says, is: 'harm' } as const) : undefined;
-  const idle = robbed ? 'the thief cannot get a new one' : 'no valid token';
+    logins.length > 2 ? ({ fromUs: logins[0].fromUs, untilUs: nowUs, says, is: 'cost' } as const) : undefined;
+  const idle = robbed ? 'no longer valid: the thief gets no new one' : 'no valid token';
   return { is: 'lease', side: 'truth', lastsUs, spans, idle, note: robbed ? theft : again };
 }
 
 /** A token that lasts no longer is short-lived. */
 const SHORT_SEC = 900;
 
-function head({ params, shows, rate }: Auth): Omit<Inside, 'instruments'> {
+function head({ params, shows, rate, world }: Auth): Omit<Inside, 'instruments'> {
   if (rate('requests.rejected') >= 1)
     return { setting: 'checks tokens', said: { value: '', says: 'overloaded', stress: 'hurts' } };
   if (!shows.includes('token')) return { setting: 'checks tokens', said: NO_NUMBER };
   const lasts = `a token lasts ${roughly(params.tokenSec * US_PER_S)}`;
   return {
-    setting: 'gives a token for each login',
+    setting: world.nodes.some((one) => stateOf(one, TOKEN_CLIENT)?.theft)
+      ? 'the life of the stolen token'
+      : 'gives a token for each login',
     said: NO_NUMBER,
     strip:
       params.tokenSec <= SHORT_SEC

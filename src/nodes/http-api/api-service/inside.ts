@@ -14,7 +14,7 @@ import type { ApiParams } from './params';
 const SHOWN = 3;
 const STEPS_A_SECOND = 2;
 
-function envelopeOf({ body, attempt, request }: Message): Envelope | [] {
+function envelopeOf({ body, attempt }: Message): Envelope | [] {
   const response = httpResponseIn(body);
   if (!response) return [];
   const { status } = response;
@@ -28,7 +28,7 @@ function envelopeOf({ body, attempt, request }: Message): Envelope | [] {
       state: status >= 400 ? 'warns' : 'held',
     },
     inside: { id: 'body', title, state: hasFailed ? 'stale' : 'dim' },
-    ...(attempt > 1 && { note: `request ${request}, try ${attempt}` }),
+    ...(attempt > 1 && { note: `a retry: try ${attempt}` }),
   };
 }
 

@@ -5,6 +5,8 @@ export type Gate = {
   name: string;
   hint?: string;
   isOff?: boolean;
+  /** It asks a node above the card. `at` is the place of that arrow along the edge of the card, from 0 to 1. */
+  calls?: { at: number; isFlood: boolean };
 };
 
 export type GateLane = {
@@ -39,4 +41,17 @@ export type GateQuote = {
   isApart: boolean;
 };
 
-export type Gates = { is: 'gates'; gates: readonly Gate[]; lanes: readonly GateLane[]; quote?: GateQuote };
+/** The rows that a text has reached. `found`: its sender may see the row. `harm`: the row does harm, or suffers it. */
+export type GateTable = {
+  title: string;
+  rows: readonly { cells: readonly string[]; says: string; state?: 'found' | 'harm' }[];
+};
+
+/** A table stands in place of gates and lanes. */
+export type Gates = {
+  is: 'gates';
+  gates: readonly Gate[];
+  lanes: readonly GateLane[];
+  quote?: GateQuote;
+  table?: GateTable;
+};

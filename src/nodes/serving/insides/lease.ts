@@ -19,7 +19,7 @@ export type LeaseNote = {
   fromUs: number;
   untilUs: number;
   says: readonly string[];
-  is: 'fault' | 'harm' | 'news';
+  is: 'fault' | 'harm' | 'cost' | 'news';
 };
 
 export type Lease = {

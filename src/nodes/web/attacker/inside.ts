@@ -1,10 +1,12 @@
 /** The inside of an attacker: what it has typed, and what it got. */
-import { jsonObjectOf } from '../../../patterns/edge/index';
-import { ATTACKER, ORDERS } from '../../../patterns/web-defences/index';
+import { ATTACKER } from '../../../patterns/web-defences/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
+import { counted } from '../../serving/phrases';
 import type { Attack } from '../attacks';
-import { exchangesOf, SHOWN_SEC, typedIn, type Exchange } from '../tries';
+import { WEB_APP } from '../kinds';
+import { breakable, exchangesOf, ordersIn, SHOWN_SEC, typedIn, type Exchange } from '../tries';
 
 const WORDS: Readonly<Record<Attack, readonly [title: string, through: string]>> = {
   injection: ['Search my orders', 'Orders of others!'],
@@ -13,31 +15,55 @@ const WORDS: Readonly<Record<Attack, readonly [title: string, through: string]>>
   guessing: ['Log in', 'It may guess on.'],
   object: ['Show an order', 'Orders of others!'],
 };
-const ROWS = 3;
-const LETTERS = 20;
 
-function resultsOf({ request, response: { status, body } }: Exchange): ScreenItem[] {
-  if (status >= 400) return [{ form: 'row', text: `Error ${status}` }];
+function resultsOf({ request, response }: Exchange): ScreenItem[] {
+  if (response.status >= 400) return [{ form: 'row', text: `Error ${response.status}` }];
   if (request.attack === 'script') return [{ form: 'row', text: 'Posted' }];
   if (request.attack === 'guessing') return [{ form: 'row', text: 'Logged in', state: 'harm' }];
-  const content = jsonObjectOf(body);
-  const found = (Array.isArray(content?.orders) ? content.orders : [content]) as ({ id?: number } | null)[];
-  const orders = ORDERS.filter(({ id }) => found.some((one) => one?.id === id)).slice(0, ROWS);
+  const orders = ordersIn(response);
   if (orders.length === 0) return [{ form: 'row', text: 'No order found', small: 'it is only a text' }];
   return orders.map(({ id, customer, item }) => ({
     id,
     form: 'row',
-    text: `Order of ${customer}`,
-    small: item,
+    text: `${customer}: ${item}`,
     ...(customer !== ATTACKER && { state: 'harm' }),
   }));
 }
 
-function screen(seen: Watched): Screen {
+function followed(seen: Watched): Exchange | undefined {
   const tries = exchangesOf(seen).filter(({ from, request }) => from === seen.node.id && request.attack);
   // An attack goes round its texts. The screen stays on the first, so that it can be read.
   const first = tries.find(({ request }) => request.attack === tries.at(-1)?.request.attack);
-  const last = first && tries.findLast(({ request }) => typedIn(request) === typedIn(first.request));
+  return first && tries.findLast(({ request }) => typedIn(request) === typedIn(first.request));
+}
+
+function arrows(seen: Watched): Arrow[] {
+  const [last, shop] = [followed(seen), seen.world.nodes.find(({ kind }) => kind === WEB_APP)];
+  if (!last || !shop) return [];
+  const [{ request, response }, from, to] = [last, seen.node.id, shop.id];
+  const text =
+    request.attack === 'injection'
+      ? 'search text|search'
+      : request.attack === 'script'
+        ? 'comment'
+        : 'request';
+  const orders = ordersIn(response);
+  const found =
+    orders.length > 0 ? counted(orders.length, 'order') : request.attack === 'injection' ? 'no order' : 'OK';
+  const look =
+    response.status >= 400
+      ? 'refused'
+      : orders.some(({ customer }) => customer !== ATTACKER)
+        ? 'wrong'
+        : 'answers';
+  return [
+    { from, to, text, look: 'wrong', at: 0.2 },
+    { from: to, to: from, text: response.status >= 400 ? `error ${response.status}` : found, look, at: 0.5 },
+  ];
+}
+
+function screen(seen: Watched): Screen {
+  const last = followed(seen);
   const [attack, who] = [last?.request.attack, `logged in as ${ATTACKER}`];
   if (!last || !attack)
     return {
@@ -48,12 +74,11 @@ function screen(seen: Watched): Screen {
     };
   const [title, through] = WORDS[attack];
   const count = (end: string): number => seen.count(`${attack}.${end}`, SHOWN_SEC * seen.secondUs);
-  const text = typedIn(last.request);
   const typed: ScreenItem = {
     id: 'typed',
     form: 'bubble',
     small: 'typed',
-    text: text.length > LETTERS ? `${text.slice(0, LETTERS - 1)}…` : text,
+    text: breakable(typedIn(last.request)),
     state: 'own',
   };
   return {
@@ -66,4 +91,12 @@ function screen(seen: Watched): Screen {
   };
 }
 
-export const inside = defineInside({ kind: 'attacker', lasting: { screen } });
+export const inside = defineInside({
+  kind: 'attacker',
+  lasting: { screen },
+  arrows,
+  follows: (seen) => {
+    const last = followed(seen);
+    return last && typedIn(last.request);
+  },
+});

@@ -1,11 +1,14 @@
-/** The inside of a shop: its defences as gates, with a lane for its users and for each recent attack. */
+/** The inside of a shop: the rows that a text reaches, or else its defences as gates, with a lane for each recent attack. */
+import { ORDERS } from '../../../patterns/web-defences/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Gate, GateLane, GateQuote, Gates } from '../../serving/insides/gates';
+import type { Gate, GateLane, GateQuote, Gates, GateTable } from '../../serving/insides/gates';
+import type { Strip } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/log';
 import { counted } from '../../serving/phrases';
 import { ATTACKS, type Attack, type Layer } from '../attacks';
 import { WEB_APP } from '../kinds';
-import { exchangesOf, SHOWN_SEC, typedIn, type Exchange } from '../tries';
+import { userOf } from '../messages';
+import { commentsIn, exchangesOf, ordersIn, SHOWN_SEC, typedIn, type Exchange } from '../tries';
 import type { WebAppContext, WebAppState } from './state';
 
 type Shop = Seen<WebAppState, WebAppContext['params']>;
@@ -46,9 +49,52 @@ function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
   ];
 }
 
+function attacksOn({ count, secondUs }: Shop): Attack[] {
+  return ATTACKS.filter((one) =>
+    ['through', 'stopped'].some((end) => count(`${one}.${end}`, SHOWN_SEC * secondUs) > 0),
+  );
+}
+
+/** Binding and encoding refuse nothing. While no other layer has a say, the card shows what the text does. */
+function targetOf(seen: Shop): 'orders' | 'comments' | undefined {
+  const [attack = 'injection', other] = attacksOn(seen) as Partial<Attack[]>;
+  if (other || layersOf(seen).some(([layer, { isOff }]) => EXTRA.includes(layer) && !isOff)) return undefined;
+  return attack === 'injection' ? 'orders' : attack === 'script' ? 'comments' : undefined;
+}
+
+function ordersTable(search: Exchange | undefined): GateTable {
+  const [found, user] = search ? [ordersIn(search.response), userOf(search.request)] : [[], null];
+  const rows = ORDERS.map((order): GateTable['rows'][number] => {
+    const cells = [String(order.id), order.customer, order.item];
+    if (!found.includes(order)) return { cells, says: search ? 'no match' : '' };
+    return order.customer === user
+      ? { cells, says: 'matches: own order|own', state: 'found' }
+      : { cells, says: `matches: leaks to ${user ?? 'a stranger'}|leaks`, state: 'harm' };
+  });
+  return { title: user ? `The table of orders, searched by ${user}` : 'The table of orders', rows };
+}
+
+function commentsTable(exchanges: readonly Exchange[]): GateTable {
+  const rows = commentsIn(exchanges).map(({ html, runs }): GateTable['rows'][number] =>
+    runs ? { cells: [html], says: 'runs', state: 'harm' } : { cells: [html], says: 'harmless' },
+  );
+  return { title: 'The comments, as readers get them', rows };
+}
+
+function stripOf(seen: Shop): Strip | undefined {
+  const [{ binds, output }, target] = [seen.params, targetOf(seen)];
+  if (target === 'orders')
+    return binds
+      ? { is: 'on', says: ['Bound values: a text never becomes SQL', 'Bound values'] }
+      : { is: 'off', says: ['No bound values: a text can become SQL', 'No bound values'] };
+  if (!target) return undefined;
+  if (output !== 'raw') return { is: 'on', says: ['Comments are made harmless'] };
+  return { is: 'off', says: [...(binds ? ['Bound values, but no HTML encoding'] : []), 'No HTML encoding'] };
+}
+
 function gates(seen: Shop): Gates {
   const count = (metric: string): number => seen.count(metric, SHOWN_SEC * seen.secondUs);
-  const attacks = ATTACKS.filter((one) => count(`${one}.through`) + count(`${one}.stopped`) > 0);
+  const attacks = attacksOn(seen);
   const shown = layersOf(seen).filter(([layer, { isOff }]) =>
     EXTRA.includes(layer)
       ? !isOff || attacks.some((one) => count(`${one}.${layer}`) > 0)
@@ -70,7 +116,8 @@ function gates(seen: Shop): Gates {
     });
   });
   const search = exchanges.findLast(
-    ({ request, response }) =>
+    ({ request, response, atUs }) =>
+      atUs <= seen.nowUs - (seen.nowUs % seen.secondUs) &&
       !request.attack &&
       request.target.startsWith('/search') &&
       response.status < 400 &&
@@ -83,7 +130,21 @@ function gates(seen: Shop): Gates {
     skips: shown.flatMap(([layer], i) => (WAYS.injection.layers.includes(layer) ? [] : [i])),
     ends: ['finds own orders', 'own orders', '200'],
   };
-  const quote = quoteOf(exchanges, search, seen);
+  const tries = exchanges.filter(({ request, response }) => request.attack && response.status < 400);
+  const attack = tries.at(-1)?.request.attack;
+  const quoted =
+    attack === 'injection' || attack === 'script'
+      ? tries.find(({ request }) => request.attack === attack)
+      : search;
+  const [quote, target] = [quoted && quoteOf(quoted, seen), targetOf(seen)];
+  if (target)
+    return {
+      is: 'gates',
+      gates: [],
+      lanes: [],
+      quote,
+      table: target === 'orders' ? ordersTable(quoted) : commentsTable(exchanges),
+    };
   return {
     is: 'gates',
     gates: shown.map(([, gate]) => gate),
@@ -93,17 +154,9 @@ function gates(seen: Shop): Gates {
 }
 
 /** What the shop has made of the text of the last attack, or else of the search of a user. */
-function quoteOf(
-  exchanges: readonly Exchange[],
-  search: Exchange | undefined,
-  { params }: Shop,
-): GateQuote | undefined {
-  const tries = exchanges.filter(({ request, response }) => request.attack && response.status < 400);
-  const attack = tries.at(-1)?.request.attack;
-  const isQuoted = attack === 'injection' || attack === 'script';
-  const shown = isQuoted ? tries.find(({ request }) => request.attack === attack) : search;
-  if (!shown) return undefined;
-  const quote = { text: typedIn(shown.request), isHarmful: isQuoted, before: '', after: '' };
+function quoteOf({ request }: Exchange, { params }: Shop): GateQuote {
+  const [{ attack }, isQuoted] = [request, request.attack !== undefined];
+  const quote = { text: typedIn(request), isHarmful: isQuoted, before: '', after: '' };
   if (attack === 'script') {
     const isApart = params.output !== 'raw';
     const title = isApart
@@ -132,6 +185,6 @@ function quoteOf(
 
 export const inside = defineInside<WebAppState, Shop['params']>({
   kind: WEB_APP,
-  head: () => ({ said: NO_NUMBER }),
+  head: (seen) => ({ said: NO_NUMBER, strip: stripOf(seen) }),
   parts: { gates },
 });

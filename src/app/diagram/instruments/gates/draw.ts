@@ -17,6 +17,7 @@ import {
 import { tick } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
 import { fitted, paragraph } from '../type';
+import { tableMarks } from './table';
 
 type Gates = Named<'gates'>;
 type Lane = Gates['lanes'][number];
@@ -29,6 +30,8 @@ const WIDE = 520;
 /** From this width on its words are large. */
 const LARGE = 760;
 const QUOTE = 100;
+/** The edge and the head of the card, through which the wire of a gate leaves. */
+const CARD = { pad: 14, head: 42 };
 /** In a low lane the name stands left of the pill, and has so much room. */
 const NAME_BESIDE = 104;
 
@@ -185,7 +188,18 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   const names = Math.min(width / 4, Math.max(48, ...wanted));
   const behind = width < WIDE ? Math.max(44, width / 7) : width / 5;
   const pitch = (width - names - behind) / Math.max(1, gates.length);
-  const across = { width, height, names, pitch, xOf: (gate: number) => names + 4 + (gate + 0.5) * pitch };
+  const callsAt = (gate: number) => (width >= WIDE && height >= 130 ? gates[gate]?.calls : undefined);
+  const xOf = (gate: number): number => {
+    const calls = callsAt(gate);
+    return calls ? calls.at * (width + 2 * CARD.pad) - CARD.pad - 1 : names + 4 + (gate + 0.5) * pitch;
+  };
+  const across = { width, height, names, pitch, xOf };
+  const wires = gates.flatMap((_, i) => {
+    const calls = callsAt(i);
+    return calls
+      ? stroke([xOf(i), -6], [xOf(i), -CARD.head], calls.isFlood ? 'bad' : 'acc', calls.isFlood ? 9 : 2)
+      : [];
+  });
   const [titles, top] = heads(data, across);
   const lanes = chosen(data, Math.max(0, Math.floor((height - top) / LANE.least)));
   const grid = { ...across, lane: Math.min(LANE.most, (height - top) / Math.max(1, lanes.length)) };
@@ -196,16 +210,22 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
     return group(gate.name, { x: grid.xOf(at), y: 0 }, marks);
   });
   const rows = lanes.map((lane, i) => group(`lane ${i}`, { x: 0, y: yOf(i) }, laneMarks(lane, data, grid)));
-  return [...titles, ...posts, ...rows];
+  return [...wires, ...titles, ...posts, ...rows];
 }
 
 function draw(data: Gates, { width, height }: Size): Mark[] {
-  const quote = data.quote && height >= QUOTE + 140 ? quoteMarks(data.quote, width) : [];
+  const quote = data.quote && height >= QUOTE + (data.table ? 110 : 140) ? quoteMarks(data.quote, width) : [];
   const y = quote.length > 0 ? QUOTE : 0;
-  return [...quote, group('lanes', { x: 0, y }, drawLanes(data, { width, height: height - y }))];
+  const rest = { width, height: height - y };
+  return [
+    ...quote,
+    group('lanes', { x: 0, y }, data.table ? tableMarks(data.table, rest) : drawLanes(data, rest)),
+  ];
 }
 
-function say({ gates, lanes }: Gates): string[] {
+function say({ gates, lanes, table }: Gates): string[] {
+  if (table)
+    return [table.title, ...table.rows.map(({ cells, says }) => [...cells, says.split('|')[0]].join(', '))];
   const names = gates.map(({ name, isOff }) => `${name.split('|')[0] ?? ''}${isOff ? ' (off)' : ''}`);
   return [
     `Checks in their order: ${names.join(', ')}`,

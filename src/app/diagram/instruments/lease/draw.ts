@@ -15,7 +15,7 @@ const NOTE = 24;
 const NAMES = 34;
 const TOKEN: Type = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
 const ON_BRIGHT: Type = { size: 15, ink: 'on-acc', isBold: true };
-const NOTES = { fault: 'you', harm: 'bad', news: 'ink' } as const;
+const NOTES = { fault: 'you', harm: 'bad', cost: 'warn', news: 'ink' } as const;
 
 interface Scale {
   xOf: (us: number) => number;

@@ -84,7 +84,7 @@ function bubble(item: Item, width: number): Drawn {
     2 * PAD + 1 + Math.max(widthOf(item.text, type), widthOf(small, { size: 12 })),
   );
   const [x, y] = [item.state === 'own' ? width - wide : 0, small ? 31 : 16];
-  const lines = paragraph(item.text, { x: x + PAD, y }, wide - 2 * PAD, 2, type);
+  const lines = paragraph(item.text, { x: x + PAD, y }, wide - 2 * PAD, 3, type);
   const height = y + 18 * Math.max(1, lines.length) - 3;
   const above = fitted([small], { x: x + PAD, y: 13 }, wide - PAD, { size: 12 });
   return { height, marks: [body(item, wide, height, x), ...above, ...lines] };

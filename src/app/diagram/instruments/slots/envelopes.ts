@@ -74,7 +74,7 @@ export function envelopesMarks(
     ];
     const note = fitted([envelope.note ?? ''], { x, y: y + size.height / 2 + 15 }, size.width, {
       size: 15,
-      ink: 'bad',
+      ink: 'warn',
       isBold: true,
       align: 'middle',
     });
