@@ -14,7 +14,15 @@ export const beats: CureBeats = {
     is: 'Clients send api thirty requests a second. They try each one up to three times, with no retry budget.',
     try: 'Stall api for two seconds. Will it recover?',
   },
-  figures: { tries: { says: 'tries', metric: 'api.requests.arrived', stat: 'count' } },
+  figures: {
+    tries: { says: 'tries', metric: 'api.requests.arrived', stat: 'count' },
+    answers: {
+      says: 'answers after the stall',
+      metric: 'clients.requests.completed',
+      stat: 'count',
+      fromSec: 2,
+    },
+  },
   break: {
     button: 'Stall the API for 2 s',
     inputs: ['0s..2s slow api 1000'],
@@ -41,7 +49,7 @@ export const beats: CureBeats = {
       during:
         'Same stall, but each retry costs a token. Requests failed: {#total.before without a budget}, {#total with it}.',
       outcome:
-        'With no tokens, retries stopped. {api} has caught up, and tokens refill. Failed: {#total.before and rising without a budget}, {#total with it}.',
+        '{api} has caught up: retries stopped until new tokens came. Since the stall: {#answers.before answers without a budget}, {#answers answers with it}.',
     },
   },
   price: {
