@@ -187,7 +187,7 @@ function arrows(seen: Watched<GatewayParams>): Arrow[] {
       text,
       look: calls.isFlood ? 'wrong' : 'asks',
       isHeavy: calls.isFlood,
-      at: calls.at,
+      across: calls.at,
     },
   ];
 }

@@ -173,16 +173,19 @@ export function tripArrows(seen: Watched): Arrow[] {
     const [from, to] = [tries[0].message.from, tries[0].bar.to].map((id) => serviceOf(id, seen));
     const callees = seen.named(to);
     if (callees.some(({ params }) => params.downstream !== ''))
-      return pairOf(from, to, tries, 'call').map((arrow, i) => ({ ...arrow, at: 0.33 + 0.25 * i }));
+      return pairOf(from, to, tries, 'call').map((arrow, i) => ({ ...arrow, across: 0.33 + 0.25 * i }));
     return callees.flatMap(({ id }, i): Arrow | [] => {
       const bars = tries.flatMap(({ bar }) => (bar.to === id ? bar : []));
       if (bars.length === 0) return [];
-      const [at, isRetry] = [PLACES.first + (PLACES.all * i) / Math.max(3, callees.length), bars[0].try > 1];
-      if (bars.length > 1) return { from, to, at, text: counted(bars.length, 'call'), look: 'repeat' };
-      if (isRetry) return { from, to, at, text: 'retry', look: 'repeat' };
+      const [across, isRetry] = [
+        PLACES.first + (PLACES.all * i) / Math.max(3, callees.length),
+        bars[0].try > 1,
+      ];
+      if (bars.length > 1) return { from, to, across, text: counted(bars.length, 'call'), look: 'repeat' };
+      if (isRetry) return { from, to, across, text: 'retry', look: 'repeat' };
       return hasFailed(bars[0])
-        ? { from, to, at, text: 'call fails', look: 'wrong' }
-        : { from, to, at, text: 'call', look: 'asks' };
+        ? { from, to, across, text: 'call fails', look: 'wrong' }
+        : { from, to, across, text: 'call', look: 'asks' };
     });
   });
   return [...pairOf(trip.root.message.from, seen.node.id, [trip.root], 'request'), ...below];

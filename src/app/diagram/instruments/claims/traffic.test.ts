@@ -94,7 +94,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     for (const [i, { of, arrows }] of steps.entries()) {
       const { gates } = of('gates', 'gateway')[0];
       expect(gates[i].name).toMatch(/^Token check/);
-      expect(arrows).toMatchObject([{ to: 'auth', at: gates[i].calls?.at, isHeavy: i === 0 }]);
+      expect(arrows).toMatchObject([{ to: 'auth', across: gates[i].calls?.at, isHeavy: i === 0 }]);
     }
   },
   'web-attacks': (broken, cured, price) => {
