@@ -10,7 +10,7 @@ export const beats: CureBeats = {
     button: 'Let one bank server fail',
     inputs: ['0s set bank1.failureRatio 1'],
     words: {
-      trouble: 'one bank fails',
+      trouble: 'bank1 fails',
       during:
         '{bank1} fails every call, and each error goes all the way back to {users}. Failed so far: {#total request|requests}.',
       outcome: 'Every third call goes to {bank1}, and nobody tries another server. {#total requests} failed.',

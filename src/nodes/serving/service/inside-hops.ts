@@ -23,7 +23,7 @@ const SPANS_SEC = [0.3, 0.5, 0.9, 1.8];
 /** In real seconds: so long the first request with an error stays after an input, and so long any other. */
 const STAYS_SEC = { first: 10, other: 3 };
 /** The places of three servers along the edge of their card. */
-const PLACES = { first: 0.33, all: 0.75 };
+const PLACES = { first: 0.33, all: 0.66 };
 
 const hasFailed = ({ end }: Bar): boolean => end !== undefined && end !== 'answer';
 const hasError = ({ hops }: Trip): boolean => hops.flat().some(({ bar }) => hasFailed(bar));

@@ -136,8 +136,7 @@ export const inside = defineInside<ServiceState, ServiceContext['params']>({
   },
   lends: { answers },
   follows: followedTrip,
-  arrows: tripArrows,
   piece,
-  arrows: samplingArrows,
+  arrows: (seen) => [...samplingArrows(seen), ...tripArrows(seen)],
   wires: (sampled, seen) => (seen.shows.includes('load') ? loadWires(seen) : sampled),
 });
