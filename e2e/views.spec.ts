@@ -135,7 +135,7 @@ test('what is seen can be taken away: pictures, a log, a table', async ({ page }
   const topology = await take('Topology as SVG');
   expect(topology.name).toMatch(/^load-balancing-seed\d+-[\d.]+s-topology\.svg$/);
   expect(topology.text).toContain('>lb</text>');
-  expect(topology.text).toContain('>s down</text>');
+  expect(topology.text).toContain('>down</text>');
   const diagram = await take('Space-time as SVG');
   expect(diagram.name).toMatch(/^load-balancing-seed\d+-[\d.]+s-[\d.]+s-space-time\.svg$/);
   expect(diagram.text).toMatch(/>clie[^<]*<\/text>/);

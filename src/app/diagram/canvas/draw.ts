@@ -23,7 +23,9 @@ export interface View {
   /** The elements that a chain of causes highlights, or null. */
   lit: Lit | null;
   /** Links that arrows stand for. They are faint while the run moves, and else drawn only for a fault or a cause. */
-  replaced?: ReadonlySet<number>;
+  replaced?: ReadonlyMap<number, boolean>;
+  /** A step has paused to tell its outcome. Beside opened cards, the other messages would only distract. */
+  isTold?: boolean;
 }
 
 /** A flash on the canvas. Its age runs from 0 to 1. */
@@ -69,7 +71,8 @@ export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View
     const links = view.lit?.links;
     const lit = links ? bundle.some(({ there, back }) => links.has(there) || links.has(back)) : null;
     const isFault = labelOf(state, false) !== '';
-    const left = isFault || state.cutThere || state.cutBack ? 1 : besideArrows(cable.there, view);
+    const isCut = (state.cutThere || state.cutBack) && view.replaced?.get(cable.there) !== true;
+    const left = isFault || isCut ? 1 : besideArrows(cable.there, view);
     if (left === 0) continue;
     context.globalAlpha =
       lit === true ? 1 : Math.min(lit === false ? 0.3 : left, strengthOf(cable, state, frame));
@@ -172,6 +175,7 @@ const NO_ROOM = 14;
 const AT_CARD = 4;
 
 export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: View): void {
+  if (view.isTold && !view.lit && !view.chosen && scene.labelled?.size) return;
   const at = { x: 0, y: 0 };
   const rows = frame.messages.length / MESSAGE_STRIDE;
   const taken = new Map<number, number[]>();

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../../protocol/messages';
 import type { Pen } from '../../../ui/pen';
 import type { Picture } from '../layout/types';
+import { beatOn } from '../../state/beats/store';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
 import { drawFlash, nameTimeouts, drawLinks, drawMessages, type ShownFlash, type View } from './draw';
@@ -92,7 +93,8 @@ class Painter {
   }
 
   private view(): View {
-    const { selection, life } = useLab.getState();
+    const state = useLab.getState();
+    const { selection, life } = state;
     return {
       palette: this.palette,
       rates: this.traffic?.rates ?? new Float64Array(0),
@@ -101,6 +103,7 @@ class Painter {
       down: this.down,
       zoom: this.viewport.zoom,
       lit: useWhy.getState().lit,
+      isTold: life !== 'running' && beatOn(state)?.toldUs === this.frame?.position.us,
       replaced: useReplaced.getState().links,
     };
   }

@@ -293,7 +293,8 @@ function Down({ sinceUs }: { sinceUs: number }) {
   return (
     <div className={styles.row}>
       <p className={styles.headline}>
-        {(tenths / 10).toFixed(tenths < 100 ? 1 : 0)} <small>s down</small>
+        {`${(tenths / 10).toFixed(tenths < 100 ? 1 : 0)} s `}
+        <small>down</small>
       </p>
     </div>
   );

@@ -113,15 +113,18 @@ export function Wires({ cards, scene, room }: WiresProps) {
   // A member that is absent has no card, but its links are drawn with those of its group.
   const shownAs = (id: string): string =>
     cardOf(room.cards, id) ? id : (nodes?.find((one) => one.id === id)?.group ?? id);
-  const replaced = (links ?? [])
-    .flatMap(({ from, to }, link) =>
-      hasArrows(followed, room.cards, shownAs(from), shownAs(to)) ? [link] : [],
-    )
-    .join(' ');
+  const lost = followed.filter(({ fate, isCut }) => fate === 'lost' && !isCut);
+  const replaced = JSON.stringify(
+    (links ?? []).flatMap(({ from, to }, link) => {
+      const isAmong = (some: typeof arrows): boolean =>
+        hasArrows(some, room.cards, shownAs(from), shownAs(to));
+      return isAmong(followed) ? [[link, isAmong(lost)]] : [];
+    }),
+  );
   useEffect(() => {
-    useReplaced.setState({ links: new Set(replaced.split(' ').filter(Boolean).map(Number)) });
+    useReplaced.setState({ links: new Map(JSON.parse(replaced) as [number, boolean][]) });
     return () => {
-      useReplaced.setState({ links: new Set() });
+      useReplaced.setState({ links: new Map() });
     };
   }, [replaced]);
   if (!links || isFlow) return null;

@@ -18,6 +18,8 @@ export type Small = Extract<Level, 'tile' | 'name'>;
 const INSET = 12;
 const PASSING = 8;
 const HEIGHTS = { tile: 76, name: 40, line: 46 };
+/** A tile with name, state, number and unit keeps clear of its edges at this height. */
+const ROOMY_TILE = 92;
 /** `inChain`: the least width where three or more opened cards stand side by side. */
 const LEAST = { width: 220, inChain: 156, height: 38, besideName: 90 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
@@ -110,9 +112,8 @@ function columnOf(
 ): Lane {
   const shares = sum(slots.map((slot) => openedIn(slot)?.high ?? 0));
   const level = shares > 0 || isList(slots, small) ? 'line' : small;
-  const fixed = slots.map((slot) =>
-    openedIn(slot) ? 0 : slot.members.length > 0 ? HEIGHTS[level] : PASSING,
-  );
+  const closed = level === 'tile' && high >= slots.length * ROOMY_TILE * 1.2 ? ROOMY_TILE : HEIGHTS[level];
+  const fixed = slots.map((slot) => (openedIn(slot) ? 0 : slot.members.length > 0 ? closed : PASSING));
   const isCrowded = slots.length > 4 || (slots.filter(openedIn).length > 3 && high <= 340);
   const isRoomy = shares > 0 && slots.length <= 3 && high > 400;
   const least = slots
