@@ -37,9 +37,7 @@ test(
     await expect(line(page)).toContainText(`${failed} requests failed`);
 
     await button(page, 'Same moment, with a budget').click();
-    await expect(line(page)).toContainText(
-      /has caught up.*\d+ answers without a budget, \d+ answers with it/,
-    );
+    await expect(line(page)).toContainText(/has caught up.*last second: \d+ without a budget, \d+ with it/);
     await expect(step(page)).toHaveText('2Cure');
     await expect.poll(async () => Number(await harm.locator('b').innerText())).toBeLessThan(failed);
     expect(await barriers(page)).toEqual([]);

@@ -24,7 +24,7 @@ test('a lab plays its three steps', async ({ tab }) => {
   await tab.isAlive();
   for (const [button, outcome] of [
     ['Stall the API for 2 s', /the retries keep it down.* \d+ requests failed/],
-    ['Same moment, with a budget', /has caught up.*\d+ answers without a budget, \d+ answers with it/],
+    ['Same moment, with a budget', /has caught up.*last second: \d+ without a budget, \d+ with it/],
     ['What does it cost?', /The price:.*\d+ failed without a budget, \d+ with it/],
   ] as const) {
     await tab.click(button);

@@ -76,14 +76,14 @@ export class Observer {
     return made;
   }
 
-  /** Something other than a request, such as a job, has waited so long for a node. */
-  waited(id: string, tookUs: number, ended: keyof typeof ENDED = 'answered'): void {
+  /** Something other than a request, such as a job, has waited so long for a node. What is lost has no wait. */
+  waited(id: string, tookUs: number): void {
     const { model, world } = this.run;
     noteWait(
       world.metrics.waits,
       model.nodeIndex.get(id) ?? 0,
       Math.max(0, Math.round(tookUs)),
-      ENDED[ended],
+      ENDED.answered,
     );
   }
 

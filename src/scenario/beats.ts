@@ -60,7 +60,9 @@ type Named = Pick<Figure, 'says' | 'metric'>;
 export interface Counted extends Figure {
   /** `less` is taken off, such as the answers to a thief. */
   opposite?: Named & { less?: string };
-  /** Refusals or the like, which stand in amber below the harm. */
+  /** The name of the answers, where it must say whose they are: `answers to buyers`. */
+  answered?: string;
+  /** Refusals or the like, which stand in amber on the answers. */
   beside?: Named;
   /** A trouble that acts later than its input is marked when this counter counts: `c1 pauses`. */
   acts?: Named;
@@ -104,6 +106,8 @@ export interface CureBeats extends Opened {
     rival?: Counted;
     /** The name of the cure, as it stands behind "with" and "without": `a budget`. */
     setting?: string;
+    /** The chart's words for the figure of the harm, where the outcome compares that and not the totals. */
+    recovery?: string;
   };
   price: Pressed & {
     figure: Figure;
@@ -118,6 +122,8 @@ export interface CureBeats extends Opened {
     isHarm?: true;
     /** What differs in the chart from the figure. */
     chart?: Partial<Counted>;
+    /** The last row of the chart, where the price is about another node than the lab's figure. */
+    row?: Lab['figure'];
   };
 }
 
@@ -179,14 +185,17 @@ export function countedOf(beats: Beats, id: Beat['id'], figure: Counted): Counte
   const says = figure.says.replace(/ (in the last|in|after) ([\d.]+ s|second)$/, '');
   // Words such as "after it is well" are true of the figure's window only.
   const fromSec = says === figure.says ? figure.fromSec : undefined;
-  const { metric, stat, opposite } = figure;
-  const counted = { says, metric, stat, fromSec, ...(isRival ? opposite && { opposite } : own) };
+  const { metric, stat, opposite, beside } = figure;
+  const counted = { says, metric, stat, fromSec, ...(isRival ? opposite && { opposite, beside } : own) };
   return counted.stat !== 'broken' && (isCure || own?.metric !== undefined) ? counted : null;
 }
 
 /** The third step keeps what the first two show around their harm. */
-function priceChart({ chart: { opposite, beside, acts } = {}, price }: CureBeats): Partial<Counted> {
-  return { opposite, beside, acts, ...price.chart };
+function priceChart({
+  chart: { opposite, answered, beside, acts } = {},
+  price,
+}: CureBeats): Partial<Counted> {
+  return { opposite, answered, beside, acts, ...price.chart };
 }
 
 /** Tells whether the figure of a step is a cost, which is amber. Failures are harm in every step. */

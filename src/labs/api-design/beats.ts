@@ -14,7 +14,11 @@ export const beats: CureBeats = {
     try: 'Crash db.',
   },
   chart: {
-    opposite: { says: 'answered', metric: 'shoppers.requests.completed', less: 'shoppers.hiddenFailures' },
+    opposite: {
+      says: 'real answers',
+      metric: 'shoppers.requests.completed',
+      less: 'shoppers.hiddenFailures',
+    },
     beside: { says: 'got 503', metric: 'shoppers.requests.{failed,rejected}' },
   },
   broken: { 'failures-have-their-status': 'A failure was sent as 200 OK' },
@@ -46,6 +50,8 @@ export const beats: CureBeats = {
     button: 'Let the clients retry',
     inputs: ['0s set shoppers.retry true', '0s crash db'],
     figure: { says: 'retries', metric: 'shoppers.retries', stat: 'count' },
+    // The retries are the only amber of this step.
+    chart: { beside: undefined },
     words: {
       trouble: 'db is down',
       during:

@@ -130,7 +130,7 @@ export const lab: Lab = {
       series: [{ label: 'bodies', metric: 'api.bodyBytes', stat: 'rate', colour: 'calm' }],
     },
   ],
-  figure: { chart: 'errors', series: 'counted', title: 'Errors with a status' },
+  figure: false,
   opening: {
     cards: ['shoppers', 'api', 'db'],
     columns: [1, 1, 1],

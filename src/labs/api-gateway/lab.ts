@@ -169,8 +169,8 @@ export const lab: Lab = {
       ],
     },
   ],
-  waits: { title: 'Time for users', of: ['users'] },
-  figure: { chart: 'auth', series: 'no room', title: 'Refused by auth' },
+  waits: { title: 'Users’ response time', of: ['users'] },
+  figure: { title: 'Tokens sent to auth', metric: 'auth.requests.arrived', stat: 'rate' },
   opening: {
     cards: ['auth', 'gateway'],
     columns: [2],

@@ -159,12 +159,8 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['reader.policy', 'inner.policy', 'clients.ratePerSec', 'clients.arrivals'],
-  waits: { title: 'Time to writer', of: ['writer'] },
-  figure: {
-    title: 'Workers held back',
-    metric: ['reader.blockedWorkers', 'parser.blockedWorkers'],
-    stat: 'last',
-  },
+  waits: { title: 'Time until written', of: ['writer'] },
+  figure: { title: 'Items waiting in writer', metric: 'writer.buffered', stat: 'last' },
   views: ['space-time'],
   invariants: ['bounded-buffer', 'no-more-than-requested'],
   outcomes: [

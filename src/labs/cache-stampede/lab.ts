@@ -171,7 +171,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { title: 'Queue of db', metric: 'db.queueLength', stat: 'last' },
+  figure: false,
   mainKnobs: ['apps.loading', 'cache.ttlMs', 'apps.warmKeys', 'clients.keys'],
   views: ['space-time'],
   invariants: ['one-load-at-a-time', 'no-copy-beyond-grace', 'missing-is-remembered'],

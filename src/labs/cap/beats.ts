@@ -35,7 +35,10 @@ export const beats: CureBeats = {
   harm,
   cure: {
     button: 'Same split, a consistent store',
-    rival: ofClients('cp', harm.says, 'outdatedReads'),
+    rival: {
+      ...ofClients('cp', harm.says, 'outdatedReads'),
+      beside: { says: 'refused', metric: '*-cp.{failed,unknown}' },
+    },
     words: {
       picture: pictureOf('cp'),
       before: 'with AP',

@@ -223,7 +223,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  waits: { title: 'Time for buyers', of: ['buyers'] },
+  waits: { title: 'Buyers’ response time', of: ['buyers'] },
   figure: { title: 'Queue of shop', metric: 'shop.queueLength', stat: 'last' },
   mainKnobs: ['shop.bulkhead', 'shop.downstreamTimeoutMs', 'gateway.workers', 'buyers.ratePerSec'],
   views: ['space-time'],

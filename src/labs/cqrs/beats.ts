@@ -42,7 +42,7 @@ export const beats: CureBeats = {
   price: {
     button: 'Stop the events',
     inputs: ['0s cut bus->balances'],
-    figure: { says: 'waiting reads', metric: 'balances.waits', stat: 'count' },
+    figure: { says: 'reads held up', metric: 'balances.waits', stat: 'count' },
     words: {
       trouble: 'events stop',
       during: 'No event reaches {balances} any more. So far {#total read has|reads have} had to wait.',

@@ -195,7 +195,7 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['users.ownReads', 'bus.pollMs', 'bus.delivery', 'models.intake'],
-  figure: { title: 'Events still in bus', metric: ['bus.inFlight', 'bus.waiting'], stat: 'last' },
+  figure: false,
   opening: {
     cards: ['users', 'writer', 'store', 'balances', 'bus'],
     columns: [1, 3, 1],

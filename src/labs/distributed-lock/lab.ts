@@ -137,7 +137,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'holders', title: 'Believe they hold it' },
+  figure: false,
   mainKnobs: ['clients.ttlMs', 'clients.renews', 'clients.workMs', 'clients.stallRatio'],
   opening: {
     cards: ['locks', 'clients', 'storage'],

@@ -29,11 +29,11 @@ export const beats: CureBeats = {
       trouble: 'services restart',
       during: 'The services have lost their sums. To get one back, they replay all events of the account.',
       outcome:
-        'After the restart, each account was replayed from its first event. The slowest answers took {#figure ms}.',
+        'After the restart, each account was replayed from its first event. The slowest answer took {#figure ms}.',
       atSec: TOLD_SEC,
     },
   },
-  harm: { says: 'ms for the slowest answers', metric: 'responseTimeMs', stat: 'p95', toSec: 5 },
+  harm: { says: 'ms for the slowest answer', metric: 'responseTimeMs', stat: 'max', toSec: 5 },
   cure: {
     button: 'Keep snapshots',
     knobs: { 'services.snapshotEvery': 100 },
@@ -41,7 +41,7 @@ export const beats: CureBeats = {
     words: {
       during: 'Same restart, but a snapshot keeps the sum of the old events. Only newer ones are replayed.',
       outcome:
-        'The replay begins at a snapshot. Slowest answers: {#figure.before ms without snapshots}, {#figure ms with them}.',
+        'The replay begins at a snapshot. Slowest answer: {#figure.before ms without snapshots}, {#figure ms with them}.',
       atSec: TOLD_SEC,
     },
   },

@@ -9,6 +9,7 @@ export const beats: CureBeats = {
   notes:
     'Each circle is a server, called a member: m1 to m30. No leader watches them. Each second, every member pings one other: that is a probe. News about who is dead rides on these messages, and spreads like gossip. The hard question: is a silent member dead, or only slow?',
   broken: { 'time-to-refute': 'A living member was declared dead' },
+  chart: { answered: 'requests of clients' },
   break: {
     button: 'Pause m7 for 5 s',
     inputs: ['0s..5s pause m7'],

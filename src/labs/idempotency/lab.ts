@@ -162,7 +162,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'attempts', series: 'retries', title: 'Retries' },
+  figure: false,
   mainKnobs: ['payments.keys', 'payments.locks', 'payments.doubt', 'payments.compares'],
   views: ['statechart', 'space-time'],
   invariants: ['charged-once', 'receipts-booked', 'repeats-answered-alike'],

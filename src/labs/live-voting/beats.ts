@@ -21,6 +21,7 @@ export const beats: CureBeats = {
     try: 'Start the rush.',
   },
   broken: { 'tally-is-exact': 'A tally differs from the valid votes' },
+  chart: { answered: 'votes accepted' },
   break: {
     button: 'Start the rush',
     inputs: ['0s spike voters 25x'],

@@ -40,6 +40,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    row: { title: 'Requests to s2', metric: 's2.requests.arrived', stat: 'rate' },
     button: 'Let s2 fail at once',
     inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1'],
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },

@@ -191,7 +191,7 @@ export const lab: Lab = {
       series: [{ label: 'stale', metric: 'staleReads', stat: 'ratio', over: 'reads', colour: 'bad' }],
     },
   ],
-  figure: { title: 'Requests to disk', metric: 'disk.requests.arrived', stat: 'rate' },
+  figure: false,
   mainKnobs: ['browser.on', 'cdn.on', 'proxy.on', 'buffer.on'],
   views: ['space-time'],
   invariants: ['no-copy-too-old', 'no-stale-read'],

@@ -6,7 +6,7 @@ export const beats: CureBeats = {
     is: 'broker sends a copy of each message to its subscribers, mail and screen.',
     try: 'Crash screen. What does it miss?',
   },
-  chart: { says: 'messages missed', opposite: { says: 'deliveries', metric: 'screen.got' } },
+  chart: { says: 'messages missed', opposite: { says: 'deliveries to screen', metric: 'screen.got' } },
   break: {
     button: 'Crash screen for 4 s',
     inputs: ['0s..4s crash screen'],
@@ -37,6 +37,8 @@ export const beats: CureBeats = {
   price: {
     button: 'What does it cost?',
     figure: { says: 'copies that broker holds', metric: 'broker.waiting', stat: 'last', toSec: 3.9 },
+    // broker sends copies until it notices the crash, and keeps these too.
+    chart: { earlier: 'broker.held' },
     words: {
       during: 'The copies for {screen} pile up. {broker} holds {#figure copy|copies} so far.',
       outcome:

@@ -193,7 +193,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  waits: { title: 'Time for clients', of: ['clients'] },
+  waits: { title: 'Clients’ response time', of: ['clients'] },
   figure: { chart: 'bot', series: 'answered', title: 'Answers to bot' },
   mainKnobs: ['gateways.limiter', 'gateways.limiterAlgorithm', 'gateways.limiterBurst', 'gateways.storeDown'],
   views: ['space-time'],

@@ -16,12 +16,6 @@ export const beats: CureBeats = {
   },
   figures: {
     tries: { says: 'tries', metric: 'api.requests.arrived', stat: 'count' },
-    answers: {
-      says: 'answers after the stall',
-      metric: 'clients.requests.completed',
-      stat: 'count',
-      fromSec: 2,
-    },
   },
   break: {
     button: 'Stall the API for 2 s',
@@ -44,12 +38,13 @@ export const beats: CureBeats = {
   cure: {
     button: 'Give retries a budget',
     setting: 'a budget',
+    recovery: 'failed in the last second',
     knobs: { 'clients.retryBudget': true },
     words: {
       during:
         'Same stall, but each retry costs a token. Requests failed: {#total.before without a budget}, {#total with it}.',
       outcome:
-        '{api} has caught up: retries stopped until new tokens came. Since the stall: {#answers.before answers without a budget}, {#answers answers with it}.',
+        '{api} has caught up: retries stopped until new tokens came. Failed in the last second: {#figure.before without a budget}, {#figure with it}.',
     },
   },
   price: {

@@ -170,7 +170,7 @@ export const lab: Lab = {
       series: [{ label: 'done', metric: ['sync.done', 'async.done'], stat: 'rate', colour: 'good' }],
     },
   ],
-  figure: 'done',
+  figure: false,
   views: ['waterfall', 'space-time'],
   invariants: ['accepted-ends', 'done-means-done'],
   experiments,

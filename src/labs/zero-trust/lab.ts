@@ -117,7 +117,7 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'gateway.records', stat: 'mean', colour: 'warn' }],
     },
   ],
-  waits: { title: 'Time for users', of: ['ann', 'staff'] },
+  waits: { title: 'Users’ response time', of: ['ann', 'staff'] },
   figure: false,
   opening: {
     cards: ['auth', 'gateway'],

@@ -20,6 +20,5 @@ export function noteMissed(ctx: Watching, subject: number, after: number, before
   for (const news of newestOf(ctx)) {
     if (news.subject !== subject || news.number <= after || news.number >= before) continue;
     ctx.observer.backdate(ctx.id, 'missed', news.atUs);
-    ctx.observer.waited(ctx.id, ctx.nowUs - news.atUs, 'gaveUp');
   }
 }

@@ -55,7 +55,6 @@ export function takeLost(
     if (isUndone) {
       gone.push(job.id);
       ctx.observer.backdate(ctx.id, 'losses', job.sentUs);
-      ctx.observer.waited(ctx.id, ctx.nowUs - job.sentUs, 'gaveUp');
     }
     jobs.delete(key);
   }

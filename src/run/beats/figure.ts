@@ -1,6 +1,6 @@
 /** Reads the figure of a beat from a run. */
 import type { Figure } from '../../scenario/beats';
-import { measure } from '../metrics/measure';
+import { isSampled, measure } from '../metrics/measure';
 import { metricsOf } from '../metrics/metrics-of';
 import type { Session } from '../session';
 
@@ -20,7 +20,7 @@ export function beginFigure(session: Session, { stat, metric }: Omit<Figure, 'sa
     return () => Number(sim.world.invariants[index].brokenAtUs >= fromUs);
   }
   const names = metricsOf(model, metric);
-  if (stat === 'max') {
+  if (stat === 'max' && !isSampled(session, names)) {
     let most = -Infinity;
     return () => (most = Math.max(most, measure(session, 'last', names)));
   }

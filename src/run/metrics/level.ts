@@ -2,8 +2,8 @@
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { Counted } from '../../scenario/beats';
 import type { Session } from '../session';
-import { measure } from './measure';
-import { metricsOf, placeOf } from './metrics-of';
+import { isSampled, measure } from './measure';
+import { metricsOf } from './metrics-of';
 import { clientsIn, waitLines } from './waits';
 
 /** A counter of time is brought up to date at least this often while its state lasts. */
@@ -37,10 +37,10 @@ export function levelLine(
   const times: number[] = [];
   for (let us = (Math.floor(fromUs / stepUs) + 1) * stepUs; us < endUs + stepUs; us += stepUs)
     times.push(Math.min(us, endUs));
-  const isSampled = stat !== 'count' && placeOf(model, names[0]).type === 'histogram';
+  const hasSamples = isSampled(session, names);
   const values = times.map((us, i) => {
     // A histogram's window counts whole, also its part after the trouble.
-    const untilUs = isSampled && us <= sinceUs ? Math.min(us, sinceUs - (sinceUs % US_PER_S)) : us;
+    const untilUs = hasSamples && us <= sinceUs ? Math.min(us, sinceUs - (sinceUs % US_PER_S)) : us;
     return measure(session, stat, names, untilUs - (us - (times[i - 1] ?? us - stepUs)), untilUs);
   });
   const wider = earlier === undefined ? [] : metricsOf(model, earlier);

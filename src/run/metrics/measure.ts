@@ -6,6 +6,11 @@ import type { Stat } from '../../scenario/measure';
 import type { Session } from '../session';
 import { countOf, histogramOf, meanOf, placeOf, rateOf } from './metrics-of';
 
+/** Tells whether some metrics are histograms. */
+export function isSampled({ model }: Pick<Session, 'model'>, names: readonly string[]): boolean {
+  return model.catalog.places.get(names[0])?.type === 'histogram';
+}
+
 /** One number of some metrics between two times. @throws Error when the run lacks one of them */
 export function measure(
   { model, sim, playheadUs }: Pick<Session, 'model' | 'sim' | 'playheadUs'>,
@@ -21,7 +26,7 @@ export function measure(
     const total = sum((name) => read(model, metrics, name, fromUs, toUs, playheadUs));
     return stat === 'mean' ? total / names.length : total;
   }
-  if (stat === 'last' || stat === 'max') {
+  if (stat === 'last' || (stat === 'max' && !isSampled({ model }, names))) {
     const now = sum((name) => metrics.gauges[placeOf(model, name).index]);
     if (stat === 'last' && toUs >= playheadUs) return now;
     const levels = windowsBetween(metrics, fromUs, toUs, playheadUs).map(({ ends }) =>
@@ -32,5 +37,6 @@ export function measure(
   }
   const samples = createHistogram();
   for (const name of names) addHistogram(samples, histogramOf(model, metrics, name, fromUs, toUs));
+  if (stat === 'max') return samples.count > 0 ? samples.max : NaN;
   return quantile(samples, { p50: 0.5, p95: 0.95, p99: 0.99 }[stat]);
 }

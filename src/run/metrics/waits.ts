@@ -40,7 +40,8 @@ function longUsOf({ fast }: Metrics, own: (waits: readonly number[]) => Wait[]):
 
 /**
  * Two lines of seconds and milliseconds. The median is of the waits that have just ended, and NaN while none ends. The
- * longest also counts those who still wait, so that a standstill shows before its first timeout.
+ * longest is that of the last second. It also counts those who still wait, so that a standstill shows before its first
+ * timeout.
  */
 export function waitLines(m: Metrics, nowUs: number, ask: WaitsAsk): [median: number[], longest: number[]] {
   const { fromUs, toUs, stepUs, nodes, without } = ask;
@@ -80,7 +81,9 @@ export function waitLines(m: Metrics, nowUs: number, ask: WaitsAsk): [median: nu
     // A pause between two batches is no standstill: somebody must wait or fail.
     const hasStopped = (waitsUs > 0 || hasFailed) && steadySums(windows, i, counts).count === 0;
     const median = hasStopped ? NaN : medianOf(lately);
-    const longest = Number.isNaN(median) ? waitsUs || NaN : Math.max(waitsUs, lately[lately.length - 1]);
+    let mostUs = Math.max(waitsUs, lately.at(-1) ?? 0);
+    for (let k = i; k >= 0 && us - windows[k].toUs < US_PER_S; k--) mostUs = Math.max(mostUs, ...counted[k]);
+    const longest = Number.isNaN(median) ? waitsUs || NaN : mostUs;
     lines[0].push(us / US_PER_S, median / US_PER_MS);
     lines[1].push(us / US_PER_S, longest / US_PER_MS);
   }

@@ -3,6 +3,7 @@ import type { ChartData } from '../../../protocol/messages';
 import type { Opened } from '../../../protocol/opened';
 import type { LabRows, LaneSpec } from '../../../scenario/chart-spec';
 import { isLevel, type ChartSeries, type ChartSpec, type Lab } from '../../../scenario/types';
+import { formatNumber } from '../../../ui/format';
 import { isShare, shownUnit } from '../units';
 
 type Rows = Pick<Lab, 'charts'> & LabRows;
@@ -12,7 +13,7 @@ export const RESPONSE_TIME: LaneSpec = {
   id: 'response-time',
   title: 'Response time',
   unit: 'ms',
-  help: 'Half of the waits that have just ended were shorter than p50. The longest, max, also counts those who still wait. Timeouts and slow failures count, and quick refusals do not.',
+  help: 'Half of the waits that have just ended were shorter than the median. The band is the slowest of the last second, and also counts those who still wait. Timeouts and slow failures count, and quick refusals do not.',
   series: [],
   waits: {},
 };
@@ -176,7 +177,10 @@ export function highest(points: readonly LanePoint[]): number {
 export function topOf(lane: Lane, ...others: readonly (Lane | null)[]): number {
   const most = Math.max(lane.top, ...others.map((other) => other?.top ?? 0));
   if (lane.unit === '%') return [25, 50, 100].find((share) => share >= most) ?? roundTop(most);
-  return roundTop(Math.max(most, 2 * Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity))));
+  const above = lane.steps ? 1.2 : 2;
+  return roundTop(
+    Math.max(most, above * Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity))),
+  );
 }
 
 /** The next round number for the end of a scale. */
@@ -190,6 +194,12 @@ export function roundTop(wanted: number): number {
 /** From a second on, milliseconds are written as seconds. */
 export function inLargerUnit(value: number, unit: string): { value: number; unit: string } {
   return unit === 'ms' && value >= 1000 ? { value: value / 1000, unit: 's' } : { value, unit };
+}
+
+/** A time in milliseconds as it is read out. */
+export function timeWords(ms: number): { value: string; unit: string } {
+  const { value, unit } = inLargerUnit(ms, 'ms');
+  return { value: formatNumber(unit === 's' ? Number(value.toPrecision(2)) : Math.round(value)), unit };
 }
 
 /** The last value of a line until a time; null when there was none. */

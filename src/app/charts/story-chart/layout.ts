@@ -65,10 +65,14 @@ const ROWS = [5, 8, 11];
 /** Lower than this, with the gap to the next, nobody sees squares. */
 const LEAST_UNIT = 4;
 
-/** The scale of the squares. Those above and below the axis have the same size. */
+/** The two sides count alike while the harm needs squares of at most so many times the worth. */
+const ALIKE = 5;
+
+/** The scale of the squares. */
 export interface Stack {
-  /** Height of one square. */
+  /** Height of one square above and below the axis. They differ only where the harm is something else. */
   unit: number;
+  deep: number;
   /** What one square counts, above and below the axis. */
   up: number;
   down: number;
@@ -80,14 +84,24 @@ export interface Stack {
  * @param pitch width of a column
  * @param isOwn the harm is not the failed requests, and so has its own scale
  */
-export function stackFor(most: Omit<Stack, 'unit'>, pitch: number, heights: Heights, isOwn: boolean): Stack {
+export function stackFor(
+  most: Pick<Stack, 'up' | 'down'>,
+  pitch: number,
+  heights: Heights,
+  isOwn: boolean,
+): Stack {
   const room = heights.axis - heights.top - 1;
   const fitting = Math.floor(room / LEAST_UNIT);
-  const up = roundUp((isOwn ? most.up : Math.max(most.up, most.down)) / fitting);
-  const down = isOwn ? roundUp(most.down / fitting) : up;
-  const needed = Math.max(squares(most.up, up), squares(most.down, down));
-  const rows = Math.min(fitting, ROWS.find((count) => count >= needed) ?? fitting);
-  return { unit: Math.floor(Math.min(room / rows, Math.max(pitch, 8))), up, down };
+  const [least, lower] = [roundUp(most.up / fitting), roundUp(most.down / fitting)];
+  const up = !isOwn || lower <= ALIKE * least ? Math.max(least, lower) : least;
+  const down = isOwn ? lower : up;
+  const heightFor = (needed: number): number => {
+    const rows = Math.min(fitting, ROWS.find((count) => count >= needed) ?? fitting);
+    return Math.floor(Math.min(room / rows, Math.max(pitch, 8)));
+  };
+  const [above, below] = [squares(most.up, up), squares(most.down, down)];
+  const unit = heightFor(Math.max(above, below));
+  return { unit, deep: isOwn ? heightFor(below) : unit, up, down };
 }
 
 /** The number of squares for a value. Whatever is more than nothing has one. */

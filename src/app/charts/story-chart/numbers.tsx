@@ -2,11 +2,12 @@ import type { ChartSpec } from '../../../scenario/types';
 import { numberAt, written } from '../../state/beats/line';
 import { afterNumber, formatNumber } from '../../../ui/format';
 import { answeredPerSec } from './columns';
-import { hurts, inLargerUnit, laneAt, type Lane, type LanePoint } from './lanes';
+import { hurts, inLargerUnit, laneAt, timeWords, type Lane } from './lanes';
 import { laneBox } from './layout';
 import type { Picture } from './picture';
 import type { StoryShot } from './shot';
 import styles from './story-chart.module.css';
+import { recoveryAt } from './subject';
 
 interface NumbersProps {
   picture: Picture;
@@ -29,6 +30,7 @@ export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
   const above = counts
     ? answeredPerSec({ ...columns, asked: counts, answered: counts, givenUp: [] }, atUs, sinceUs)
     : rate;
+  const answered = shot.story.fallbacks.some(Boolean) ? 'real answers' : 'answered';
   const isFailing = columns.givenUp.slice(-LATELY_COLUMNS).some(Boolean);
   // In a cure nothing stands out: its times are read against the ghost.
   const faults = clips
@@ -37,9 +39,9 @@ export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
     .sort((a, b) => a - b);
   return (
     <div className={styles.numbers} data-tone={toneOf(picture)} style={{ height: heights.all }}>
-      <div className={styles.rate} style={{ bottom: heights.all - heights.axis + 2 }}>
+      <div className={styles.rate} style={{ bottom: heights.all - heights.axis + 6 }}>
         <b>{above === null ? '–' : formatNumber(Number(above.toPrecision(2)))} /s</b>
-        <span>{opposite?.says ?? (shot.story.fallbacks.some(Boolean) ? 'real answers' : 'answered')}</span>
+        <span>{opposite?.says ?? subject.counted?.answered ?? answered}</span>
       </div>
       <Total picture={picture} shot={shot} playheadUs={playheadUs} />
       {lanes.map(({ spec, now: lane }, i) => {
@@ -74,10 +76,11 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
   const { harm } = shot.story;
   const isCounted = counted !== null && (isOwn || (harm.own === null && staged !== null));
   const isInBeat = staged !== null && playheadUs >= staged.now.atUs && playheadUs <= staged.endUs;
-  const ofBeat = isInBeat ? numberAt(staged, staged.now, 'total', playheadUs) : NaN;
+  const recovery = recoveryAt(subject, playheadUs);
+  const ofBeat = isInBeat ? numberAt(staged, staged.now, recovery ? 'figure' : 'total', playheadUs) : NaN;
   const inView = now.reduce((sum, { down }) => sum + down, 0);
   const total = !isCounted ? inView : Number.isNaN(ofBeat) ? harm.total : ofBeat;
-  const says = counted && (isOwn || harm.own === null) ? counted.says : 'failed';
+  const says = recovery ?? (counted && (isOwn || harm.own === null) ? counted.says : 'failed');
   return (
     <div
       className={styles.total}
@@ -93,46 +96,25 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
   );
 }
 
-const KEY_LETTERS = 20;
+/** The words of both keys together have room up to this length. */
+const KEY_LETTERS = 25;
 
-/** The words behind a count: all, or where they are too many, those up to the first plural. */
-function nounOf(count: number, says: string): string {
-  const noun = /^(\w+ ){0,2}?\w{3,}s\b/.exec(says)?.[0];
-  const short = says.length <= KEY_LETTERS && (noun || !says.includes(' ')) ? says : noun;
-  return afterNumber(written(count), short ?? 'cases');
-}
-
-/** What one square is. */
-function Key({ picture: { stack, heights, isOwn, subject, level, sinceUs } }: Pick<NumbersProps, 'picture'>) {
+/** What one square is. A level needs no key: its number stands beside it, in its colour. */
+function Key({ picture: { stack, heights, isOwn, subject, level } }: Pick<NumbersProps, 'picture'>) {
   const { says = '', opposite } = subject.counted ?? {};
+  const good = afterNumber(written(stack.up), opposite?.says.replace(/^answered$/, 'answers') ?? 'answers');
+  const bad = afterNumber(written(stack.down), says);
+  const fits = level !== null || good.length + bad.length <= KEY_LETTERS;
+  const sent = stack.up === 1 ? 'request, at the time it was sent' : 'requests, at the time they were sent';
   return (
     <div className={styles.key} style={{ top: heights.times - 13 }}>
+      {isOwn && !fits && <span>one brick: </span>}
       <i aria-label="One square" role="img" /> = {written(stack.up)}
-      {!isOwn && (
-        <span>
-          {stack.up === 1 ? ' request, at the time it was sent' : ' requests, at the time they were sent'}
-        </span>
-      )}
-      {isOwn && <span> {nounOf(stack.up, opposite?.says.replace('answered', 'answers') ?? 'answers')}</span>}
-      {level && (
-        <span>
-          {level.usual > 0 && (
-            <>
-              <i data-is="usual" /> usual
-            </>
-          )}
-          {sinceUs < Infinity && (
-            <>
-              <i data-is="band" />{' '}
-              {level.isDuration ? says.replace(/^m?s /, '') : level.usual > 0 ? 'more' : 'how many'}
-            </>
-          )}
-        </span>
-      )}
+      {(!isOwn || fits) && <span> {isOwn ? good : sent}</span>}
       {isOwn && !level && (
         <>
           <i data-is="harm" aria-label="One square of harm" role="img" /> = {written(stack.down)}
-          <span> {nounOf(stack.down, says)}</span>
+          {fits && <span> {bad}</span>}
         </>
       )}
     </div>
@@ -156,30 +138,19 @@ function TimeNumbers({
   faults,
   isFailing,
 }: LaneProps & { faults: readonly number[]; isFailing: boolean }) {
-  const [half, most] = [lane.line, lane.edge].map((points) => laneAt(points, atUs / 1e6));
-  const { unit } = inLargerUnit(most?.value ?? 0, 'ms');
-  const time = (point: LanePoint | null | undefined): string =>
-    point
-      ? unit === 's'
-        ? formatNumber(Number((point.value / 1000).toPrecision(2)))
-        : formatNumber(Math.round(point.value))
-      : '–';
+  // While no wait ends there is no median, but those who wait have a time.
+  const points = laneAt(lane.line, atUs / 1e6) ? lane.line : lane.edge;
+  const point = laneAt(points, atUs / 1e6);
+  const { value, unit } = timeWords(point?.value ?? 0);
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>
-      {!most ? (
-        <span>{isFailing ? 'no good answer' : '–'}</span>
+      {point ? (
+        <span data-hurts={hurts(points, atUs / 1e6, faults)}>
+          {points === lane.line ? 'median' : 'waiting'} <b>{value}</b> {unit}
+        </span>
       ) : (
-        <>
-          {half && (
-            <span className={styles.second} data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
-              p50 <b>{time(half)}</b>
-            </span>
-          )}
-          <span data-hurts={hurts(lane.edge, atUs / 1e6, faults)}>
-            {half ? 'max' : 'waiting'} <b>{time(most)}</b> {unit}
-          </span>
-        </>
+        <span>{isFailing ? 'all fail' : '–'}</span>
       )}
     </div>
   );
@@ -197,7 +168,7 @@ function FigureNumber({ lane, spec, atUs, foot }: LaneProps) {
         <>
           <b>{reading}</b>
           <span className={styles.unit} data-long={unit.length > 2}>
-            {afterNumber(reading, unit)}
+            {unit.length > 2 && spec.title.toLowerCase().includes(unit) ? '' : afterNumber(reading, unit)}
           </span>
         </>
       ) : (

@@ -1,7 +1,8 @@
 /** Draws the small words in the chart that name a moment or a sort of squares. */
 import type { Palette } from '../../../ui/colours';
 import { pixelOf } from '../time-axis';
-import { SLIM } from './layout';
+import { laneAt, timeWords } from './lanes';
+import { laneBox, SLIM } from './layout';
 import type { Picture } from './picture';
 
 const GAP = 8;
@@ -34,17 +35,20 @@ export function paintCountStart(to: CanvasRenderingContext2D, picture: Picture, 
     to.fillText(text, x + GAP, heights.band + 10);
 }
 
-/** The words for the part of a ghost that has no outline. */
-export function paintFailsLater(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
-  const { failsLater, now, axis, width, heights, pitch, level } = picture;
-  const fromUs = failsLater.at(0)?.atUs ?? Infinity;
-  const text = 'failed later';
+/** The value of the band of the response time, right of its end. */
+export function paintSlowest(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+  const { lanes, axis, width, heights, playheadUs } = picture;
+  const lane = lanes.at(0)?.now;
+  const [median, most] = [lane?.line, lane?.edge].map((points) => laneAt(points ?? [], playheadUs / 1e6));
+  if (!median || !most || picture.ahead.length > 0) return;
+  const { value, unit } = timeWords(most.value);
+  const x = pixelOf(axis, width, Math.max(playheadUs, picture.subject.staged?.toldUs ?? 0)) + GAP;
   to.font = `450 12px ${ink.sans}`;
-  const hasRoom = failsLater.length * pitch >= to.measureText(text).width + GAP;
-  if (level || heights === SLIM || !hasRoom || now.some(({ atUs, down }) => atUs >= fromUs && down > 0))
-    return;
+  const text = ['slowest in the last second', 'slowest now', 'slowest']
+    .map((words) => `${words}: ${value} ${unit}`)
+    .find((words) => x + to.measureText(words).width <= width);
   to.fillStyle = ink.ink2;
-  to.fillText(text, pixelOf(axis, width, fromUs) + GAP / 2, heights.axis + ROW);
+  if (text) to.fillText(text, x, laneBox(0, lanes.length, heights).foot - 3);
 }
 
 const ROW = 14;
@@ -78,18 +82,19 @@ export function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Pa
   const isWaiting = now.some(
     ({ atUs, undecided }) => undecided > 0 && atUs + axis.columnUs < endUs - LONG_US,
   );
-  const x = Math.round(pixelOf(axis, width, endUs)) + GAP;
+  const x = Math.round(pixelOf(axis, width, picture.playheadUs)) + GAP + 4;
   to.font = `450 12px ${ink.sans}`;
   const fits = (text: string): boolean => x + 12 + to.measureText(text).width <= width;
   const waiting = isWaiting ? ['no answer yet', 'waiting'].find(fits) : undefined;
   if (waiting !== undefined) {
+    const y = heights.axis - (heights === SLIM ? 5 : 11);
     to.strokeStyle = to.fillStyle = ink.ink3;
     to.lineWidth = 1;
-    to.strokeRect(x + 0.5, heights.axis - 12.5, 6, 6);
-    to.fillText(waiting, x + 12, heights.axis - 5);
+    to.strokeRect(x + 0.5, y - 7.5, 6, 6);
+    to.fillText(waiting, x + 12, y);
   }
   if (beside === '' || heights === SLIM || !fits(beside)) return;
-  const y = heights.axis - (waiting === undefined ? 5 : 5 + ROW);
+  const y = heights.axis - (waiting === undefined ? 18 : 13 + ROW);
   to.fillStyle = ink.warn;
   to.fillRect(x, y - 8, 8, 8);
   to.fillText(beside, x + 12, y);

@@ -1,16 +1,19 @@
 /** Draws the columns or the level of the chart, and the ghost of the other run around them. */
 import { numberAt, written } from '../../state/beats/line';
 import type { Palette } from '../../../ui/colours';
+import { afterNumber } from '../../../ui/format';
 import { pixelOf } from '../time-axis';
 import type { LanePoint } from './lanes';
 import { squares } from './layout';
 import type { Bar, Picture } from './picture';
+import { recoveryAt } from './subject';
 
 /** Opacity of the time after the playhead. */
 export const FAINT = 0.3;
 export const DASHES = [4, 3];
 const ANSWERED_ALPHA = 0.7;
 const WIDEST = 40;
+const ROW = 14;
 
 /** The colour of what is counted downwards: grey before any fault, amber for a cost, and else that of harm. */
 function harmInk({ sinceUs, subject }: Picture, ink: Palette): string {
@@ -24,14 +27,15 @@ export function paintColumns(
   ink: Palette,
   alpha: number,
 ): void {
-  const { stack, pitch, axis: range, width, showsLosses, isOwn, level } = picture;
-  const [{ unit }, { axis }] = [stack, picture.heights];
+  const { stack, pitch, axis: range, width, showsLosses, level } = picture;
+  const { axis } = picture.heights;
   const wide = Math.min(WIDEST, pitch - (pitch < 4 ? 0 : pitch < 10 ? 1 : Math.min(4, pitch / 5)));
   const [good, open, amber, bad] = [new Path2D(), new Path2D(), new Path2D(), new Path2D()];
   for (const { atUs, up, down, beside, undecided } of bars) {
     const x = pixelOf(range, width, atUs);
     const rows = { above: 0, below: 0 };
     const add = (path: Path2D, side: keyof typeof rows, count: number, inset = 0): void => {
+      const unit = side === 'above' ? stack.unit : stack.deep;
       for (let i = 0; i < count; i++) {
         const row = rows[side]++;
         const y = side === 'above' ? axis - (row + 1) * unit : axis + 2 + row * unit;
@@ -39,15 +43,9 @@ export function paintColumns(
       }
     };
     add(good, 'above', squares(up, stack.up));
-    if (!level) {
-      add(bad, 'below', squares(down, stack.down));
-      add(amber, 'below', squares(beside, stack.down));
-    }
-    // An undecided request may end on either side.
-    const waiting = squares(undecided, stack.up);
-    const below = isOwn ? 0 : Math.floor(waiting / 2);
-    add(open, 'above', waiting - below, 0.5);
-    add(open, 'below', below, 0.5);
+    add(amber, 'above', squares(beside, stack.up));
+    add(open, 'above', squares(undecided, stack.up), 0.5);
+    if (!level) add(bad, 'below', squares(down, stack.down));
   }
   to.lineWidth = 1;
   to.globalAlpha = alpha * (showsLosses ? FAINT : ANSWERED_ALPHA);
@@ -79,12 +77,12 @@ function levelPath(points: readonly LanePoint[], picture: Picture): Path2D {
   return path;
 }
 
-export function depthOf(value: number, { level, heights }: Picture): number {
+function depthOf(value: number, { level, heights }: Picture): number {
   const share = level && level.top > 0 ? (value / level.top) * (level.isDuration ? 0.5 : 1) : 0;
-  return heights.axis + 1 + share * (heights.bottom - heights.axis - 6);
+  return heights.axis + 1 + share * (heights.bottom - heights.axis - 12);
 }
 
-/** A level as an area: grey down to the usual, and harm below that. */
+/** A level as an area in the colour of its number: grey before the trouble, and in a cure. */
 export function paintLevel(
   to: CanvasRenderingContext2D,
   points: readonly LanePoint[],
@@ -98,31 +96,38 @@ export function paintLevel(
   to.globalAlpha = 0.45 * alpha;
   to.fillStyle = ink.ink3;
   to.fill(path);
-  const x = subject.beat === 'price' ? 0 : Math.min(width, pixelOf(axis, width, sinceUs));
+  const isAlways = subject.staged?.now.inputs.length === 0;
+  const x = isAlways ? 0 : Math.min(width, pixelOf(axis, width, sinceUs));
   to.save();
   to.clip(path);
   to.globalAlpha = 0.9 * alpha;
-  to.fillStyle = harmInk(picture, ink);
-  to.fillRect(x, depthOf(level.usual, picture), width - x, heights.all);
+  to.fillStyle = subject.beat === 'cure' ? ink.ink2 : harmInk(picture, ink);
+  to.fillRect(x, heights.axis, width - x, heights.all);
   to.restore();
   to.globalAlpha = 1;
 }
 
-/** The outline of the other run: of its harm, or of its answers where it has no figure of harm. */
-export function ghostPath(picture: Picture, ghost = picture.ghost): Path2D {
-  const { subject, stack, pitch, axis: range, width, heights } = picture;
-  if (picture.level) return levelPath(picture.level.ghost, picture);
-  const path = new Path2D();
+/** So many columns of a ghost that lies within the harm share one height, or its outline would be noise. */
+const EVENED = 6;
+
+/** The outline of the other run: of its harm, or of its answers where it has no figure of harm. Null where it has none. */
+export function ghostPath(picture: Picture): Path2D | null {
+  const { subject, stack, pitch, axis: range, width, heights, ghost, level } = picture;
+  if (level) return level.ghost.some(({ value }) => value > 0) ? levelPath(level.ghost, picture) : null;
   const isUp = subject.ghost?.counted === null;
   const highest = heights.axis - heights.top;
-  for (const [i, { atUs, up, down }] of ghost.entries()) {
+  const depths = ghost.map(({ up, down }) =>
+    isUp
+      ? -Math.min(highest, squares(up, stack.up) * stack.unit + 2)
+      : squares(down, stack.down) * stack.deep,
+  );
+  if (!depths.some(Boolean)) return null;
+  const path = new Path2D();
+  const together = subject.beat === 'price' ? EVENED : 1;
+  for (const [i, { atUs }] of ghost.entries()) {
     const x = Math.round(pixelOf(range, width, atUs)) - 0.5;
-    const y =
-      heights.axis +
-      1.5 +
-      (isUp
-        ? -Math.min(highest, squares(up, stack.up) * stack.unit + 2)
-        : squares(down, stack.down) * stack.unit);
+    const near = depths.slice(i - (i % together), i - (i % together) + together);
+    const y = heights.axis + 1.5 + near.reduce((sum, depth) => sum + depth, 0) / near.length;
     if (i === 0) path.moveTo(x, heights.axis + 1);
     path.lineTo(x, y);
     path.lineTo(Math.round(x + pitch) - 0.5, y);
@@ -133,31 +138,32 @@ export function ghostPath(picture: Picture, ghost = picture.ghost): Path2D {
 
 /** The total and the setting of the other run, right of its end. */
 export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
-  const { ghost, subject, axis, width, heights, pitch, endUs, shownUs } = picture;
+  const { ghost, subject, axis, width, heights, endUs, shownUs } = picture;
   const last = ghost.at(-1);
   const { staged } = subject;
   if (!last) return;
   const { counted, name } = subject.ghost ?? { counted: null, name: 'without the mend' };
+  const recovery = recoveryAt(subject, shownUs);
   // The same moment as in the line.
   const total =
     counted &&
     staged &&
-    numberAt(staged, staged.before, 'total', Math.max(staged.now.atUs, Math.min(shownUs, staged.endUs)));
+    numberAt(
+      staged,
+      staged.before,
+      recovery ? 'figure' : 'total',
+      Math.max(staged.now.atUs, Math.min(shownUs, staged.endUs)),
+    );
   // Two runs without harm have nothing to compare.
   if (total === 0 && picture.now.every(({ down }) => down === 0)) return;
   // A run that plays on pushes the name before it.
-  const end = Math.max(
-    last.atUs + axis.columnUs,
-    endUs > last.atUs + 2 * axis.columnUs ? endUs : 0,
-    staged?.toldUs ?? 0,
-  );
-  const x =
-    Math.max(pixelOf(axis, width, end), pixelOf(axis, width, picture.playheadUs)) + Math.min(14, pitch + 2);
+  const end = Math.max(endUs > last.atUs + 2 * axis.columnUs ? endUs : 0, staged?.toldUs ?? 0);
+  const x = pixelOf(axis, width, Math.max(end, picture.playheadUs)) + 12;
   const room = width - x;
   to.font = `500 12px ${ink.sans}`;
   // A name that would be cut off is left out.
   if (name.split(' ').some((word) => to.measureText(word).width > room)) return;
-  let y = heights.axis + 17;
+  let y = heights.axis + 19;
   const inset = room > 110 ? 24 : 0;
   if (inset > 0) {
     to.strokeStyle = ink.ink2;
@@ -166,16 +172,26 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
     to.setLineDash([]);
   }
   to.fillStyle = ink.ink2;
-  to.font = `650 15px ${ink.sans}`;
+  const font = `500 ${inset > 0 ? '13' : '12'}px ${ink.sans}`;
+  to.font = font;
+  let rows = rowsOf(to, name, room - inset);
   if (total !== null && !Number.isNaN(total)) {
-    to.fillText(written(total), x + inset, y);
-    y += 14;
+    const number = written(total);
+    const says = counted?.says === name ? '' : afterNumber(number, recovery ?? counted?.says ?? '');
+    to.font = `650 15px ${ink.sans}`;
+    to.fillText(number, x + inset, y);
+    const after = inset + to.measureText(number).width + 4;
+    to.font = font;
+    // What is counted follows the number, as far as the rows of the harm hold it.
+    const [first = '', ...rest] = rowsOf(to, says, room - after);
+    const longer = rowsOf(to, [...rest, name].join(' '), room - inset);
+    if (y + ROW * longer.length <= heights.bottom && to.measureText(first).width <= room - after) {
+      to.fillText(first, x + after, y);
+      rows = longer;
+    }
+    y += ROW;
   }
-  to.font = `500 ${inset > 0 ? '13' : '12'}px ${ink.sans}`;
-  for (const row of rowsOf(to, name, room - inset)) {
-    to.fillText(row, x + inset, y);
-    y += 13;
-  }
+  for (const [i, row] of rows.entries()) to.fillText(row, x + inset, y + i * ROW);
 }
 
 function rowsOf(to: CanvasRenderingContext2D, text: string, room: number): string[] {

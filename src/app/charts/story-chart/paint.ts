@@ -4,9 +4,9 @@ import { formatNumber } from '../../../ui/format';
 import { bandsFor, layoutBands } from '../bands';
 import { formatTimeTick, pixelOf, timeTicks } from '../time-axis';
 import { FAILED, inLargerUnit, topOf, type Lane, type LanePoint } from './lanes';
-import { paintActs, paintCountStart, paintFailsLater, paintKey, paintMarks } from './paint-notes';
+import { paintActs, paintCountStart, paintKey, paintMarks, paintSlowest } from './paint-notes';
 import { laneBox, SLIM } from './layout';
-import { DASHES, depthOf, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
+import { DASHES, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
 import type { Picture } from './picture';
 
 export interface Ink extends Palette {
@@ -22,43 +22,14 @@ export function readInk(): Ink {
 
 const LABEL_GAP = 10;
 const LETTER = 6.2;
-const NARROW = 480;
 
 export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
-  const { width, heights, now, ahead, lanes, level } = picture;
+  const { width, heights, lanes } = picture;
   const boxes = lanes.map((_, i) => laneBox(i, lanes.length, heights));
-  const ghost = ghostPath(picture);
   to.clearRect(0, 0, width, heights.all);
   (picture.acts.length > 0 ? paintActs : paintFaults)(to, picture, ink);
   paintLines(to, [heights.axis, ...boxes.map(({ foot }) => foot)], width, ink);
-  to.fillStyle = ink.ink3;
-  to.globalAlpha = 0.18;
-  to.fill(ghost);
-  if (!level) to.fill(ghostPath(picture, picture.failsLater));
-  to.save();
-  // The column of the playhead is only begun.
-  to.beginPath();
-  to.rect(0, 0, ahead.length > 0 ? width : pixelOf(picture.axis, width, picture.playheadUs), heights.all);
-  to.clip();
-  paintColumns(to, now, picture, ink, 1);
-  paintColumns(to, ahead, picture, ink, FAINT);
-  paintLevel(to, level?.now ?? [], picture, ink, 1);
-  paintLevel(to, level?.ahead ?? [], picture, ink, FAINT);
-  to.restore();
-  to.globalAlpha = 1;
-  if (level && !level.isDuration && level.top > 0 && heights !== SLIM) {
-    const unit = picture.subject.counted?.says.startsWith('ms ') ? 'ms' : '';
-    // In a narrow chart the name of the ghost takes the place of the value.
-    const isNamed = width >= NARROW || picture.ghost.length === 0;
-    paintScale(to, { top: level.top, unit }, depthOf(level.top, picture), picture, ink, isNamed);
-  }
-  // A dark rim keeps the ghost in sight on the harm.
-  to.globalAlpha = 0.7;
-  to.strokeStyle = ink.ground;
-  to.lineWidth = 3.5;
-  to.stroke(ghost);
-  to.globalAlpha = 1;
-  dashed(to, ghost, ink.ink);
+  paintRuns(to, picture, ink);
   (picture.marks ? paintMarks : paintAnswer)(to, picture, ink);
   for (const [i, { spec, now: lane, ahead: later, ghost: other }] of lanes.entries()) {
     const box = laneBox(i, lanes.length, heights);
@@ -69,11 +40,44 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
     paintLane(to, { ...lane, top }, box, picture, colour, 1);
     if (later) paintLane(to, { ...later, top }, box, picture, colour, FAINT);
   }
-  paintFailsLater(to, picture, ink);
+  paintSlowest(to, picture, ink);
   paintCountStart(to, picture, ink);
   paintKey(to, picture, ink);
   paintGhostName(to, picture, ink);
   paintTimes(to, picture, ink);
+}
+
+/** The ghost lies behind the run on screen. Within a price it dims the part that the other run has too. */
+function paintRuns(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+  const { axis, width, heights, now, ahead, level, playheadUs, subject } = picture;
+  const ghost = ghostPath(picture);
+  // The last column is only begun.
+  const until = (us: number, draw: () => void): void => {
+    to.save();
+    to.beginPath();
+    to.rect(0, 0, ahead.length > 0 ? width : pixelOf(axis, width, us), heights.all);
+    to.clip();
+    draw();
+    to.restore();
+  };
+  const paintGhost = (colour: string, alpha: number): void => {
+    if (!ghost) return;
+    until(Math.max(playheadUs, subject.staged?.toldUs ?? 0), () => {
+      to.fillStyle = colour;
+      to.globalAlpha = alpha;
+      to.fill(ghost);
+      to.globalAlpha = 1;
+      dashed(to, ghost, ink.ink);
+    });
+  };
+  paintGhost(ink.ink3, 0.18);
+  until(playheadUs, () => {
+    paintColumns(to, now, picture, ink, 1);
+    paintColumns(to, ahead, picture, ink, FAINT);
+    paintLevel(to, level?.now ?? [], picture, ink, 1);
+    paintLevel(to, level?.ahead ?? [], picture, ink, FAINT);
+  });
+  if (subject.beat === 'price') paintGhost(ink.ground, 0.55);
 }
 
 function dashed(to: CanvasRenderingContext2D, path: Path2D, colour: string): void {
@@ -133,7 +137,7 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
     if (left < taken || (left === end && end < x) || (left === end && left + wideWords - LABEL_GAP > width))
       continue;
     if (left > x) to.fillRect(x, heights.band + 6, left - x + LABEL_GAP / 2, 1);
-    to.fillText(text, left + LABEL_GAP, heights.band + 10);
+    to.fillText(text, left + LABEL_GAP, heights.band + (heights === SLIM ? 10 : 12));
     taken = Math.max(x, left + wideWords - LABEL_GAP);
   }
 }
@@ -156,9 +160,9 @@ function paintAnswer(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
 }
 
 function hasLosses({ axis, width, now, ahead }: Picture, fromX: number, toX: number): boolean {
-  return [...now, ...ahead].some(({ atUs, down, undecided }) => {
+  return [...now, ...ahead].some(({ atUs, down }) => {
     const x = pixelOf(axis, width, atUs);
-    return down + undecided / 2 >= 1 && x > fromX && x < toX;
+    return down >= 1 && x > fromX && x < toX;
   });
 }
 
@@ -178,7 +182,6 @@ function paintScale(
   y: number,
   { axis, width, playheadUs }: Picture,
   ink: Ink,
-  isNamed = true,
 ): void {
   const { value, unit } = inLargerUnit(lane.top, lane.unit);
   const text = `${formatNumber(value)} ${unit.length > 2 ? '' : unit}`.trim();
@@ -187,7 +190,7 @@ function paintScale(
   to.fillStyle = ink.line;
   for (let x = 0; x < left - 6; x += 6) to.fillRect(x, y, 2, 1);
   to.fillStyle = ink.ink3;
-  if (isNamed && pixelOf(axis, width, playheadUs) < left - 3) to.fillText(text, left, y + 5);
+  if (pixelOf(axis, width, playheadUs) < left - 3) to.fillText(text, left, y + 5);
 }
 
 function paintLane(

@@ -12,7 +12,6 @@ import {
   highest,
   MOST_LANES,
   pointsOf,
-  roundTop,
   timeLane,
   type Lane,
   type LanePoint,
@@ -33,10 +32,9 @@ export interface Bar {
   failed: number;
 }
 
-/** A harm that is a level or a duration. Only what lies above the usual is harm. */
+/** A harm that is a level or a duration. */
 export interface Level {
   top: number;
-  usual: number;
   /** The band tells only whether a state lasts, and has no scale. */
   isDuration: boolean;
   now: readonly LanePoint[];
@@ -55,7 +53,7 @@ export interface Picture {
   /** The harm is the lab's own, and not the failed requests. */
   isOwn: boolean;
   level: Level | null;
-  /** The name of the amber squares below the harm; empty while there are none. */
+  /** The name of the amber squares on the answers; empty while there are none. */
   beside: string;
   /** The moments at which the trouble has acted, where that is after the press. */
   acts: Story['harm']['acts'];
@@ -68,8 +66,6 @@ export interface Picture {
   ahead: readonly Bar[];
   /** Columns of the other run of a beat, from the press to the end. */
   ghost: readonly Bar[];
-  /** Its further columns, whose requests still waited at the end, and failed later. */
-  failsLater: readonly Bar[];
   lanes: readonly { spec: ChartSpec; now: Lane; ahead: Lane | null; ghost: Lane | null }[];
   clips: readonly Clip[];
   headUs: number;
@@ -110,13 +106,9 @@ export function pictureOf({ shot, ...around }: Around): Picture {
   const other = ghostSpan ? between(shot.ghost, ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2) : [];
   const ghost = upToTotal(other, subject, ghostSpan?.toUs ?? 0);
   const all = [...now, ...ahead];
-  const share = isOwn ? 0 : 1 / 2;
   const most = {
-    up: Math.max(0, ...[...all, ...other].map(({ up, undecided }) => up + undecided * (1 - share))),
-    down: Math.max(
-      0,
-      ...[...all, ...other].map(({ down, beside, undecided }) => down + beside + undecided * share),
-    ),
+    up: Math.max(0, ...[...all, ...ghost].map(({ up, beside, undecided }) => up + beside + undecided)),
+    down: Math.max(0, ...[...all, ...ghost].map(({ down }) => down)),
   };
   const pitch = (around.width * story.columns.columnUs) / (axis.toUs - axis.fromUs);
   const sinceUs = isOwn ? story.harm.sinceUs : 0;
@@ -128,22 +120,24 @@ export function pictureOf({ shot, ...around }: Around): Picture {
     subject,
     isOwn,
     level,
-    beside: !level && all.some(({ beside }) => beside > 0) ? (counted?.beside?.says ?? 'fallbacks') : '',
+    beside: all.some(({ beside }) => beside > 0) ? (counted?.beside?.says ?? 'fallbacks') : '',
     acts: story.harm.acts,
     sinceUs,
     now,
     ahead,
     ghost,
-    failsLater: other.slice(ghost.length),
     playheadUs: shot.atUs,
     endUs,
     lanes: shownLanes(shot, { future, ghostSpan, isOwn }),
   };
 }
 
-/** The ghost has run on, and knows of failures that its number does not count yet. Its outline ends before them. */
-function upToTotal(bars: Bar[], { staged, ghost }: Subject, us: number): Bar[] {
-  if (!staged || ghost?.counted?.stat !== 'count' || ghost.counted.fromSec) return bars;
+/**
+ * The ghost has run on, and knows of failures that its number does not count yet. Its outline ends before them, unless
+ * the step compares the recovery.
+ */
+function upToTotal(bars: Bar[], { staged, ghost, recovery }: Subject, us: number): Bar[] {
+  if (!staged || recovery || ghost?.counted?.stat !== 'count' || ghost.counted.fromSec) return bars;
   let left = numberAt(staged, staged.before, 'total', us);
   const beyond = bars.findIndex(({ down }) => (left -= down) < -down / 2 && down >= 1);
   return beyond > 0 ? bars.slice(0, beyond) : bars;
@@ -154,7 +148,7 @@ function ghostSpanOf({ subject: { staged, unmended }, atUs }: StoryShot): Range 
   return unmended ? { fromUs: unmended.fromUs, toUs: Math.min(unmended.toUs, atUs) } : null;
 }
 
-/** The usual level is one that few of the calm points exceed. Before any fault it takes a small part of the room. */
+/** Before any fault a level takes a small part of the room. */
 function levelOf(shot: StoryShot, future: Story | null | undefined, ghostSpan: Range | null): Level | null {
   const { story, axis, subject, atUs } = shot;
   const { level, sinceUs } = story.harm;
@@ -166,13 +160,9 @@ function levelOf(shot: StoryShot, future: Story | null | undefined, ghostSpan: R
       .map(({ sec, value }) => ({ sec, value: value || 0 }));
   const [now, ahead] = [between(story, axis.fromUs, Infinity), between(future, atUs, Infinity)];
   const ghost = ghostSpan ? between(shot.ghost, axis.fromUs, ghostSpan.toUs) : [];
-  if (subject.counted?.stat === 'count') return { top: 1, usual: 0, isDuration: true, now, ahead, ghost };
-  // The price of a cure is there before the press: the other run tells what is usual.
-  const calm = (ghost.length > 0 ? ghost : now).filter(({ sec }) => sec * 1e6 <= sinceUs);
-  const most = highest([...now, ...ahead, ...ghost]);
-  const usual = calm.map(({ value }) => value).sort((a, b) => a - b)[Math.floor(calm.length * 0.9)] ?? most;
-  const top = roundTop(sinceUs <= atUs ? Math.max(most, 2 * usual) : 6 * most);
-  return { top, usual, isDuration: false, now, ahead, ghost };
+  if (subject.counted?.stat === 'count') return { top: 1, isDuration: true, now, ahead, ghost };
+  const top = highest([...now, ...ahead, ...ghost]) * (sinceUs <= atUs ? 1 : 4);
+  return { top, isDuration: false, now, ahead, ghost };
 }
 
 interface LaneNeeds extends Pick<Picture, 'isOwn'> {
@@ -186,7 +176,10 @@ function shownLanes(shot: StoryShot, { future, ghostSpan, isOwn }: LaneNeeds): P
     if (!of) return [];
     const lanes = of.lanes.map((data, i) => {
       const spec = subject.lanes[i];
-      return spec && i > 0 ? figureLane(spec, data) : timeLane(data);
+      if (spec && i > 0) return figureLane(spec, data);
+      // Where the slow answers are the harm, the row has only the median: two measures of the slow end would differ.
+      const isHarm = isOwn && subject.counted?.metric === 'responseTimeMs';
+      return timeLane(isHarm ? { ...data, lines: data.lines.slice(0, 1) } : data);
     });
     return [...lanes, failedLane(barsOf(of, isOwn, subject), of.columns.columnUs)];
   };

@@ -63,8 +63,8 @@ function withHarm(stat: 'count' | 'last', own: number[], failed: number[] = []) 
   return pictureOf({ shot: nextShot(fresh, log, null), ...around });
 }
 
-it('a level is an area that is harm beyond the usual, and only a count is squares', () => {
-  expect(withHarm('last', [2, 4, 3, 20, 60]).level).toMatchObject({ top: 100, usual: 4 });
+it('a level is an area that fills its room, and only a count is squares', () => {
+  expect(withHarm('last', [2, 4, 3, 20, 60]).level).toMatchObject({ top: 60 });
   expect(withHarm('count', [2, 4, 3, 20, 60])).toMatchObject({ level: null, stack: { down: 5 } });
 });
 
@@ -81,7 +81,8 @@ it('the outline of a ghost holds no more than its number', () => {
   const compared = { ...subject, staged, ghost: { ask: {} as never, counted, name: '' } };
   const picture = pictureOf({ shot: nextShot({ ...shot, ghost, subject: compared }, log, null), ...around });
   expect(picture.ghost.map(({ down }) => down)).toEqual([5, 5]);
-  expect(picture.failsLater).toHaveLength(3);
+  const recovers = { ...shot, ghost, subject: { ...compared, recovery: 'failed lately' } };
+  expect(pictureOf({ shot: nextShot(recovers, log, null), ...around }).ghost).toHaveLength(5);
 });
 
 it('failed requests beside another harm have a lane, when there are any', () => {

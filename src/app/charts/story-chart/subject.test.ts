@@ -17,7 +17,7 @@ import type { Lab } from '../../../scenario/types';
 import { storyOf } from '../../../worker/glances';
 import { openedOf } from '../../../worker/opened';
 import { axisAround } from './axis';
-import { cachesOf, pointsOf } from './lanes';
+import { cachesOf, highest, pointsOf } from './lanes';
 import { subjectOf } from './subject';
 
 const labs = await Promise.all(
@@ -87,7 +87,11 @@ describe.each(labs.map((one, i) => ({ ...one, i })))('the chart of $id', (one) =
       for (const { subject, story, total, atUs } of steps) {
         const { counted } = subject;
         const { harm, columns } = story;
-        expect([subject.lanes, subject.longestUs]).toEqual([lanes, longestUs]);
+        // A price may have its own last row, and a longer axis.
+        const isThird = subject === steps[2].subject;
+        const same = isThird && one.beats && 'price' in one.beats && one.beats.price.row ? -1 : undefined;
+        expect(subject.lanes.slice(0, same)).toEqual(lanes.slice(0, same));
+        if (!isThird || subject.longestUs <= 2 * longestUs) expect(subject.longestUs).toBe(longestUs);
         expect(counted?.opposite?.says).toBe(first.subject.counted?.opposite?.says);
         expect(sum(harm.failed)).toBe(sum(columns.givenUp));
         if (!counted || !harm.own) continue;
@@ -98,6 +102,10 @@ describe.each(labs.map((one, i) => ({ ...one, i })))('the chart of $id', (one) =
         // Squares are for things that are counted, and add up to the number of the line. A band ends at that number.
         expect(harm.level === null).toBe(counted.stat === 'count' && !counted.metric.endsWith('Ms'));
         if (counted.stat === 'last') expect(harm.level?.at(-1)).toBe(total);
+        if (counted.stat === 'max') {
+          const since = pointsOf([{ points: harm.level ?? [] }]).filter(({ sec }) => sec * 1e6 > atUs);
+          expect(highest(since)).toBeCloseTo(total);
+        }
         if (harm.level || counted.fromSec) continue;
         expect(harm.total).toBe(total);
         expect(sum(harm.own.slice(Math.ceil(atUs / COLUMN_US)))).toBeCloseTo(total);
@@ -139,7 +147,7 @@ describe.each(labs.map((one, i) => ({ ...one, i })))('the chart of $id', (one) =
         story.lanes.find((data) => data.id === lane)?.lines.map(({ points }) => points.at(-1) ?? NaN) ?? [];
       const [median, longest] = lastOf('response-time');
       const within = (us: number) => ends.filter(({ atUs }) => atUs >= toUs - us && atUs < toUs);
-      for (const { tookMs } of within(200_000).filter(({ counts }) => counts))
+      for (const { tookMs } of within(Number.isNaN(median) ? 200_000 : 1e6).filter(({ counts }) => counts))
         expect(longest).toBeGreaterThanOrEqual(tookMs);
       if (within(2.6e6).length === 0) expect(median).toBeNaN();
       if (within(2.6e6).length === 0 && waiting === 0) expect(longest).toBeNaN();

@@ -21,13 +21,15 @@ export interface Subject {
   /** What is counted is a cost, and no harm. */
   isCost: boolean;
   lanes: readonly LaneSpec[];
-  /** All steps have the axis of the longest, so that they can be compared. */
+  /** The steps have the axis of the longest, so that they can be compared. */
   longestUs: number;
   /** The beat on screen, and the label of its band. */
   staged: StagedBeat | null;
   trouble: string;
   /** Which beat of a cure it is; null for those of a protocol. */
   beat: Beat['id'] | null;
+  /** The words for the figure that the outcome of a cure compares in place of the totals. */
+  recovery?: string;
   ghost: {
     ask: BeatAsk;
     /** Null where the chart does not count what the beat compares. */
@@ -38,12 +40,13 @@ export interface Subject {
   unmended?: WatchedMend['ghost'];
 }
 
-/** The time from the press to the pause, in the longest step. */
-function longestUsOf(beats: Beats, pace: number): number {
+/** The time from the press to the pause, in the longest step. A far longer third step would squeeze the other two. */
+function longestUsOf(beats: Beats, pace: number, index: number): number {
   const secs = beatsOf(beats).map(({ words, now }) =>
     Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? WATCHED_SEC * pace),
   );
-  return Math.round(Math.max(...secs) * 1e6);
+  const [first, all] = [Math.max(...secs.slice(0, 2)), Math.max(...secs)];
+  return Math.round((index < 2 && all > 2 * first ? first : all) * 1e6);
 }
 
 /** @param left the beat that an act has left. Its picture stays, so a rival or a broken rule stays what is counted. */
@@ -57,7 +60,9 @@ export function subjectOf(
   const stays = beats !== null && (!('harm' in beats) || beats.cure.rival !== undefined);
   const beat = beats && beatsOf(beats)[staged?.index ?? (stays ? left : 0)];
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
-  const lanes = lab ? lanesOf(lab, caches) : [];
+  const cured = beats && 'harm' in beats ? beats : null;
+  const row = beat?.id === 'price' ? cured?.price.row : undefined;
+  const lanes = lab ? lanesOf({ ...lab, figure: row ?? lab.figure }, caches) : [];
   if (!beat || !staged)
     return { counted, isCost: false, lanes, longestUs: 0, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
@@ -70,10 +75,16 @@ export function subjectOf(
     counted,
     isCost: isCost(beats, beat.id),
     lanes,
-    longestUs: longestUsOf(beats, lab?.scenario.pace ?? 1),
+    longestUs: longestUsOf(beats, lab?.scenario.pace ?? 1, staged.index),
     staged,
     trouble: troubleOf(beats, staged),
     beat: 'harm' in beats ? beat.id : null,
+    recovery: beat.id === 'cure' ? cured?.cure.recovery : undefined,
     ghost: beat.id === 'break' ? null : ghost,
   };
+}
+
+/** The words for the figure of a recovery while the line tells it; else the totals are compared. */
+export function recoveryAt({ staged, recovery }: Subject, us: number): string | undefined {
+  return staged && us >= staged.toldUs && us <= staged.endUs ? recovery : undefined;
 }

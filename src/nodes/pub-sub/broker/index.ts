@@ -130,6 +130,7 @@ function settle(ctx: BrokerContext, state: BrokerState): void {
   const { subscriptions } = state.durable;
   const rules = rulesOf(ctx.params);
   let waiting = 0;
+  let unacknowledged = 0;
   let away = 0;
   passOnLeftOvers([...subscriptions.values()]);
   for (const [subscriber, subscription] of subscriptions) {
@@ -138,9 +139,11 @@ function settle(ctx: BrokerContext, state: BrokerState): void {
       push(ctx, subscriber, subscription, news);
     }
     waiting += waitingFor(subscription);
+    unacknowledged += subscription.inFlight;
     if (!subscription.connected) away++;
   }
   ctx.gauge('waiting', waiting);
+  ctx.gauge('held', waiting + unacknowledged);
   ctx.gauge('away', away);
   ctx.stateChanged();
 }

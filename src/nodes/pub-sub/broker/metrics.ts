@@ -6,5 +6,6 @@ export const brokerMetrics = {
   delivered: counter('messages', 'copies acknowledged', 'more'),
   lost: counter('messages', 'copies lost before a subscriber received them', 'less'),
   waiting: gauge('messages', 'copies that wait to be sent', 'less', 'knowledge'),
+  held: gauge('messages', 'copies that wait to be sent or acknowledged', 'less', 'knowledge'),
   away: gauge('subscribers', 'subscribers that are not connected', 'less', 'knowledge'),
 };

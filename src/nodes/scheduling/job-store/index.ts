@@ -127,7 +127,6 @@ function write(
     for (const due of dueTimes(notes.job, before, lastMissed).slice(-step.missed)) {
       const dueAtUs = (due - durable.start) * US_PER_S;
       ctx.observer.backdate(ctx.id, 'missed', dueAtUs);
-      ctx.observer.waited(ctx.id, ctx.nowUs - dueAtUs, 'gaveUp');
     }
     ctx.log(
       `due times of ${job} counted as missed: ${step.missed}`,
