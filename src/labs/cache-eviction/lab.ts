@@ -155,7 +155,7 @@ export const lab: Lab = {
   ],
   charts,
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
-  waits: { title: 'Readers’ response time', of: ['readers'] },
+  waits: { title: 'Readers’ wait', of: ['readers'] },
   hits: { title: 'Hit ratio, popular pages', over: 'cache.{hits,missedAgain}' },
   figure: false,
   views: ['race', 'space-time'],

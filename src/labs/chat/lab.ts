@@ -94,7 +94,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { title: 'Connected to gateway2', metric: 'gateway2.connections', stat: 'last' },
+  figure: false,
   opening: {
     cards: ['writers', 'gateway1', 'gateway2'],
     columns: [1, 2],

@@ -36,6 +36,7 @@ export const beats: CureBeats = {
     button: 'What does it cost?',
     figure: { says: 'requests had to wait', metric: 's*.waited', stat: 'count' },
     words: {
+      before: 'before the cure',
       picture: {
         opening: {
           cards: ['c', 'replicas'],

@@ -185,7 +185,7 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
     },
   ],
-  figure: { chart: 'throughput', series: 'database', title: 'Loads from db' },
+  figure: false,
   views: ['hash-ring', 'space-time'],
   invariants: ['only-needed-keys-move', 'copies-on-distinct-nodes', 'bounded-load'],
   outcomes: [

@@ -44,6 +44,7 @@ export const beats: CureBeats = {
     inputs: ['0s cut bus->balances'],
     figure: { says: 'reads held up', metric: 'balances.waits', stat: 'count' },
     words: {
+      before: 'before the cure',
       trouble: 'events stop',
       during: 'No event reaches {balances} any more. So far {#total read has|reads have} had to wait.',
       outcome:

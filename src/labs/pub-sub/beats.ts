@@ -40,6 +40,7 @@ export const beats: CureBeats = {
     // broker sends copies until it notices the crash, and keeps these too.
     chart: { earlier: 'broker.held' },
     words: {
+      before: 'when not durable',
       during: 'The copies for {screen} pile up. {broker} holds {#figure copy|copies} so far.',
       outcome:
         'The price: copies pile up for as long as {screen} is down. {broker} holds {#figure copies} already.',

@@ -1,6 +1,6 @@
 /** The median and the longest wait over time, from the single waits that the metrics keep. */
 import { undecidedSinceUs } from '../../kernel/asked';
-import type { Metrics } from '../../kernel/metrics';
+import type { FastWindow, Metrics } from '../../kernel/metrics';
 import { windowsBetween } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { ENDED, readWait, type Wait } from '../../kernel/waits';
@@ -38,6 +38,16 @@ function longUsOf({ fast }: Metrics, own: (waits: readonly number[]) => Wait[]):
   return 2 * (medianOf(first) || 0);
 }
 
+/** For each window: it lies in a long stretch in which no wait ends. A line must not run on into it. */
+function silentIn(windows: readonly FastWindow[], counts: readonly number[]): boolean[] {
+  const silent = counts.map(() => false);
+  for (let i = 0, first = 0; i < counts.length; i++) {
+    if (counts[i] > 0) first = i + 1;
+    else if (windows[i].toUs - windows[first].fromUs >= STEADY_US) silent.fill(true, first, i + 1);
+  }
+  return silent;
+}
+
 /**
  * Two lines of seconds and milliseconds. The median is of the waits that have just ended, and NaN while none ends. The
  * longest is that of the last second. It also counts those who still wait, so that a standstill shows before its first
@@ -58,6 +68,7 @@ export function waitLines(m: Metrics, nowUs: number, ask: WaitsAsk): [median: nu
       .map(({ tookUs }) => tookUs),
   );
   const counts = counted.map(({ length }) => length);
+  const silent = silentIn(windows, counts);
   // For each window: since when the oldest has waited, of those that end after it.
   const sinceUs = windows.map(() => Infinity);
   let oldestUs = without === 'unanswered' ? Infinity : undecidedSinceUs(m, nodes);
@@ -80,7 +91,7 @@ export function waitLines(m: Metrics, nowUs: number, ask: WaitsAsk): [median: nu
     }
     // A pause between two batches is no standstill: somebody must wait or fail.
     const hasStopped = (waitsUs > 0 || hasFailed) && steadySums(windows, i, counts).count === 0;
-    const median = hasStopped ? NaN : medianOf(lately);
+    const median = hasStopped || silent[i] ? NaN : medianOf(lately);
     let mostUs = Math.max(waitsUs, lately.at(-1) ?? 0);
     for (let k = i; k >= 0 && us - windows[k].toUs < US_PER_S; k--) mostUs = Math.max(mostUs, ...counted[k]);
     const longest = Number.isNaN(median) ? waitsUs || NaN : mostUs;

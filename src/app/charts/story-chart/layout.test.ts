@@ -4,7 +4,7 @@ import { LOW, squares, stackFor, TALL } from './layout';
 
 describe('the squares', () => {
   it('count one request each in a usual lab, and are larger where few ask', () => {
-    expect(stackFor({ up: 10, down: 3 }, 8, TALL, false)).toEqual({ unit: 5, deep: 5, up: 1, down: 1 });
+    expect(stackFor({ up: 10, down: 3 }, 8, TALL, false)).toEqual({ unit: 5, deep: 7, up: 1, down: 1 });
     expect(stackFor({ up: 5, down: 0 }, 20, TALL, false)).toEqual({ unit: 11, deep: 11, up: 1, down: 1 });
   });
 

@@ -64,13 +64,15 @@ export function laneBox(
 const ROWS = [5, 8, 11];
 /** Lower than this, with the gap to the next, nobody sees squares. */
 const LEAST_UNIT = 4;
+/** A single square of this height is seen at a glance. */
+const CLEAR_UNIT = 7;
 
 /** The two sides count alike while the harm needs squares of at most so many times the worth. */
 const ALIKE = 5;
 
 /** The scale of the squares. */
 export interface Stack {
-  /** Height of one square above and below the axis. They differ only where the harm is something else. */
+  /** Height of one square above and below the axis. A small harm has taller ones, so that it is seen. */
   unit: number;
   deep: number;
   /** What one square counts, above and below the axis. */
@@ -101,7 +103,7 @@ export function stackFor(
   };
   const [above, below] = [squares(most.up, up), squares(most.down, down)];
   const unit = heightFor(Math.max(above, below));
-  return { unit, deep: isOwn ? heightFor(below) : unit, up, down };
+  return { unit, deep: Math.min(heightFor(below), isOwn ? Infinity : Math.max(unit, CLEAR_UNIT)), up, down };
 }
 
 /** The number of squares for a value. Whatever is more than nothing has one. */

@@ -44,7 +44,7 @@ export function paintSlowest(to: CanvasRenderingContext2D, picture: Picture, ink
   const { value, unit } = timeWords(most.value);
   const x = pixelOf(axis, width, Math.max(playheadUs, picture.subject.staged?.toldUs ?? 0)) + GAP;
   to.font = `450 12px ${ink.sans}`;
-  const text = ['slowest in the last second', 'slowest now', 'slowest']
+  const text = ['slowest now', 'slowest']
     .map((words) => `${words}: ${value} ${unit}`)
     .find((words) => x + to.measureText(words).width <= width);
   to.fillStyle = ink.ink2;

@@ -96,8 +96,7 @@ export function paintLevel(
   to.globalAlpha = 0.45 * alpha;
   to.fillStyle = ink.ink3;
   to.fill(path);
-  const isAlways = subject.staged?.now.inputs.length === 0;
-  const x = isAlways ? 0 : Math.min(width, pixelOf(axis, width, sinceUs));
+  const x = subject.beat === 'price' ? 0 : Math.min(width, pixelOf(axis, width, sinceUs));
   to.save();
   to.clip(path);
   to.globalAlpha = 0.9 * alpha;
@@ -123,15 +122,20 @@ export function ghostPath(picture: Picture): Path2D | null {
   );
   if (!depths.some(Boolean)) return null;
   const path = new Path2D();
-  const together = subject.beat === 'price' ? EVENED : 1;
-  for (const [i, { atUs }] of ghost.entries()) {
-    const x = Math.round(pixelOf(range, width, atUs)) - 0.5;
+  const isDense = depths.filter(Boolean).length > depths.length / 2;
+  const together = subject.beat === 'price' && isDense ? EVENED : 1;
+  const evened = depths.map((_, i) => {
     const near = depths.slice(i - (i % together), i - (i % together) + together);
-    const y = heights.axis + 1.5 + near.reduce((sum, depth) => sum + depth, 0) / near.length;
-    if (i === 0) path.moveTo(x, heights.axis + 1);
+    return near.reduce((sum, depth) => sum + depth, 0) / near.length;
+  });
+  for (const [i, { atUs }] of ghost.entries()) {
+    if (!evened[i]) continue;
+    const x = Math.round(pixelOf(range, width, atUs)) - 0.5;
+    const y = heights.axis + 1.5 + (evened[i] ?? 0);
+    if (!evened[i - 1]) path.moveTo(x, heights.axis + 1);
     path.lineTo(x, y);
     path.lineTo(Math.round(x + pitch) - 0.5, y);
-    if (i === ghost.length - 1) path.lineTo(Math.round(x + pitch) - 0.5, heights.axis + 1);
+    if (!evened[i + 1]) path.lineTo(Math.round(x + pitch) - 0.5, heights.axis + 1);
   }
   return path;
 }

@@ -107,7 +107,11 @@ export function pictureOf({ shot, ...around }: Around): Picture {
   const ghost = upToTotal(other, subject, ghostSpan?.toUs ?? 0);
   const all = [...now, ...ahead];
   const most = {
-    up: Math.max(0, ...[...all, ...ghost].map(({ up, beside, undecided }) => up + beside + undecided)),
+    // All requests of a column set the scale, however they end, so that break and cure have the same.
+    up: Math.max(
+      0,
+      ...[...all, ...ghost].map((bar) => bar.up + bar.beside + bar.undecided + (isOwn ? 0 : bar.down)),
+    ),
     down: Math.max(0, ...[...all, ...ghost].map(({ down }) => down)),
   };
   const pitch = (around.width * story.columns.columnUs) / (axis.toUs - axis.fromUs);
@@ -178,7 +182,7 @@ function shownLanes(shot: StoryShot, { future, ghostSpan, isOwn }: LaneNeeds): P
       const spec = subject.lanes[i];
       if (spec && i > 0) return figureLane(spec, data);
       // Where the slow answers are the harm, the row has only the median: two measures of the slow end would differ.
-      const isHarm = isOwn && subject.counted?.metric === 'responseTimeMs';
+      const isHarm = isOwn && subject.isAboutTime;
       return timeLane(isHarm ? { ...data, lines: data.lines.slice(0, 1) } : data);
     });
     return [...lanes, failedLane(barsOf(of, isOwn, subject), of.columns.columnUs)];

@@ -20,6 +20,8 @@ export interface Subject {
   counted: Counted | null;
   /** What is counted is a cost, and no harm. */
   isCost: boolean;
+  /** The lab's harm, or what this step counts, is the time of slow answers. */
+  isAboutTime?: boolean;
   lanes: readonly LaneSpec[];
   /** The steps have the axis of the longest, so that they can be compared. */
   longestUs: number;
@@ -63,8 +65,10 @@ export function subjectOf(
   const cured = beats && 'harm' in beats ? beats : null;
   const row = beat?.id === 'price' ? cured?.price.row : undefined;
   const lanes = lab ? lanesOf({ ...lab, figure: row ?? lab.figure }, caches) : [];
+  const isAboutTime = [counted, cured?.harm].some((one) => one?.metric === 'responseTimeMs');
+  const rows = { counted, isAboutTime, lanes };
   if (!beat || !staged)
-    return { counted, isCost: false, lanes, longestUs: 0, staged, trouble: '', beat: null, ghost: null };
+    return { ...rows, isCost: false, longestUs: 0, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
   const ghost = {
     ask: { beats, index: staged.index, press: staged.press },
@@ -72,9 +76,8 @@ export function subjectOf(
     name: other && other.says !== counted?.says ? other.says : namesOf(beats, beat).before,
   };
   return {
-    counted,
+    ...rows,
     isCost: isCost(beats, beat.id),
-    lanes,
     longestUs: longestUsOf(beats, lab?.scenario.pace ?? 1, staged.index),
     staged,
     trouble: troubleOf(beats, staged),
