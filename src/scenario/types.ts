@@ -208,6 +208,8 @@ export interface OpenedCard {
   high?: number;
   /** The wished length of the links to its right, where arrows need more than 148 px; also of the gap to unlinked, closed cards at its left. */
   apart?: number;
+  /** The closed cards at its left stand level with its lanes, and other links pass above them. */
+  hasLanes?: true;
   /** The group is one card, which shows its members together. */
   asOne?: true;
   /** It is closed on a phone, and where the picture has no room for it. */

@@ -3,7 +3,7 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'ops.keepsUnready': true, 'ops.restarts': false },
   invitation: {
-    is: 'lb sends requests to four servers. ops probes them, but nobody acts on it.',
+    is: 'A balancer sends requests to four servers. They are probed, but nobody acts on it.',
     try: 'Let one server get stuck. Who notices?',
   },
   broken: { 'no-request-to-unready': 'A server that cannot answer kept getting requests' },

@@ -25,7 +25,7 @@ export const lab: Lab = {
     columns: [1, 1, 1, 1],
     opened: [
       { id: 'lb', isSpare: true },
-      { id: 'ops', wide: 1.5 },
+      { id: 'ops', wide: 1.5, hasLanes: true },
     ],
   },
   scenario: {

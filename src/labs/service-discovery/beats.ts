@@ -3,7 +3,7 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'registry.leaseMs': 12_000 },
   invitation: {
-    is: 'registry lists the servers that send it heartbeats, and balancer calls them.',
+    is: 'The registry lists the servers that send it heartbeats. The balancer calls them.',
     try: 'Crash s2. How long does it stay listed?',
   },
   broken: { 'healthy-stay-listed': 'A healthy server was dropped from the list' },
@@ -48,7 +48,7 @@ export const beats: CureBeats = {
       during:
         'All servers are well, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',
       outcome:
-        'The price: a short loss of heartbeats drops healthy servers. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'The price: lost heartbeats soon drop healthy servers. Failed: {#total.before with long leases}, {#total with short ones}.',
     },
   },
 };

@@ -44,7 +44,13 @@ export function pictureNodes(lab: Lab | null, nodes: Opened['nodes'], wish: Wish
       at,
       present,
       ...(card && {
-        opened: { wide: card.wide ?? 1, high: card.high ?? 1, isSpare: card.isSpare, apart: card.apart },
+        opened: {
+          wide: card.wide ?? 1,
+          high: card.high ?? 1,
+          isSpare: card.isSpare,
+          apart: card.apart,
+          hasLanes: card.hasLanes,
+        },
       }),
     };
   });

@@ -1,6 +1,7 @@
 /** The picture when some cards are opened. These take all the room that the others, as small cards, leave. */
 import { alignLanes, type Lane } from './align';
 import type { Arrangement, Stood } from './arrange';
+import { levelsOf } from './levels';
 import { nameWidth } from './sizes';
 import { areLinked, type Slot, type Slots } from './slots';
 import type { Body } from './things';
@@ -17,6 +18,7 @@ export type Small = Extract<Level, 'tile' | 'name'>;
 
 const INSET = 12;
 const PASSING = 8;
+const ABOVE_LANES = 28;
 const HEIGHTS = { tile: 76, name: 40, line: 46 };
 /** A tile with name, state, number and unit keeps clear of its edges at this height. */
 const ROOMY_TILE = 92;
@@ -138,12 +140,23 @@ function besideLast({ lanes, routes }: Slots, room: Room): number {
   return passes && room.width >= ARC.from ? ARC.width : 0;
 }
 
+/** Moves closed cards to the lanes of the opened card at their right, where they have room. */
+function toLevels({ slots, bodies, high }: Lane, middles: Map<Slot, number>): void {
+  const cards = slots.filter(({ members }) => members.length > 0);
+  const { first, pitch } = levelsOf(cards.length, high - INSET);
+  if (cards.some(openedIn) || bodies.some(({ height }) => height > pitch)) return;
+  for (const slot of slots)
+    middles.set(slot, INSET + (cards.includes(slot) ? first + cards.indexOf(slot) * pitch : ABOVE_LANES));
+}
+
 /** Lanes as columns. All of them end above the quiet buttons. */
 export function openedColumns(slots: Slots, room: Room, small: Small): OpenedFit {
   const high = room.height - Math.max(INSET / 2, room.corner?.height ?? 0);
   const { widths, links } = across(slots, { ...room, width: room.width - besideLast(slots, room) }, small);
   const lanes = slots.lanes.map((lane, i) => columnOf(slots, lane, widths[i] ?? 0, high, small));
   const middles = alignLanes(lanes, slots.routes, (INSET + high) / 2);
+  for (const [i, lane] of lanes.entries())
+    if (lanes[i + 1]?.slots.some((slot) => openedIn(slot)?.hasLanes)) toLevels(lane, middles);
   const edges = widths.map((width, i): [number, number] => {
     const begin = sum(widths.slice(0, i)) + sum(links.slice(0, i));
     return [begin, begin + width];

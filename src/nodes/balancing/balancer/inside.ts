@@ -70,7 +70,12 @@ function servers(seen: Balancer): Shares {
     const dots = own.map(({ bar }) => (nowUs - bar.fromUs) / (DOTS_SEC * secondUs)).filter((far) => far <= 1);
     return { name: server.id, share, dots, note: noteOf(seen, server, own, share * used.length) };
   });
-  return { is: 'attempts', form: 'shares', rows };
+  return {
+    is: 'attempts',
+    form: 'shares',
+    isLevel: Boolean(seen.state.fleet.lookup ?? seen.state.fleet.ready),
+    rows,
+  };
 }
 
 function head({ params, state: { fleet } }: Balancer): Pick<Inside, 'setting' | 'said'> {

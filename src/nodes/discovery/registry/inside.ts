@@ -5,6 +5,7 @@ import { defineInside, type Seen } from '../../serving/insides/contract';
 import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import { trueTimeUs } from '../../serving/insides/times';
 import type { Lanes } from '../../serving/insides/tries';
+import { lasting } from '../../serving/phrases';
 import { REGISTRY } from '../kinds';
 import { conditionOf, isGone } from '../parties';
 import type { RegistryParams, RegistryState } from './state';
@@ -12,7 +13,7 @@ import type { RegistryParams, RegistryState } from './state';
 type Registry = Seen<RegistryState, RegistryParams>;
 
 const PAST_SEC = 11;
-const AHEAD_SEC = 7;
+const AHEAD_SEC = 12;
 
 /** @param leftUs of its lease; null when it is not listed */
 function noteOf(instance: SeenNode, leftUs: number | null): Remark {
@@ -60,7 +61,10 @@ function leases({ node, state: { listing }, params, world, nowUs, secondUs, rece
 
 export const inside = defineInside<RegistryState, RegistryParams>({
   kind: REGISTRY,
-  head: () => ({ setting: 'a heartbeat renews the lease', said: NO_NUMBER }),
+  head: ({ params }) => ({
+    setting: `a heartbeat renews the lease for ${lasting(params.leaseMs * US_PER_MS)}`,
+    said: NO_NUMBER,
+  }),
   parts: { leases },
   wires: (_, { node, world }) =>
     world.nodes.flatMap(({ id, params }) =>

@@ -62,7 +62,8 @@ export const inside = defineInside<OrchestratorState, OrchestratorContext['param
     said: NO_NUMBER,
   }),
   parts: { probes },
-  wires: (_, { node, params }) => [
-    { from: node.id, to: params.balancer, pieces: [{ id: 'ready', text: 'whom to use', look: 'note' }] },
-  ],
+  wires: (_, { node, params }) => {
+    const text = params.keepsUnready ? 'use all servers' : 'use the ready ones';
+    return [{ from: node.id, to: params.balancer, pieces: [{ id: 'ready', text, look: 'note' }] }];
+  },
 });

@@ -33,6 +33,8 @@ export type Defence = { says: readonly string[]; isOff: boolean };
 export type Shares = {
   is: 'attempts';
   form: 'shares';
+  /** Its rows are level with the lanes of the card that watches the same servers. */
+  isLevel?: boolean;
   rows: readonly {
     name: string;
     /** Null for a callee that is out of use. */
@@ -51,7 +53,10 @@ export type Parts = {
   spanUs: number;
   defence?: Defence;
   /** The card is one hop of a request, whose calls a sidecar makes. `isFront`: it also tells how the request has ended. */
-  proxy?: Defence & { isFront: boolean };
+  proxy?: Defence & {
+    isFront: boolean;
+    /** The servers in the card below. A call stands above its own. */ callees?: readonly string[];
+  };
   /** The time after which the user gives up. */
   limitUs?: number;
   /** It stands in place of the rows: why there is nothing to show. */

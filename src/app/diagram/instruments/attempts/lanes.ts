@@ -2,8 +2,9 @@
 import type { Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatSpan } from '../../../../ui/format';
+import { levelsWithin } from '../../layout/levels';
 import type { Named } from '../drawers';
-import { around, box, group, outline, text, type Leg, type Mark, type Paint } from '../marks';
+import { around, box, group, line, outline, text, type Leg, type Mark, type Paint } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
 import { cross, tick } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
@@ -25,6 +26,7 @@ interface Band {
   right: number;
   y: number;
   high: number;
+  nowX: number;
 }
 
 function heart({ x, y }: Point, r: number): Mark {
@@ -36,7 +38,7 @@ function heart({ x, y }: Point, r: number): Mark {
   return outline(legs, { fill: 'ok' });
 }
 
-function leaseMarks({ lease, note }: Row, { xOf, left, right, y, high }: Band): Mark[] {
+function leaseMarks({ lease, note }: Row, { xOf, left, right, y, high, nowX }: Band): Mark[] {
   if (!lease) return [];
   const [x, end] = [Math.max(left, xOf(lease.fromUs)), Math.min(right, xOf(lease.untilUs))];
   if (end <= x) return [];
@@ -46,17 +48,21 @@ function leaseMarks({ lease, note }: Row, { xOf, left, right, y, high }: Band): 
       : note.stress === 'warns'
         ? { fill: 'warn2', stroke: 'warn' }
         : { fill: 'acc2', stroke: 'acc' };
-  const at = { x: x + 12, y };
-  const says = `lease of ${formatSpan(lease.untilUs - lease.fromUs)}`;
-  const within = fitted([says, 'lease'], at, end - at.x - 2, NAME);
+  // The words take the wider side of the line of the present.
+  const [from, to] = end - nowX > nowX - x ? [Math.max(x, nowX), end] : [x, Math.min(end, nowX)];
+  const says = [`lease of ${formatSpan(lease.untilUs - lease.fromUs)}`, 'lease'];
   return [
     box({ x, y: y - high / 2, width: end - x, height: high }, 6, paint),
-    ...(high < 15
-      ? []
-      : within.length > 0
-        ? within
-        : fitted([says, 'lease'], { x: end + 5, y }, right - end - 7, { ink: 'ink' })),
+    ...(high < 15 ? [] : fitted(says, { x: from + 14, y }, to - from - 18, NAME)),
   ];
+}
+
+function leaseWords({ lease }: Row, nowUs: number): string[] {
+  if (!lease) return [];
+  const span = formatSpan(Math.max(1, Math.round(Math.abs(lease.untilUs - nowUs) / 1e5)) * 1e5);
+  return lease.untilUs > nowUs
+    ? [`its lease ends in ${span}`, `ends in ${span}`]
+    : [`its lease ended ${span} ago`, 'lease ended'];
 }
 
 function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
@@ -83,54 +89,70 @@ function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
   ];
 }
 
-export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): Mark[] {
-  const { rows, spanUs, aheadUs = 0, word, defence } = data;
-  const top = defence && height >= rows.length * TWO_LINES + DEFENCE_HEIGHT ? DEFENCE_HEIGHT : 0;
-  const hasAxis = height - top >= rows.length * TWO_LINES + AXIS;
-  const room = height - top - (hasAxis ? AXIS : 0);
+/** Where the rows, the axis and the defence stand. Rows are level with the cards of their servers where there is room. */
+function placesOf({ rows, defence }: Lanes, height: number) {
+  const levels = levelsWithin(rows.length, height);
+  const foot =
+    defence && (levels !== null || height >= rows.length * TWO_LINES + DEFENCE_HEIGHT) ? DEFENCE_HEIGHT : 0;
+  const hasAxis = levels !== null || height - foot >= rows.length * TWO_LINES + AXIS;
+  const room = height - foot - (hasAxis ? AXIS : 0);
   const shown = rows.slice(0, Math.max(1, Math.floor(room / LEAST)));
-  const pitch = room / Math.max(1, shown.length);
+  const pitch = levels?.pitch ?? room / Math.max(1, shown.length);
+  const first = levels?.first ?? pitch / 2 + (pitch >= TWO_LINES ? 11 : 0);
+  return { shown, first, pitch, foot, hasAxis };
+}
+
+export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): Mark[] {
+  const { spanUs, aheadUs = 0, word, defence } = data;
+  const { shown, first, pitch, foot, hasAxis } = placesOf(data, height);
   const isHigh = pitch >= TWO_LINES;
   const nameEnd = Math.max(...shown.map(({ name }) => widthOf(name, NAME)), 0) + 10;
   const left = isHigh ? 0 : Math.min(nameEnd, width / 3);
   const xOf = (us: number): number =>
     left + 14 + ((width - left - 28) * (us - nowUs + spanUs)) / (spanUs + aheadUs);
-  const high = isHigh ? Math.min(38, pitch - 26) : Math.min(30, pitch - 3);
-  const band = { xOf, left, right: width, high, y: pitch / 2 + (isHigh ? 11 : 0) };
-  const [wordsY, nowX] = [isHigh ? band.y - high / 2 - 14 : band.y, xOf(nowUs)];
-  const tip = band.y + high / 2;
-  const now = outline(
-    [
-      [nowX, tip - 5],
-      [nowX + 5, tip + 3],
-      [nowX - 5, tip + 3],
-    ],
-    { fill: 'ink' },
-  );
-  const drawn = shown.map((row, i) =>
-    group(row.name, { x: 0, y: top + i * pitch }, [
-      ...fitted([row.name], { x: 0, y: wordsY }, isHigh ? width / 3 : left, NAME),
-      ...(isHigh
-        ? noteMarks(
-            row.note,
-            { x: nameEnd, y: wordsY },
-            width - nameEnd,
-            1,
-            row.note.stress === 'calm' ? { ink: 'ink2', isBold: false } : {},
-          )
+  const [high, nowX] = [isHigh ? Math.min(34, pitch - 26) : Math.min(30, pitch - 3), xOf(nowUs)];
+  const band = { xOf, left, right: width, high, y: 0, nowX };
+  const wordsY = isHigh ? -high / 2 - 14 : 0;
+  // In a narrow card the words need the whole width, so the line of the present crosses only the bands.
+  const isSplit = aheadUs > 0 && nowX - nameEnd >= 164;
+  const upright = (top: number, bottom: number): Mark =>
+    line(
+      [
+        [nowX, top],
+        [nowX, bottom],
+      ],
+      { stroke: 'ink', thick: 2 },
+    );
+  const drawn = shown.map((row, i) => {
+    const quiet = row.note.stress === 'calm' ? ({ ink: 'ink2', isBold: false } as const) : {};
+    const words = [
+      ...noteMarks(row.note, { x: nameEnd, y: wordsY }, (isSplit ? nowX - 6 : width) - nameEnd, 1, quiet),
+      ...(isSplit
+        ? fitted(leaseWords(row, nowUs), { x: nowX + 10, y: wordsY }, width - nowX - 10, { size: 15 })
         : []),
+    ];
+    return group(row.name, { x: 0, y: first + i * pitch }, [
+      ...fitted([row.name], { x: 0, y: wordsY }, isHigh ? width / 3 : left, NAME),
+      ...(isHigh ? words : []),
       ...bandMarks(row, data, band),
-      ...(aheadUs > 0 && pitch >= 56 ? [now] : []),
-    ]),
-  );
-  const y = height - 7;
+      ...(aheadUs > 0 && !isSplit ? [upright(-high / 2, high / 2)] : []),
+    ]);
+  });
+  const y = height - foot - 7;
   const axis = [
     ...fitted([`${word}s of the last ${formatSpan(spanUs)}`, `${word}s`], { x: 0, y }, nowX - 20, {
       ink: word === 'probe' ? 'ink2' : 'ok',
     }),
-    text('now', { x: nowX, y }, { align: 'middle' }),
+    text('now', { x: nowX, y }, { align: 'middle', ...(aheadUs > 0 && { ink: 'ink', isBold: true }) }),
   ];
-  return [...(defence && top > 0 ? defenceMarks(defence, width) : []), ...(hasAxis ? axis : []), ...drawn];
+  return [
+    ...(defence && foot > 0
+      ? [group('defence', { x: 0, y: height - 30 }, defenceMarks(defence, width))]
+      : []),
+    ...(hasAxis ? axis : []),
+    ...drawn,
+    ...(isSplit ? [upright(Math.max(0, first - high - 10), y - 10)] : []),
+  ];
 }
 
 export function sayLanes({ rows, word, spanUs, defence }: Lanes): string[] {

@@ -1,6 +1,7 @@
 /** Attempts as shares: what comes in at the left is split into a stream to each callee. */
 import type { Size } from '../../../../ui/use-size';
 import { formatPercent } from '../../../../ui/format';
+import { levelsWithin } from '../../layout/levels';
 import type { Named } from '../drawers';
 import { around, box, group, line, text, type Ink, type Leg, type Mark } from '../marks';
 import { noteMarks } from '../note';
@@ -69,14 +70,15 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
   ];
 }
 
-export function drawShares({ rows }: Shares, size: Size): Mark[] {
+export function drawShares({ rows, isLevel }: Shares, size: Size): Mark[] {
   const { height } = size;
   const shown = rounded(rows).slice(0, Math.max(1, Math.floor(height / LEAST)));
   const even = (height + CARD.above + CARD.below) / shown.length;
   const first = Math.max(height >= 200 ? 24 : 13, even / 2 - CARD.above);
   const last = Math.min(height - (height >= 200 ? 42 : 13), first + (shown.length - 1) * even);
   const pitch = shown.length > 1 ? (last - first) / (shown.length - 1) : height;
-  const drawn = shown.map((row, i) => rowMarks(row, size, first + i * pitch, pitch));
+  const at = (isLevel ? levelsWithin(shown.length, height) : null) ?? { first, pitch };
+  const drawn = shown.map((row, i) => rowMarks(row, size, at.first + i * at.pitch, at.pitch));
   return [...drawn.map(([stream]) => stream), ...drawn.map(([, rest]) => rest)];
 }
 
