@@ -120,10 +120,11 @@ export function followedIn(
 }
 
 /** The places of the arrows: the first try, its answer, the last try, its answer. */
-export const ROWS = [0.15, 0.34, 0.66, 0.85];
+export const ROWS = [0.17, 0.33, 0.72, 0.89];
+export const LEVELS = [ROWS[0], ROWS[2]] as const;
 
 /** A list of the cards has at most so many entries. */
-export const LISTED = 5;
+export const LISTED = 3;
 
 /** The end of a key, which is enough to tell it from its neighbours. */
 export function shortKey(key: string): string {

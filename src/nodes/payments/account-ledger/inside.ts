@@ -1,33 +1,42 @@
-/** The inside of an account ledger: its last charges, with those that repeat an order. */
+/** The inside of an account ledger: the charges of the followed order, and some of other orders. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { euros } from '../../serving/phrases';
 import { ACCOUNT_LEDGER } from '../kinds';
-import { followedIn, LISTED, paymentsSeen } from '../payments-seen';
+import { followedIn, LEVELS, LISTED, paymentsSeen } from '../payments-seen';
 
 function charges(seen: Watched): LogList {
   const all = paymentsSeen(seen);
-  const followed = followedIn(all, seen)?.payment.order;
-  const entries = all
+  const followed = followedIn(all, seen);
+  const booked = all
     .flatMap((one) => one.charges)
     .filter(({ ledger }) => ledger === seen.node.id)
-    .map(({ number, order, cents, isRepeat }): LogEntry => {
-      const [name, isFollowed] = [`order ${order}`, order === followed];
-      const state = isRepeat ? 'harm' : isFollowed ? 'fresh' : 'settled';
-      return {
-        at: number,
-        text: isRepeat ? `${name} again|${name}` : name,
-        end: euros(cents),
-        state,
-        isFollowed,
-      };
-    })
-    .sort((a, b) => a.at - b.at);
+    .sort((a, b) => a.number - b.number);
+  const rowOf = ({ order, cents, isRepeat }: (typeof booked)[number], state: LogEntry['state']) => ({
+    text: isRepeat ? `order ${order} again|order ${order}` : `order ${order}`,
+    end: euros(cents),
+    state: isRepeat ? 'harm' : state,
+  });
+  const own = booked.filter(({ order }) => order === followed?.payment.order);
+  const [first, second] = [own.at(0), own.at(1)];
+  const entries = booked
+    .filter((one) => !own.includes(one) && one.number <= (first?.number ?? Infinity) + LISTED)
+    .slice(-LISTED)
+    .map((one, at): LogEntry => ({ at, ...rowOf(one, 'settled') }));
   const value = Math.round(seen.count('chargedAgain', seen.nowUs));
-  const said = { value, says: 'double charges', stress: value > 0 ? 'hurts' : 'calm' } as const;
-  const last = entries.findLastIndex(({ isFollowed }) => isFollowed);
-  const shown = last < 0 ? entries : entries.slice(0, last + 3);
-  return { is: 'log', form: 'list', entries: shown, empty: 'no charge yet', said, most: LISTED };
+  const isSpared = first !== undefined && (followed?.receipts ?? 0) > 1;
+  return {
+    is: 'log',
+    form: 'list',
+    levels: LEVELS,
+    above: first && rowOf(first, 'fresh'),
+    below: second ? rowOf(second, 'harm') : isSpared ? { text: 'no second charge', state: 'due' } : undefined,
+    name: 'Other orders',
+    entries,
+    empty: 'no charge yet',
+    said: { value, says: 'double charges', stress: value > 0 ? 'hurts' : 'calm' },
+    most: LISTED,
+  };
 }
 
 export const inside = defineInside({

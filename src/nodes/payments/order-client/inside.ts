@@ -45,7 +45,7 @@ function screen(seen: Clients): Screen {
   const one = followedOf(seen);
   return {
     is: 'screen',
-    title: 'Your bank statement',
+    title: 'Your payment',
     of: '',
     who: `one of ${counted(seen.params.users, 'customer')}`,
     items: one ? itemsOf(one) : [],

@@ -6,7 +6,7 @@ import { defineInside, type Seen, type Watched } from '../../serving/insides/con
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { euros } from '../../serving/phrases';
 import { ACCOUNT_LEDGER } from '../kinds';
-import { followedIn, LISTED, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
+import { followedIn, LEVELS, LISTED, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
 
 type Service = Seen<PaymentServiceState, ServiceContext['params']>;
@@ -21,13 +21,14 @@ function stepsOf(
   { payment, keys: sent, charges, receipts }: SeenPayment,
   hasKeys: boolean,
 ): Pick<LogList, 'above' | 'below'> {
-  const name = hasKeys ? `Key ${shortKey(sent[0])}` : `Order ${payment.order}`;
   if (charges.length === 0) return {};
-  const above = { text: `${name} arrives: charge it`, state: 'settled' } as const;
-  const why = hasKeys && sent.length > 1 ? 'has a new key' : 'looks new';
-  if (charges.length > 1) return { above, below: { text: `The retry ${why}: charge it`, state: 'harm' } };
+  const [first, last] = [sent[0], sent[sent.length - 1]].map(shortKey);
+  const name = hasKeys ? `Key ${first}` : `Order ${payment.order}`;
+  const above = { text: `${name} is new: charge`, state: 'fresh' } as const;
+  const why = hasKeys && sent.length > 1 ? `Key ${last} is new` : 'It looks new';
+  if (charges.length > 1) return { above, below: { text: `${why}: charge again`, state: 'harm' } };
   if (receipts < 2 || !hasKeys) return { above };
-  return { above, below: { text: 'Same key: no second charge', state: 'good' } };
+  return { above, below: { text: `Key ${last} is known: no charge`, state: 'good' } };
 }
 
 function keys(seen: Service): LogList {
@@ -36,21 +37,23 @@ function keys(seen: Service): LogList {
   const followed = followedIn(all, seen);
   const steps: Pick<LogList, 'above' | 'below'> =
     followed?.service === seen.node.id ? stepsOf(followed, params.keys !== 'none') : {};
-  const list = { is: 'log', form: 'list', ...steps } as const;
+  const list = { is: 'log', form: 'list', levels: LEVELS, ...steps } as const;
   if (params.keys === 'none')
     return { ...list, entries: [], off: { name: 'No idempotency keys', says: 'nothing is remembered' } };
   const records = storeOf(seen)?.records;
   const stored = all.flatMap((one) =>
-    one.keys.flatMap((key, i) => (records?.has(key) ? [{ one, key, i }] : [])),
+    one.keys.flatMap((key, i) =>
+      records?.has(key) && (i === 0 || one === followed) ? [{ one, key, i }] : [],
+    ),
   );
   const entries = stored.map(({ one, key, i }, at): LogEntry => {
     const isFollowed = one === followed;
-    const own = i > 0 ? 'harm' : steps.below?.state === 'good' ? 'good' : 'fresh';
+    const own = i > 0 ? 'harm' : 'late';
     const end = records?.get(key)?.answer ? `order ${one.payment.order}` : 'open';
-    return { at, text: `key ${shortKey(key)}`, end, state: isFollowed ? own : 'settled', isFollowed };
+    return { at, text: `key ${shortKey(key)}`, end, state: isFollowed ? own : 'settled' };
   });
-  const last = entries.findLastIndex(({ isFollowed }) => isFollowed);
-  const shown = last < 0 ? entries : entries.slice(0, last + 2);
+  const last = stored.findLastIndex(({ one }) => one === followed);
+  const shown = (last < 0 ? entries : entries.slice(0, last + 1)).slice(-LISTED);
   return { ...list, name: 'Idempotency keys', entries: shown, empty: 'none yet', most: LISTED };
 }
 

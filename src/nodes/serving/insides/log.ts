@@ -78,8 +78,10 @@ export type LogList = {
   /** It stands in place of no entries. */
   empty?: string;
   /** What the node did before and after it looked at the list. */
-  above?: LogStep;
-  below?: LogStep;
+  above?: LogStep & Pick<LogEntry, 'end'>;
+  below?: LogStep & Pick<LogEntry, 'end'>;
+  /** In a high card these two are level with the arrows that have such an `at`. */
+  levels?: readonly [above: number, below: number];
   /** A defence that is switched off, as a dashed place below the entries: `No fence`, `tokens are not checked`. */
   off?: { name: string; says?: string };
   /** It stands at the bottom. */

@@ -1,6 +1,7 @@
 /** A log as a list, from old to new. What is followed stays in sight, and the rest is folded. */
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
+import { CARD_EDGES } from '../../layout/levels';
 import { disc, group, text, type Mark, type Type } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { broken, fitted, paragraph, saidMarks, saidWidth } from '../type';
@@ -90,7 +91,9 @@ function centred(wordings: readonly string[], { x, y, width, height }: Box, type
   return [];
 }
 
-function stepMarks({ text: words, state }: NonNullable<List['above']>, place: Box): Mark[] {
+function stepMarks(step: NonNullable<List['above']>, place: Box): Mark[] {
+  const { text: words, state, end } = step;
+  if (end) return [group(words, place, entryMarks({ ...step, at: 0 }, place.width, place.height))];
   const { marks, ink } = cellOf({ state }, place);
   return [...marks, ...centred(words.split('|'), place, { size: 15, ink, isBold: true })];
 }
@@ -120,10 +123,19 @@ export function drawList(list: List, size: Size): Mark[] {
   const marks: Mark[] = [];
   const said = list.said && saidWidth(list.said, 24) <= free.width && take(SAID, 'bottom');
   if (list.said && said) marks.push(...saidMarks(list.said, { x: RING, y: said.y + 14 }, 24));
-  const below = list.below && take(step + GAP, 'bottom', 1);
+  const levelled = (at: number): Box => {
+    const { above: head, below: foot } = CARD_EDGES;
+    return { ...free, y: Math.max(RING, at * (head + size.height + foot) - head - step / 2), height: step };
+  };
+  const [first, last] = list.levels && size.height >= HIGH ? list.levels.map(levelled) : [];
+  const below = last ?? (list.below && take(step + GAP, 'bottom', 1));
   if (list.below && below) marks.push(...stepMarks(list.below, below));
-  const above = list.above && take(step + GAP, 'top');
+  const above = first ?? (list.above && take(step + GAP, 'top'));
   if (list.above && above) marks.push(...stepMarks(list.above, above));
+  if (first && last) {
+    free.y = first.y + step + 2 * GAP;
+    free.height = last.y - 2 * GAP - free.y;
+  }
   if (list.off && list.entries.length === 0 && !list.empty) return [...marks, ...offMarks(list.off, free)];
   const off = list.off && take(OFF + GAP, 'bottom');
   if (list.off && off) marks.push(...offMarks(list.off, off));
@@ -133,6 +145,6 @@ export function drawList(list: List, size: Size): Mark[] {
   const grown = list.most ? (free.height + GAP - (list.most > 2 ? FOLD : 0)) / list.most - GAP : 0;
   return [
     ...marks,
-    ...entriesMarks(list, free, Math.max(row, Math.min(list.most === 2 ? LARGE : 50, grown))),
+    ...entriesMarks(list, free, Math.max(first ? 28 : row, Math.min(list.most === 2 ? LARGE : 50, grown))),
   ];
 }
