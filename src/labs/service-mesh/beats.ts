@@ -42,7 +42,7 @@ export const beats: CureBeats = {
       during:
         'Now the whole bank fails, and each of three hops tries three times. Calls to it: {#total.before without retries}, {#total with them}.',
       outcome:
-        'The price: retries multiply, 3 × 3 × 3 for one request. Calls to the bank: {#total.before without retries}, {#total with them}.',
+        'The price: retries multiply, up to 3 × 3 × 3 times. Calls to the bank: {#total.before without retries}, {#total with them}.',
     },
   },
 };

@@ -34,7 +34,7 @@ export const lab: Lab = {
     cards: ['users', 'web', 'orders', 'pay', 'bank'],
     columns: [1, 4],
     opened: [
-      { id: 'web', shows: ['hops'], high: 1.15 },
+      { id: 'web', shows: ['hops'], high: 1.25 },
       { id: 'orders', shows: ['hops'], asOne: true },
       { id: 'pay', shows: ['hops'], asOne: true },
       { id: 'bank', shows: ['hops'], asOne: true },

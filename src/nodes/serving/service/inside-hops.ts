@@ -1,4 +1,4 @@
-/** One request on its way through a chain of services. Each card shows the calls of its own hop, on a shared time scale. */
+/** One request on its way through a chain of services. Each card shows the calls of its own hop. */
 import { policyName, policyStateOf, type TraceEntry } from '../../../kernel/index';
 import type { Arrow } from '../insides/arrows';
 import type { Bar } from '../insides/attempts';
@@ -18,8 +18,6 @@ type Service = Seen<ServiceState, ServiceContext['params']>;
 type Trip = { root: Try; hops: Try[][] };
 
 const RETRY = policyName<unknown>('retry');
-/** The scale is the first of these that holds the request. */
-const SPANS_SEC = [0.3, 0.5, 0.9, 1.8];
 /** In real seconds: so long the first request with an error stays after an input, and so long any other. */
 const STAYS_SEC = { first: 10, other: 3 };
 /** The places of three servers along the edge of their card. */
@@ -110,10 +108,12 @@ export function hops(seen: Service): Parts | Slots | null {
   const retries = state.dependencies.some((to) =>
     policyStateOf(node, policyKey(state.dependencies, to), RETRY),
   );
+  const callees = seen.named(seen.params.downstream);
   const proxy = {
     says: [retries ? 'retries' : 'no retries'],
     isOff: !retries,
     isFront: trip?.root.bar.to === node.id,
+    ...(callees.every(({ params }) => params.downstream === '') && { callees: callees.map(({ id }) => id) }),
   };
   const chart = { is: 'attempts', form: 'parts', proxy } as const;
   if (!trip) return { ...chart, spanUs: secondUs, rows: [] };
@@ -121,17 +121,16 @@ export function hops(seen: Service): Parts | Slots | null {
   const own = all.flat().filter(({ message }) => members.some(({ id }) => id === message.from));
   const bars = own.map((one): Bar => {
     const { to, try: number } = one.bar;
+    if (own.length > 3) return { ...one.bar, says: `try ${number}|${number}` };
     const callee = all.at(-1)?.includes(one) ? to : serviceOf(to, seen);
     return { ...one.bar, says: number === 1 ? `calls ${callee}` : callee === to ? `retry: ${to}` : 'retry' };
   });
-  const fromUs = all.at(0)?.[0].bar.fromUs ?? root.bar.fromUs;
-  const tookUs = Math.max(fromUs, ...all.flat().map(({ bar }) => bar.untilUs ?? 0)) - fromUs;
   const said = { value: bars.length, says: 'calls', stress: bars.length > 1 ? 'warns' : 'calm' } as const;
-  const { untilUs } = root.bar;
+  const { fromUs, untilUs } = root.bar;
   const lanes = [{ name: serviceOf(node.id, seen), bars, said }];
   return {
     ...chart,
-    spanUs: SPANS_SEC.map((sec) => sec * secondUs).find((us) => us >= tookUs) ?? tookUs,
+    spanUs: secondUs,
     rows: [
       {
         request: root.message.request,

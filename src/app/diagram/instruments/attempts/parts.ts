@@ -63,7 +63,7 @@ function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale
     const to = Math.max(x + 3, xOf((bar.untilUs ?? row.untilUs ?? nowUs) - row.fromUs) - 1.5);
     free = to + 2;
     const [ink, isWasted] = [inkOf(bar, one), bar.try > 1 && bar.end === 'cancelled'];
-    const words = high >= 13 && bar.says !== undefined ? [bar.says] : [];
+    const words = high >= 13 && bar.says !== undefined ? bar.says.split('|') : [];
     const type = {
       ink: isWasted ? ink : ink === 'link' ? 'ink' : 'on-acc',
       isBold: true,
@@ -136,21 +136,18 @@ function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number):
   return [text('0', { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
 }
 
-/** A sidecar, and to its right the calls that it has made for one request. */
-function hopMarks(
-  { rows, spanUs }: Parts,
-  proxy: NonNullable<Parts['proxy']>,
-  size: Size,
-  nowUs: number,
-): Mark[] {
+/** A sidecar as a frame around the calls that it has made for one request. They share its width, whatever their time. */
+function hopMarks({ rows }: Parts, proxy: NonNullable<Parts['proxy']>, size: Size, nowUs: number): Mark[] {
   const { width, height } = size;
-  const [high, left] = [Math.min(54, height - 2), HOP.proxy + 12];
-  const [x, y, hasRule] = [HOP.proxy / 2, height / 2, high >= 38];
+  if (height < 24) return [];
+  const top = proxy.isFront && height >= 60 ? HEADING - 2 : 0;
+  const [high, left, right] = [Math.min(58, height - top - 2), HOP.proxy + 4, width - HOP.said - 8];
+  const [x, y, hasRule] = [HOP.proxy / 2 + 2, (top + height) / 2, high >= 38];
   const type = { ...BOLD, ink: 'ink', align: 'middle' } as const;
   const sidecar = [
-    box({ x: 1, y: y - high / 2, width: HOP.proxy - 2, height: high }, 8, {
+    box({ x: 1, y: y - high / 2, width: right + 6, height: high }, 8, {
       thick: 2,
-      ...(proxy.isOff ? { stroke: 'you', dash: [6, 6] } : { stroke: 'ok' }),
+      stroke: proxy.isOff ? 'ink3' : 'ok',
     }),
     text('sidecar', { x, y: hasRule ? y - 9 : y }, type),
     ...(hasRule
@@ -158,23 +155,25 @@ function hopMarks(
       : []),
   ];
   const [row, one] = [rows.at(0), rows.at(0)?.lanes.at(0)];
-  if (height < 24) return [];
   if (!row || !one) return sidecar;
-  const top = proxy.isFront && height >= 44 ? HEADING - 2 : 0;
-  const xOf = (us: number): number =>
-    left + (width - HOP.said - left) * Math.max(0, Math.min(1, us / spanUs));
-  const [scale, middle] = [
-    { xOf, left, width, lane: Math.min(LANE.most, height - top), nowUs },
-    (top + height) / 2,
-  ];
+  const { callees = [] } = proxy;
+  const isByCallee = callees.length > 0 && new Set(one.bars.map(({ to }) => to)).size === one.bars.length;
+  const bars = one.bars
+    .map((bar, i) => {
+      const place = isByCallee ? callees.indexOf(bar.to) : i;
+      return { ...bar, fromUs: place, untilUs: place + 1 };
+    })
+    .sort((a, b) => a.fromUs - b.fromUs);
+  const xOf = (place: number): number =>
+    left + ((right - left) * place) / (isByCallee ? callees : bars).length;
+  const scale = { xOf, left, width: right, lane: high - 4, nowUs };
   const heading = { words: headingOf(row, false), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
   const calls = [
-    ...barsMarks(one, row, scale, middle),
-    ...(one.said ? saidMarks(one.said, { x: width, y: middle }, 24, 'end') : []),
+    ...barsMarks({ ...one, bars }, { ...row, fromUs: 0 }, scale, y),
+    ...(one.said ? saidMarks(one.said, { x: width, y }, 24, 'end') : []),
   ];
-  const told = top > 0 ? noteMarks(heading, { x: left, y: 9 }, width - left - 50) : [];
-  const axis = top > 0 ? [text('time →', { x: width, y: 9 }, { align: 'end' })] : [];
-  return [...sidecar, ...told, ...axis, { ...group('calls', { x: 0, y: 0 }, calls), request: row.request }];
+  const told = top > 0 ? noteMarks(heading, { x: 2, y: 9 }, width - 2) : [];
+  return [...sidecar, ...told, { ...group('calls', { x: 0, y: 0 }, calls), request: row.request }];
 }
 
 export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
