@@ -1,9 +1,29 @@
 import type { CureBeats } from '../../scenario/beats';
+import type { Opening } from '../../scenario/types';
+
+const usual: Opening = {
+  cards: ['users', 'shop', 'attacker'],
+  columns: [1, 1, 1],
+  unused: [['users', 'attacker']],
+  opened: [
+    { id: 'users', apart: 136 },
+    { id: 'shop', wide: 3, apart: 60 },
+  ],
+};
+const attacked: Opening = {
+  cards: ['attacker', 'shop'],
+  columns: [1, 1],
+  opened: [
+    { id: 'attacker', apart: 136 },
+    { id: 'shop', wide: 3.4 },
+  ],
+};
 
 export const beats: CureBeats = {
+  picture: { opening: usual },
   invitation: {
-    is: 'Users search their own orders in shop. It pastes the search text into its SQL.',
-    try: 'Let attacker type SQL into the search box.',
+    is: 'Users search their own orders in a shop. It pastes the search text into its SQL.',
+    try: 'Let an attacker type SQL into the search box.',
   },
   broken: {
     'injection-stopped': 'The attacker read the orders of others',
@@ -14,11 +34,12 @@ export const beats: CureBeats = {
     inputs: ['0s do attacker injection'],
     words: {
       breaks: 'injection-stopped',
+      picture: { opening: attacked },
       trouble: 'SQL injection',
       atSec: 4,
       during: '{attacker} types SQL into the search box of {shop}. Tries that got through: {#total}.',
       outcome:
-        '{shop} pasted the text into its query, and ran it as SQL. {#total tries} read the orders of other people.',
+        '{shop} pasted the text into its query, and ran it as SQL. {#total searches} showed the orders of other people.',
     },
   },
   harm: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
@@ -28,6 +49,7 @@ export const beats: CureBeats = {
     knobs: { 'shop.binds': true },
     words: {
       atSec: 4,
+      picture: { opening: attacked },
       now: 'with them',
       during:
         'Same texts, but {shop} sends them beside the query. Got through: {#total.before without bound values}, {#total with them}.',

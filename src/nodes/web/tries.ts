@@ -9,6 +9,9 @@ import { formOf, type ShownComment, type WebQuestion } from './messages';
 /** An attack stays in sight for so many real seconds. */
 export const SHOWN_SEC = 10;
 
+/** A longer text does not fit a pill. */
+export const LETTERS = 14;
+
 export type Exchange = { from: string; atUs: number; request: WebQuestion; response: HttpResponse };
 
 /** The requests that were answered lately, the oldest first. One that was forwarded is there for each hop. */
@@ -52,4 +55,19 @@ export function commentsIn(exchanges: readonly Exchange[]): { html: string; runs
 /** Lets a line break between two tags. */
 export function breakable(html: string): string {
   return html.replace(/(?<=\S)<\//, ' </');
+}
+
+/** The last search before this second in which a user has found an order. It changes slowly, so that it can be read. */
+export function usualSearch(
+  exchanges: readonly Exchange[],
+  { nowUs, secondUs }: Watched,
+): Exchange | undefined {
+  return exchanges.findLast(
+    ({ request, response, atUs }) =>
+      atUs <= nowUs - (nowUs % secondUs) &&
+      !request.attack &&
+      request.target.startsWith('/search') &&
+      typedIn(request).length <= LETTERS &&
+      ordersIn(response).length > 0,
+  );
 }

@@ -34,6 +34,7 @@ export type GateLane = {
 /** What has become of a text behind the gates. With `isApart` it is kept in a box of its own. */
 export type GateQuote = {
   title: string;
+  /** A shorter wording may follow a `|`. */
   before: string;
   text: string;
   after: string;

@@ -8,7 +8,16 @@ import { counted } from '../../serving/phrases';
 import { ATTACKS, type Attack, type Layer } from '../attacks';
 import { WEB_APP } from '../kinds';
 import { userOf } from '../messages';
-import { commentsIn, exchangesOf, ordersIn, SHOWN_SEC, typedIn, type Exchange } from '../tries';
+import {
+  commentsIn,
+  exchangesOf,
+  LETTERS,
+  ordersIn,
+  SHOWN_SEC,
+  typedIn,
+  usualSearch,
+  type Exchange,
+} from '../tries';
 import type { WebAppContext, WebAppState } from './state';
 
 type Shop = Seen<WebAppState, WebAppContext['params']>;
@@ -29,8 +38,6 @@ const WAYS: Readonly<Record<Attack, { who: string; layers: readonly Layer[]; doe
 const USUAL: readonly Layer[] = ['binding', 'output'];
 /** These are shown only when they are on. */
 const EXTRA: readonly Layer[] = ['filter', 'validation', 'csp'];
-/** A longer text does not fit a pill. */
-const LETTERS = 14;
 
 /** In the order in which a request meets them. The first stands in front of the shop, and the last in the browser. */
 function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
@@ -66,7 +73,11 @@ function ordersTable(search: Exchange | undefined): GateTable {
   const [found, user] = search ? [ordersIn(search.response), userOf(search.request)] : [[], null];
   const rows = ORDERS.map((order): GateTable['rows'][number] => {
     const cells = [String(order.id), order.customer, order.item];
-    if (!found.includes(order)) return { cells, says: search ? 'no match' : '' };
+    if (!found.includes(order))
+      return {
+        cells,
+        says: !search ? '' : order.customer === user ? 'no match' : 'another customer|no match',
+      };
     return order.customer === user
       ? { cells, says: 'matches: own order|own', state: 'found' }
       : { cells, says: `matches: leaks to ${user ?? 'a stranger'}|leaks`, state: 'harm' };
@@ -89,7 +100,10 @@ function stripOf(seen: Shop): Strip | undefined {
       : { is: 'off', says: ['No bound values: a text can become SQL', 'No bound values'] };
   if (!target) return undefined;
   if (output !== 'raw') return { is: 'on', says: ['Comments are made harmless'] };
-  return { is: 'off', says: [...(binds ? ['Bound values, but no HTML encoding'] : []), 'No HTML encoding'] };
+  return {
+    is: 'off',
+    says: [...(binds ? ['Bound values, but comments go out as raw HTML'] : []), 'No HTML encoding'],
+  };
 }
 
 function gates(seen: Shop): Gates {
@@ -115,14 +129,7 @@ function gates(seen: Shop): Gates {
       return { who, carries, isHarmful: true, passed, skips, ends: [words, String(tries)] };
     });
   });
-  const search = exchanges.findLast(
-    ({ request, response, atUs }) =>
-      atUs <= seen.nowUs - (seen.nowUs % seen.secondUs) &&
-      !request.attack &&
-      request.target.startsWith('/search') &&
-      response.status < 400 &&
-      typedIn(request).length <= LETTERS,
-  );
+  const search = usualSearch(exchanges, seen);
   const honest = search && {
     who: 'a user',
     carries: typedIn(search.request),
@@ -164,20 +171,23 @@ function quoteOf({ request }: Exchange, { params }: Shop): GateQuote {
       : 'Every reader gets this comment as HTML';
     return { ...quote, title, isApart };
   }
-  const query = 'SELECT … AND item = ';
+  const customer = params.binds ? '?' : `'${userOf(request) ?? ''}'`;
+  const query = (end: string): string => `WHERE customer = ${customer} AND item = ${end}|… AND item = ${end}`;
   return params.binds
     ? {
         ...quote,
-        title: 'The query is fixed. The text is only a value beside it',
-        before: `${query}? ←`,
+        title: 'The text travels beside the query, only as a value',
+        before: query('? ←'),
         isApart: true,
       }
     : {
         ...quote,
         title: isQuoted
-          ? 'The text is pasted into the query, and becomes SQL'
+          ? typedIn(request).includes("'1'='1")
+            ? 'The pasted text becomes SQL that is always true'
+            : 'The text is pasted into the query, and becomes SQL'
           : 'The search text of a user is pasted into the query',
-        before: `${query}'`,
+        before: query("'"),
         after: "'",
         isApart: false,
       };

@@ -1,23 +1,58 @@
-/** The inside of a shop's users: the browser of one reader, with a comment that has markup. */
+/** The inside of a shop's users: the browser of one user, with a search, or with a comment that has markup. */
 import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Screen } from '../../serving/insides/screen';
 import { WEB_APP, WEB_USERS } from '../kinds';
-import { breakable, commentsIn, exchangesOf } from '../tries';
+import { counted } from '../../serving/phrases';
+import { userOf } from '../messages';
+import { breakable, commentsIn, exchangesOf, ordersIn, typedIn, usualSearch } from '../tries';
 
 function followed(seen: Watched) {
   const comments = commentsIn(exchangesOf(seen).filter(({ from }) => from === seen.node.id));
   return comments.find(({ runs }) => runs) ?? comments.at(0);
 }
 
+function searchOf(seen: Watched) {
+  return usualSearch(
+    exchangesOf(seen).filter(({ from }) => from === seen.node.id),
+    seen,
+  );
+}
+
+function searchScreen(seen: Watched): Screen {
+  const [search, phone] = [searchOf(seen), { is: 'screen', title: 'Search my orders', of: '' } as const];
+  if (!search) return { ...phone, who: 'one of the users', items: [] };
+  const found = ordersIn(search.response).map(
+    ({ id, customer, item }) => ({ id, form: 'row', text: `${customer}: ${item}` }) as const,
+  );
+  return {
+    ...phone,
+    who: `logged in as ${userOf(search.request) ?? 'a guest'}`,
+    items: [
+      { id: 'typed', form: 'bubble', small: 'typed', text: typedIn(search.request), state: 'own' },
+      ...found,
+    ],
+    verdict: { text: 'Only your own orders.', stress: 'calm' },
+  };
+}
+
+/** A browser does not print the markup that it runs. */
+function printed(html: string): string {
+  return html.replace(/<script.*<\/script>|<[^>]*>/gi, '').trim() || '…';
+}
+
 function screen(seen: Watched): Screen {
-  const phone = { is: 'screen', title: 'The shop', who: 'a reader' } as const;
+  const phone = { is: 'screen', title: 'The shop', of: '', who: 'one of the readers' } as const;
   const [product, comment] = [{ form: 'photo', text: 'The product' } as const, followed(seen)];
-  if (!comment) return { ...phone, items: [product] };
-  const shown = { form: 'bubble', small: 'a comment', text: breakable(comment.html) } as const;
+  if (!comment) return searchScreen(seen);
+  const shown = {
+    form: 'bubble',
+    small: 'a comment',
+    text: comment.runs ? printed(comment.html) : breakable(comment.html),
+  } as const;
   if (!comment.runs)
     return { ...phone, items: [product, shown], verdict: { text: 'No script runs.', stress: 'calm' } };
-  const alert = { form: 'value', small: 'A pop-up opens', text: 'alert(1)', state: 'harm' } as const;
+  const alert = { form: 'value', small: 'Its hidden script runs', text: 'alert(1)', state: 'harm' } as const;
   return {
     ...phone,
     items: [product, shown, alert],
@@ -27,8 +62,15 @@ function screen(seen: Watched): Screen {
 
 function arrows(seen: Watched): Arrow[] {
   const [comment, shop] = [followed(seen), seen.world.nodes.find(({ kind }) => kind === WEB_APP)];
-  if (!comment || !shop) return [];
-  const page = { from: shop.id, to: seen.node.id };
+  if (!shop) return [];
+  const [page, search] = [{ from: shop.id, to: seen.node.id }, searchOf(seen)];
+  if (!comment)
+    return search && shop.up
+      ? [
+          { from: page.to, to: page.from, text: 'search text|search', look: 'asks' },
+          { ...page, text: counted(ordersIn(search.response).length, 'order'), look: 'answers' },
+        ]
+      : [];
   return [
     comment.runs
       ? { ...page, text: 'page + script|script', look: 'wrong' }

@@ -152,13 +152,15 @@ function chosen({ gates, lanes }: Gates, most: number): Lane[] {
 
 /** The text large, between the words around it. */
 function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
-  const { title, before, text: typed, after, isHarmful, isApart } = quote;
+  const { title, text: typed, after, isHarmful, isApart } = quote;
   const pad = isApart ? 12 : 2;
-  const gap = isApart && before !== '' ? 10 : 0;
-  const size = [26, 20, 15].find(
-    (one) => widthOf(before + typed + after, { size: one, isBold: true }) + 60 <= width,
-  );
-  if (!size) return [];
+  const gap = isApart && quote.before !== '' ? 10 : 0;
+  const fit = quote.before
+    .split('|')
+    .flatMap((before) => ([26, 20, 15] as const).map((size) => ({ before, size })))
+    .find(({ before, size }) => widthOf(before + typed + after, { size, isBold: true }) + 60 <= width);
+  if (!fit) return [];
+  const { before, size } = fit;
   const [type, y] = [{ size, ink: 'ink', isBold: true } as const, 54];
   const [x, wide] = [14 + widthOf(before, type) + pad + gap, widthOf(typed, type)];
   const frame = { x: x - pad + 2, y: y - 19, width: wide + 2 * pad - 4, height: 38 };
