@@ -9,7 +9,7 @@ const FAILED = {
 export const beats: CureBeats = {
   opening: { 'gateway.order': 'kong' },
   invitation: {
-    is: 'gateway asks auth about each token before it applies any limit.',
+    is: 'The gateway asks auth about each token before it applies any limit.',
     try: 'Let bot flood it with forged tokens. Who suffers?',
   },
   chart: { answered: 'answers to users' },
@@ -44,7 +44,7 @@ export const beats: CureBeats = {
     pitfall: { 'gateway.order': 'nginx' },
     figure: FAILED,
     words: {
-      trouble: 'bot floods as ann',
+      trouble: 'bot floods',
       before: 'with the user limit last',
       now: 'with it earlier',
       during:

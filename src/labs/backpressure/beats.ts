@@ -10,8 +10,8 @@ export const beats: CureBeats = {
     'clients.arrivals': 'even',
   },
   invitation: {
-    is: 'Items pass through reader, parser and writer. Each takes all that comes: no buffer has a limit.',
-    try: 'Slow writer. Where do the items go?',
+    is: 'Items pass through reader, parser and writer. Each takes all that comes, without a limit.',
+    try: 'Slow the writer. Where do the items go?',
   },
   break: {
     button: 'Slow the writer',

@@ -25,7 +25,7 @@ export const beats: CureBeats = {
       during:
         '{gateway1} stopped, and all its clients turn to {gateway2} at once. So far it has refused {#total attempt|attempts}.',
       outcome:
-        '{gateway1} stopped, and all its clients came back at once. {gateway2} has refused {#total attempts}, and they keep trying.',
+        '{gateway1} stopped, and all its clients come back at once, wave after wave. {gateway2} has refused {#total attempts}.',
     },
   },
   harm: { says: 'attempts refused', metric: 'gateway*.refused', stat: 'count' },

@@ -5,8 +5,8 @@ const split: Opening = {
   cards: ['log', 'tallies', 'display'],
   columns: [1, 1, 1],
   opened: [
-    { id: 'log', asOne: true, shows: ['vote-tally:partitions'], wide: 0.58, apart: 140 },
-    { id: 'tallies' },
+    { id: 'log', asOne: true, shows: ['vote-tally:partitions'], wide: 0.55, apart: 140 },
+    { id: 'tallies', apart: 100 },
     { id: 'display', wide: 0.42, isSpare: true },
   ],
 };
@@ -20,8 +20,8 @@ export const beats: CureBeats = {
     is: 'Votes go into a log with one partition. Each partition has one tally that counts its votes.',
     try: 'Start the rush.',
   },
-  broken: { 'tally-is-exact': 'A tally differs from the valid votes' },
   chart: { answered: 'votes accepted' },
+  broken: { 'tally-is-exact': 'The result differs from the valid votes' },
   break: {
     button: 'Start the rush',
     inputs: ['0s spike voters 25x'],
@@ -53,13 +53,14 @@ export const beats: CureBeats = {
     figure: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
     words: {
       picture: { opening: split },
+      breaks: 'tally-is-exact',
       before: 'split by voter',
       now: 'split by option',
       trouble: '25 times the votes',
       during:
         'Now the option chooses the partition. Votes that wait: {#figure.before split by voter}, {#figure split by option}.',
       outcome:
-        'The pitfall: one tally gets all votes for the favourite. Waiting: {#figure.before when split by voter}, {#figure by option}.',
+        'The pitfall: one tally falls behind, and some voters count twice. Waiting: {#figure.before split by voter}, {#figure by option}.',
     },
   },
 };

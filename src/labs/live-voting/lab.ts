@@ -70,7 +70,10 @@ export const lab: Lab = {
   opening: {
     cards: ['log', 'tallies', 'display'],
     columns: [1, 1, 1],
-    opened: [{ id: 'tallies' }, { id: 'display', wide: 0.33, isSpare: true }],
+    opened: [
+      { id: 'tallies', apart: 110 },
+      { id: 'display', wide: 0.33, isSpare: true },
+    ],
   },
   folded: ['cheats', 'gateways', 'log', 'tallies'],
   capacity,

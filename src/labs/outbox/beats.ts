@@ -5,7 +5,7 @@ export const beats: CureBeats = {
   opening: { 'orders.events': 'after', 'orders.attempts': 1, 'clients.ratePerSec': 6 },
   picture: { opening: withoutOutbox },
   invitation: {
-    is: 'orders stores an order, and then publishes its event for shipping.',
+    is: 'A service stores an order, and then publishes its event for shipping.',
     try: 'Crash broker. Is every order shipped?',
   },
   chart: { says: 'orders never shipped' },

@@ -55,14 +55,14 @@ export const beats: CureBeats = {
     isHarm: true,
     button: 'Crash c2 before it can commit',
     inputs: ['0s..1.5s cut c2->group', '1.5s crash c2'],
-    figure: { says: 'records read twice', metric: 'results.repeats', stat: 'count' },
+    figure: { says: 'records done twice', metric: 'results.repeats', stat: 'count' },
     words: {
       atSec: 5.5,
       trouble: 'commits lost; crash',
       during:
-        '{c2} works, but crashes before it can commit. Records read twice: {#total.before with commit first}, {#total with work first}.',
+        '{c2} works, but crashes before it can commit. Records done twice: {#total.before with commit first}, {#total with work first}.',
       outcome:
-        'The price: work that was not committed is done again. Records read twice: {#total.before with commit first}, {#total with work first}.',
+        'The price: work that was not committed is done again. Records done twice: {#total.before with commit first}, {#total with work first}.',
     },
   },
 };

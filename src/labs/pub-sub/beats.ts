@@ -3,7 +3,7 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'shops.ratePerSec': 3, 'shops.keys': 1 },
   invitation: {
-    is: 'broker sends a copy of each message to its subscribers, mail and screen.',
+    is: 'The broker sends a copy of each message to its subscribers, mail and screen.',
     try: 'Crash screen. What does it miss?',
   },
   chart: { says: 'messages missed', opposite: { says: 'deliveries to screen', metric: 'screen.got' } },
@@ -25,12 +25,12 @@ export const beats: CureBeats = {
     setting: 'a durable subscription',
     knobs: { 'screen.subscription': 'durable' },
     words: {
-      before: 'without copies',
-      now: 'with copies',
+      before: 'when nothing is kept',
+      now: 'when copies are kept',
       during:
-        'Now {broker} keeps the copies while {screen} is down. Messages missed: {#total.before without copies}, {#total with them}.',
+        'Now {broker} keeps the copies while {screen} is down. Messages missed: {#total.before when nothing is kept}, {#total now}.',
       outcome:
-        '{broker} kept the copies until {screen} was back. Missed: {#total.before without copies}, {#total with them}.',
+        '{broker} kept the copies until {screen} was back. Missed: {#total.before when nothing is kept}, {#total now}.',
       atSec: 6.5,
     },
   },
@@ -42,8 +42,7 @@ export const beats: CureBeats = {
     words: {
       before: 'when not durable',
       during: 'The copies for {screen} pile up. {broker} holds {#figure copy|copies} so far.',
-      outcome:
-        'The price: copies pile up for as long as {screen} is down. {broker} holds {#figure copies} already.',
+      outcome: 'The price: copies for {screen} pile up in {broker}. It holds {#figure copies} already.',
       atSec: 3.9,
     },
   },

@@ -8,7 +8,7 @@ export const beats: CureBeats = {
     'autoscaler.on': false,
   },
   invitation: {
-    is: 'lb sends each user to one of four servers, which keeps the login in its memory.',
+    is: 'A balancer sends each user to one of four servers, which keeps the login in its memory.',
     try: 'Add a fifth server. What can go wrong?',
   },
   broken: { 'sessions-kept': 'A user was logged out' },

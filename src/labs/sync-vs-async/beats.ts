@@ -13,10 +13,10 @@ const queued: Opening = {
   cards: ['async', 'desk', 'queue', 'worker', 'stock'],
   columns: [1, 2, 1, 1],
   opened: [
-    { id: 'async', wide: 0.7 },
-    { id: 'desk', high: 0.7 },
+    { id: 'async', wide: 0.7, apart: 170 },
+    { id: 'desk', high: 0.7, wide: 1.15 },
     { id: 'queue', shows: ['waiting'] },
-    { id: 'worker', shows: ['load'], wide: 0.8, isSpare: true },
+    { id: 'worker', shows: ['load'], wide: 0.7, isSpare: true },
   ],
 };
 
@@ -24,7 +24,7 @@ export const beats: CureBeats = {
   opening: { 'async.ratePerSec': 0, 'chain.workers': 36, 'stock.showsRate': true },
   picture: { opening: direct },
   invitation: {
-    is: 'For each order the shop, chain, calls stock while the customer waits.',
+    is: 'For each order the shop calls stock while the customer waits.',
     try: 'Crash stock. What happens to the orders?',
   },
   chart: { answered: 'orders accepted' },

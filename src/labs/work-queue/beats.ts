@@ -4,7 +4,7 @@ export const beats: CureBeats = {
   opening: { 'queue.delivery': 'atMostOnce', 'consumers.prefetch': 20 },
   invitation: {
     is: 'A queue hands jobs to three consumers, and forgets each job that it sends.',
-    try: 'Crash a busy consumer.',
+    try: 'Crash a consumer as soon as it is busy.',
   },
   chart: { opposite: { says: 'jobs done', metric: 'ledger.effects' } },
   break: {

@@ -21,7 +21,7 @@ export const lab: Lab = {
     cards: ['producers', 'queue', 'consumers'],
     columns: [1, 1, 1],
     opened: [
-      { id: 'queue', wide: 0.7, apart: 230 },
+      { id: 'queue', wide: 0.55, apart: 200 },
       { id: 'consumers', isSpare: true },
     ],
   },

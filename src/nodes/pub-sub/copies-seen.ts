@@ -7,7 +7,7 @@ import { BROKER } from './kinds';
 import type { PubSubMessages } from './messages';
 
 const NEWEST = 200;
-export const COLUMNS = 9;
+export const COLUMNS = 13;
 
 /** The numbers of the last messages of a broker that the trace knows from their start. */
 export function publishedBy(broker: SeenNode, { recent }: Watched): number[] {

@@ -8,9 +8,6 @@ import { beatsOf } from '../../../scenario/beats';
 import { builtIn } from '../../../scenario/parts';
 import { alarmsOf } from './alarms';
 
-/** Steps that break a promise beside their subject. The top bar tells it once the run goes on. */
-const ASIDE = ['live-voting price'];
-
 it.each(testedLabs)(
   'the steps of $id name the promises that they break',
   async ({ id }) => {
@@ -29,7 +26,7 @@ it.each(testedLabs)(
       expect(worded, step).toEqual(expect.arrayContaining([...broken]));
       expect(idsAt(null), step).toEqual(worded.filter((one) => broken.includes(one)));
       expect(idsAt(index), step).toEqual(words?.breaks === undefined ? [] : [words.breaks]);
-      if (!ASIDE.includes(`${id} ${step}`)) expect(idsAt(index).length > 0, step).toBe(broken.length > 0);
+      expect(idsAt(index).length > 0, step).toBe(broken.length > 0);
     }
   },
   120_000,

@@ -1,9 +1,10 @@
 /** The inside of a stage: the items in its buffer, and its workers. */
 import { stateOf, type Message } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
-import type { Inside, Piece, Said, Wire } from '../../serving/insides/instruments';
-import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
+import type { Inside, Piece, Said } from '../../serving/insides/instruments';
+import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
@@ -73,7 +74,7 @@ function buffer(seen: Stage): Vessel {
   const said: Said = isHeld
     ? {
         value: '',
-        says: `${counted(blocked, 'worker')} ${isNextDown ? 'stuck' : 'held back'}`,
+        says: `${counted(blocked, 'worker')} ${isNextDown ? 'cannot send' : 'held back'}`,
         stress: 'warns',
       }
     : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };
@@ -99,10 +100,7 @@ function buffer(seen: Stage): Vessel {
 }
 
 /** Items go forwards. Backwards go the answer to a client, or the word that a stage has no room. */
-function wires(
-  _: readonly Wire[],
-  { node, world, params, count, secondUs, recent }: Watched<StageContext['params']>,
-): Wire[] {
+function arrows({ node, world, params, count, secondUs, recent }: Watched<StageContext['params']>): Arrow[] {
   const entry = recent().findLast(
     ({ kind, subject }) =>
       kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).role === 'request',
@@ -110,16 +108,14 @@ function wires(
   if (!entry) return [];
   const { from } = entry.subject as Message;
   const back = { from: node.id, to: from };
-  const item: Wire = { from, to: node.id, pieces: [{ id: 'item', text: 'items', look: 'asks' }] };
-  if (count('refused', secondUs) > 0)
-    return [item, { ...back, pieces: [{ id: 'back', text: 'refused', look: 'repeat' }] }];
-  if (node.up && world.nodes.some((one) => one.id === from && one.kind !== STAGE))
-    return [item, { ...back, pieces: [{ id: 'back', text: 'accepted', look: 'answers' }] }];
-  const isHeld = world.nodes.some(
-    (one) => one.id === from && (stateOf(one, STAGE)?.outgoing.length ?? 0) > 0,
-  );
+  const sender = world.nodes.find(({ id }) => id === from);
+  if (!node.up || !sender?.up || hasFaultyLink(world, node, sender)) return [];
+  const item: Arrow = { from, to: node.id, text: 'items', look: 'asks' };
+  if (count('refused', secondUs) > 0) return [item, { ...back, text: 'refused', look: 'repeat' }];
+  if (sender.kind !== STAGE) return [item, { ...back, text: 'accepted', look: 'answers' }];
+  const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
   return isHeld && params.policy !== 'unbounded'
-    ? [item, { ...back, pieces: [{ id: 'back', text: 'wait', look: 'repeat' }] }]
+    ? [item, { ...back, text: 'full: wait|wait', look: 'repeat' }]
     : [item];
 }
 
@@ -128,5 +124,5 @@ export const inside = defineInside<StageState, StageContext['params']>({
   head,
   parts: { buffer },
   lasting: { lost },
-  wires,
+  arrows,
 });

@@ -3,6 +3,7 @@ import { US_PER_S } from '../../../kernel/index';
 import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
+import { hasFaultyLink } from '../../serving/insides/notes';
 import { grouped } from '../../serving/phrases';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
 import { typicalClient } from '../typical-client';
@@ -54,16 +55,14 @@ function arrows({ members, node, world }: Watched): Arrow[] {
   const client = typicalClient(members);
   const isAll = members.length === world.nodes.filter(({ kind }) => kind === CHAT_CROWD).length;
   const isUp = world.nodes.some(({ id, up }) => id === client?.gateway && up);
-  if (!isAll || !isUp || !client?.isOffline || !client.next?.isAgain) return [];
+  if (!isAll || !isUp || !client) return [];
+  const there = { from: node.id, to: client.gateway };
+  if (!client.isOffline)
+    return hasFaultyLink(world, node) ? [] : [{ ...there, text: 'connected', look: 'asks' }];
+  if (!client.next?.isAgain) return [];
   return [
-    {
-      from: node.id,
-      to: client.gateway,
-      text: 'connect',
-      look: 'wrong',
-      fate: 'turned-back',
-      note: 'refused',
-    },
+    { ...there, text: 'connect', look: 'repeat' },
+    { from: client.gateway, to: node.id, text: 'refused', look: 'wrong' },
   ];
 }
 

@@ -2,8 +2,7 @@
 import { stateOf, US_PER_S } from '../../../kernel/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
-import type { Strip } from '../../serving/insides/instruments';
-import { NO_NUMBER } from '../../serving/insides/log';
+import type { Said, Strip } from '../../serving/insides/instruments';
 import { grouped, lasting } from '../../serving/phrases';
 import { offlineOf, type CrowdState } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
@@ -34,7 +33,7 @@ function door(seen: Gateway): Crowd {
   const goneUs = gone ? nowUs - gone.sinceUs : 0;
   const partOf = (): CrowdPart => {
     if (count === 0) return { state: 'calm', count, says: ['clients are offline', 'offline'] };
-    if (isPressed) return { state: 'harmed', count, says: ['are offline, and all try at once', 'offline'] };
+    if (isPressed) return { state: 'harmed', count, says: ['are offline, and try in waves', 'offline'] };
     if (goneUs < LONG_US)
       return { state: 'waits', count, says: ['are offline, and come one by one', 'offline'] };
     return { state: 'waits', count, says: [`are still offline after ${lasting(goneUs)}`, 'still offline'] };
@@ -76,7 +75,11 @@ function connections(seen: Gateway): Crowd {
     size: sum(crowds.map(({ clients }) => clients)),
     form: 'fills',
     parts: [
-      { state: 'calm', count: known - more, says: ['are connected', 'online'] },
+      {
+        state: 'calm',
+        count: known - more,
+        says: [more > 0 ? 'were here before' : 'are connected', 'online'],
+      },
       { state: 'reached', count: more, says: ['more have come over', 'more'] },
     ],
   };
@@ -91,11 +94,16 @@ function jitterOf({ world }: Gateway): Strip | undefined {
     : { is: 'off', says: ['No jitter: all clients come back at the same moment', 'No jitter'] };
 }
 
+function refusedBy({ count, nowUs }: Gateway): Said {
+  const refused = Math.round(count('refused', nowUs));
+  return { value: grouped(refused), says: 'attempts refused', stress: refused > 0 ? 'hurts' : 'calm' };
+}
+
 export const inside = defineInside<GatewayState, GatewayContext['params']>({
   kind: CHAT_GATEWAY,
   head: (seen) => ({
     setting: `opens ${grouped(seen.params.handshakesPerSec)} connections a second`,
-    said: NO_NUMBER,
+    said: refusedBy(seen),
     strip: jitterOf(seen),
   }),
   parts: { door, connections, doorWithPhone },

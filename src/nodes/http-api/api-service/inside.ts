@@ -28,7 +28,7 @@ function envelopeOf({ body, attempt }: Message): Envelope | [] {
       state: status >= 400 ? 'warns' : 'held',
     },
     inside: { id: 'body', title, state: hasFailed ? 'stale' : 'dim' },
-    ...(attempt > 1 && { note: `a retry: try ${attempt}` }),
+    ...(attempt > 1 && { note: 'answer to a retry' }),
   };
 }
 
@@ -52,12 +52,17 @@ function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>
   const rule: Slot =
     params.errors === 'always200'
       ? { id: 'rule', title: 'No error status', note: ['a failure is sent as 200 OK'], state: 'off' }
-      : { id: 'rule', title: 'Error status', note: ['a failure is sent as 503'], state: 'loading' };
+      : {
+          id: 'rule',
+          title: 'Error status',
+          note: ['a failure is sent as 503 Service Unavailable', 'a failure is sent as 503'],
+          state: 'loading',
+        };
   return { is: 'slots', slots: [monitor, rule], more: 0, envelopes };
 }
 
 export const inside = defineInside<ApiState, ApiParams>({
   kind: API_SERVICE,
-  head: () => ({ setting: 'its last responses', said: NO_NUMBER }),
+  head: () => ({ setting: 'a monitor watches its responses', said: NO_NUMBER }),
   lasting: { responses },
 });

@@ -1,27 +1,56 @@
 /** An opened order desk says what it does with an order. It lends an inside to the service that does without a queue. */
-import { stateOf } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
+import type { LogList } from '../../serving/insides/log';
 import { NO_NUMBER } from '../../serving/insides/notes';
-import { SERVICE } from '../../serving/kinds';
-import { inside as service } from '../../serving/service/inside';
+import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { ORDER_DESK } from '../kinds';
 import type { DeskContext, DeskState } from './state';
 
-function direct(seen: Watched): Inside {
-  const state = stateOf(seen.node, SERVICE);
-  const seats = state && service.parts?.load({ ...seen, state, shows: ['load'] });
+function direct({ node, world, count, nowUs, secondUs }: Watched): Inside {
+  const clients = world.nodes.filter(({ params }) => params.to === node.id);
+  const failed = (overUs: number): number =>
+    Math.round(clients.reduce((sum, { id }) => sum + count(`${id}.failures`, overUs), 0));
+  const callees = String(node.params.calls).split(' ');
+  const down = world.nodes.find(({ id, up }) => callees.includes(id) && !up);
+  const steps: LogList = {
+    is: 'log',
+    form: 'list',
+    shows: 'oldest',
+    most: 3,
+    isSpread: true,
+    entries: [
+      { at: 1, text: '1. Call the services|1. Call', state: 'settled' },
+      down
+        ? { at: 2, text: `2. Wait for ${down.id}, in vain|2. Wait in vain`, state: 'waits' }
+        : { at: 2, text: '2. Wait for their answers|2. Wait', state: 'settled' },
+      failed(2 * secondUs) > 0
+        ? { at: 3, text: '3. Answer “failed”', state: 'harm' }
+        : { at: 3, text: '3. Answer “done”', state: 'settled' },
+    ],
+  };
+  const level = failed(nowUs);
+  const lost: Vessel = {
+    is: 'vessel',
+    name: 'orders failed',
+    holds: 'items',
+    level,
+    limit: null,
+    isHarm: true,
+    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
+  };
   return {
-    setting: 'the shop: it calls while the customer waits',
+    noun: 'shop',
+    setting: 'calls while the customer waits',
     said: NO_NUMBER,
     strip: { is: 'off', says: ['No queue: nothing keeps an order for later', 'No queue'] },
-    instruments: seats ? [seats].flat() : [],
+    instruments: [lost, steps],
   };
 }
 
 export const inside = defineInside<DeskState, DeskContext['params']>({
   kind: ORDER_DESK,
-  head: () => ({ setting: 'the shop', said: NO_NUMBER }),
+  head: () => ({ noun: 'shop', setting: 'answers at once', said: NO_NUMBER }),
   parts: {
     steps: ({ params: { outbox, queue } }) => ({
       is: 'log',

@@ -50,7 +50,7 @@ function newsOf(seen: Clients, order: Sent): News[] {
 }
 
 function screen(seen: Clients): Screen {
-  const phone = { is: 'screen', title: 'Your order', who: 'one customer' } as const;
+  const phone = { is: 'screen', title: 'Your order', of: '', who: 'one customer' } as const;
   const order = orderOf(seen);
   if (!order)
     return { ...phone, title: seen.params.ratePerSec === 0 ? 'Not in use' : phone.title, items: [] };
@@ -89,6 +89,7 @@ function arrowsOf({ world }: Clients, sent: Sent): Arrow[] {
     fate,
     look,
     text: isCall ? 'call' : 'order',
+    across: 0.5,
     ...(fate === 'lost' && { note: 'no answer' }),
   };
   const answer = isCall ? answerOf(sent) : undefined;
@@ -111,9 +112,8 @@ function arrows(seen: Clients): Arrow[] {
     ...news.map(({ is }, i): Arrow => ({
       from,
       to,
-      text: is,
+      text: i > 0 ? `${is} later|${is}` : is,
       look: NEWS[is].look,
-      ...(i > 0 && { note: 'later' }),
     })),
   ];
 }

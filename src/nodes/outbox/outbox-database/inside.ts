@@ -39,17 +39,17 @@ const outbox: Row = (all, { world }) => {
       off: ['No outbox: the event is not stored with its order', 'No outbox'],
     };
   const entries = entriesOf(all, ({ hasEvent, waits, trouble }) =>
-    hasEvent ? { state: waits ? 'tentative' : trouble === 'kept' ? 'good' : 'settled' } : null,
+    hasEvent ? { state: waits ? 'late' : trouble === 'kept' ? 'good' : 'settled' } : null,
   );
   const note =
     noteOver(entries, 'good', ['kept with their orders, and sent later', 'sent later']) ??
-    noteOver(entries, 'tentative', ['they stay here until the broker confirms them', 'not confirmed yet']);
+    noteOver(entries, 'late', ['they stay here until the broker confirms them', 'not confirmed yet']);
   return { name: 'outbox', entries, note };
 };
 
 const events: Row = (all, { node }) => {
-  const entries = entriesOf(all, ({ trouble, publishedUs: { length } }) => {
-    if (length > 1 && trouble === 'repeated') return { state: 'waits', text: `${length}×` };
+  const entries = entriesOf(all, ({ key, trouble, publishedUs: { length } }) => {
+    if (length > 1 && trouble === 'repeated') return { state: 'waits', text: `${key} ×${length}|×${length}` };
     return {
       state: length > 0 ? (trouble === 'kept' ? 'late' : 'settled') : trouble === 'lost' ? 'gap' : 'due',
     };
@@ -66,7 +66,7 @@ const events: Row = (all, { node }) => {
 
 const inbox: Row = (all) => {
   const entries = entriesOf(all, ({ parcels, ignored }) =>
-    parcels === 1 ? (ignored > 0 ? { state: 'good', text: 'repeat|again' } : { state: 'settled' }) : null,
+    parcels === 1 ? (ignored > 0 ? { state: 'waits' } : { state: 'settled' }) : null,
   );
   const repeats = counted(
     all.orders.reduce((sum, { ignored }) => sum + ignored, 0),
@@ -75,7 +75,7 @@ const inbox: Row = (all) => {
   return {
     name: 'inbox',
     entries,
-    note: noteOver(entries, 'good', [`the inbox ignored ${repeats}`, repeats], 'warns'),
+    note: noteOver(entries, 'waits', [`the inbox ignored ${repeats}`, repeats], 'warns'),
   };
 };
 

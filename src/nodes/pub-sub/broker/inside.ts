@@ -1,7 +1,9 @@
 /** The inside of a broker: the last messages of its topic, and those that it keeps for subscribers who are away. */
 import { diskOf } from '../../../kernel/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
+import { hasFaultyLink } from '../../serving/insides/notes';
 import { listed } from '../../serving/phrases';
 import { COLUMNS, copiesFor, publishedBy } from '../copies-seen';
 import { BROKER } from '../kinds';
@@ -39,8 +41,28 @@ function topic(seen: Watched): LogRows {
   };
 }
 
+/** The messages that come in, and their copies. A link with a fault, or to a node that is down, stays as it is. */
+function arrows({ node, world, named }: Watched): Arrow[] {
+  const subscriptions = diskOf(node, BROKER)?.subscriptions;
+  return world.nodes.flatMap((other): Arrow | [] => {
+    if (!node.up || !other.present || !other.up || hasFaultyLink(world, node, other)) return [];
+    if (subscriptions?.get(other.id)?.connected)
+      return {
+        from: node.id,
+        to: other.id,
+        text: `copies for ${other.id}|copies`,
+        look: 'asks',
+        across: 0.5,
+      };
+    const { to } = other.params;
+    const isPublisher = typeof to === 'string' && named(to).some(({ id }) => id === node.id);
+    return isPublisher ? { from: other.id, to: node.id, text: 'messages', look: 'asks' } : [];
+  });
+}
+
 export const inside = defineInside({
   kind: BROKER,
   head: () => ({ setting: 'sends each subscriber a copy of every message', said: NO_NUMBER }),
   lasting: { topic },
+  arrows,
 });

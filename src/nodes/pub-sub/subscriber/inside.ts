@@ -30,14 +30,19 @@ function copies(seen: Subscriber): LogRows {
     noteOver(entries, 'late', ['they came late, but none is lost', 'came late']) ??
     (node.up || params.subscription === 'ephemeral'
       ? undefined
-      : noteOver(entries, 'due', [`${count('due')} wait in ${params.broker}`], 'warns'));
+      : noteOver(
+          entries,
+          'due',
+          [`${count('due')} are not received yet: they wait in ${params.broker}`, `${count('due')} wait`],
+          'warns',
+        ));
   const isLate = note && note.to > (entries.at(-1)?.at ?? 0) - HELD;
   const keep = isLate ? [...keptAround(note.from), note.to] : [];
   return {
     is: 'log',
     form: 'row',
     group: params.broker,
-    rows: [{ name: 'received', entries, note }],
+    rows: [{ name: 'received', entries: entries.filter(({ state }) => node.up || state !== 'due'), note }],
     keep,
     ...(isLate && { until: note.to + 1 }),
     most: COLUMNS,

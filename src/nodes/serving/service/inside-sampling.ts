@@ -15,7 +15,7 @@ export function samplingWords({ params }: Service): string {
   return params.sampleRatio < 1 ? 'head sampling' : 'traces all';
 }
 
-/** Errors without a trace, as ghosts. */
+/** Errors without a trace. */
 export function untracedPile(level: number): Vessel {
   return {
     is: 'vessel',
@@ -24,15 +24,14 @@ export function untracedPile(level: number): Vessel {
     level,
     limit: null,
     isHarm: true,
-    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'gone' })),
+    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
   };
 }
 
 /** It is shown only on request. */
 export function sampling({ params, shows, count, secondUs }: Service): Vessel | null {
   if (!shows.includes('sampling')) return null;
-  const words =
-    params.sampleRatio < 1 ? 'it chooses before it knows what will fail' : 'it traces every request';
+  const words = params.sampleRatio < 1 ? 'it picks traces at the start' : 'it traces every request';
   return {
     ...untracedPile(Math.round(count('untracedErrors', RECENT_SEC * secondUs))),
     note: remark('calm', words),

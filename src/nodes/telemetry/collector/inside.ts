@@ -34,7 +34,7 @@ function held({ state, params }: Collector): Vessel[] {
   const note =
     traces.length > MANY
       ? remark('warns', 'all are held, though few will be kept')
-      : remark('calm', 'each waits for its end');
+      : remark('calm', 'held until they end');
   return [{ ...pile, note }];
 }
 
@@ -71,7 +71,7 @@ function trace(seen: Collector): Parts {
   const { state, params, nowUs, secondUs } = seen;
   const form = { is: 'attempts', form: 'parts', spanUs: params.slowMs * US_PER_MS, rows: [] } as const;
   if (untracedCount(seen) > 0)
-    return { ...form, missing: 'A request failed. Why? Nobody knows: it has no trace.' };
+    return { ...form, missing: 'This request failed. It has no trace that could tell why.' };
   const stepUs = STEP_SEC * secondUs;
   const untilUs = Math.floor(nowUs / stepUs) * stepUs - (params.samplesTail ? params.waitMs * US_PER_MS : 0);
   const whole = [...state.kept.values()].slice(-MOST_ITEMS).flatMap(({ spans }) => {
@@ -96,14 +96,20 @@ function stored(seen: Collector): Vessel {
   const [name, metric] = hasErrors ? ['errors with a trace', 'errorsKept'] : ['traces stored', 'kept'];
   return {
     ...pileOf(name, recent(metric), (id) => ({ id, text: '', look: 'asks' })),
-    note: remark('calm', `in the last ${RECENT_SEC} s`),
+    note: remark(
+      'calm',
+      hasErrors && seen.params.samplesTail ? 'the newest are still in memory' : `in the last ${RECENT_SEC} s`,
+    ),
   };
 }
 
 function stripOf({ params }: Collector): Strip {
   return params.samplesTail
     ? { is: 'on', says: ['Tail sampling: it keeps the errors, and drops most other traces', 'Tail sampling'] }
-    : { is: 'off', says: ['No tail sampling: nobody chooses at the end', 'No tail sampling'] };
+    : {
+        is: 'off',
+        says: ['No tail sampling: a trace is kept by chance, not because it failed', 'No tail sampling'],
+      };
 }
 
 export const inside = defineInside<CollectorState, CollectorContext['params']>({

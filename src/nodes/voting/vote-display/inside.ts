@@ -52,7 +52,7 @@ function result(seen: Seen<DisplayState>): Screen {
       id: 'twice',
       form: 'hole',
       text: `${counted(twice, 'voter')} counted twice`,
-      small: 'by two tallies',
+      small: 'they chose two options',
     });
   const verdict = verdictOf(seen);
   return { is: 'screen', title: 'Live result', of: '', who: 'one of the viewers', items, verdict };

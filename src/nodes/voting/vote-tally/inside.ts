@@ -1,10 +1,11 @@
 /** The inside of a tally: the votes that wait in its partitions, in front of the door at which it counts them. */
 import { diskOf, stateOf } from '../../../kernel/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';
-import { NO_NUMBER } from '../../serving/insides/notes';
+import { hasFaultyLink, NO_NUMBER } from '../../serving/insides/notes';
 import { listed } from '../../serving/phrases';
-import { TALLY_STORE, VOTE_TALLY } from '../kinds';
+import { TALLY_STORE, VOTE_DISPLAY, VOTE_TALLY } from '../kinds';
 import type { TallyContext, TallyState } from './counting';
 import { openedLog } from './inside-log';
 
@@ -37,9 +38,20 @@ function settingOf({ state }: Tally): string {
   return own.length === 0 ? '' : `counts ${own.length > 1 ? 'partitions' : 'partition'} ${listed(own)}`;
 }
 
+/** The counts reach the display through the store, which the picture leaves out. */
+function arrows({ node, world }: Watched): Arrow[] {
+  const [store, display] = [TALLY_STORE, VOTE_DISPLAY].map((one) =>
+    world.nodes.find(({ kind }) => kind === one),
+  );
+  const isCounting = node.up && (diskOf(node, VOTE_TALLY)?.size ?? 0) > 0;
+  if (!isCounting || !store?.up || !display?.up || hasFaultyLink(world, store)) return [];
+  return [{ from: node.id, to: display.id, text: 'its count|count', look: 'answers' }];
+}
+
 export const inside = defineInside<TallyState, Tally['params']>({
   kind: VOTE_TALLY,
   head: (seen) => ({ setting: settingOf(seen), said: NO_NUMBER }),
   lasting: { waiting },
+  arrows,
   lends: { partitions: openedLog },
 });

@@ -3,18 +3,45 @@ import { stateOf, type Message } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { seatsOf } from '../../serving/insides/seats';
+import { answerOf } from '../../serving/insides/sent';
 import type { List, Slots } from '../../serving/insides/slots';
 import type { DeliveryBody } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
 import { CONSUMER, QUEUE } from '../kinds';
 import { deliveryPiece, messageName } from '../pieces';
+import { bodyOf, doneTwice, troublesOf } from '../queue/inside-arrows';
 import { booksOf, lostJobs } from '../queue/state';
 import type { ConsumerContext, ConsumerState } from './index';
 
 type Params = ConsumerContext['params'];
 
+const piecesOf = (ids: Iterable<number>, look: List['pieces'][number]['look']): List['pieces'] =>
+  [...ids].map((id) => ({ text: messageName(id), look }));
+
+/** The jobs of the arrows beside a running consumer. While there are some, they stand in place of its workers. */
+function troubled(seen: Watched<Params>): List | null {
+  const { unheard, again } = troublesOf(seen, seen.node.id);
+  const queue = seen.named(seen.params.queue).at(0);
+  if (!queue || queue.params.delivery === 'atMostOnce') return null;
+  const [lost, resent] = [unheard, again].map((jobs) => [...new Set(jobs.map((one) => bodyOf(one).id))]);
+  if (lost.length > 0) return { title: 'It has done these jobs', pieces: piecesOf(lost, 'asks') };
+  if (resent.length === 0) return null;
+  const isRescue = seen.named(String(queue.params.consumers)).some(({ up }) => !up);
+  const repeats = doneTwice(seen);
+  const twice = isRescue ? [] : resent.filter((id) => repeats.includes(id));
+  if (twice.length > 0)
+    return {
+      title: `${counted(twice.length, 'job')} done a second time`,
+      stress: 'hurts',
+      pieces: piecesOf(twice, 'wrong'),
+    };
+  const isDone = again.every((one) => answerOf(one)?.status === 'completed');
+  return { title: isDone ? 'Sent again, and done here' : 'Sent again', pieces: piecesOf(resent, 'repeat') };
+}
+
 /** The jobs that went to a consumer that is down now: lost, or still owed by the queue. */
-function unfinished({ node, params, named, recent }: Watched<Params>): Slots | null {
+function unfinished(seen: Watched<Params>): Slots | null {
+  const { node, params, named, recent } = seen;
   const queue = named(params.queue)
     .flatMap((one) => stateOf(one, QUEUE) ?? [])
     .at(0);
@@ -31,12 +58,15 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
   const held = [...leases.values()].filter(({ holders }) => holders.includes(node.id));
   const kept = held.map(({ entry }) => entry.message.id).filter((id) => !again.has(id));
   const gone = [...own].filter((id) => lost.includes(id));
-  const piecesOf = (ids: Iterable<number>, look: List['pieces'][number]['look']): List['pieces'] =>
-    [...ids].map((id) => ({ text: messageName(id), look }));
+  const finished = doneTwice(seen).filter((id) => again.has(id)).length;
   const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
   const owed: List =
     again.size > 0
-      ? { title: 'It never said “done” for these', pieces: piecesOf([...again, ...kept], 'dim') }
+      ? {
+          title: 'It never said “done”',
+          ...(finished > 0 && { note: `${finished} finished just before` }),
+          pieces: piecesOf([...again, ...kept], 'repeat'),
+        }
       : {
           title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',
           pieces: piecesOf(kept, isForgotten ? 'wrong' : 'answers'),
@@ -56,7 +86,9 @@ export const inside = defineInside<ConsumerState, Params>({
   kind: CONSUMER,
   head: () => ({ setting: 'a consumer', said: NO_NUMBER }),
   parts: {
-    seats: ({ state, params, nowUs }) => {
+    seats: (seen) => {
+      const [{ state, params, nowUs }, list] = [seen, troubled(seen)];
+      if (list) return { is: 'slots', slots: [], more: 0, lists: [list] };
       const all = seatsOf(state.station, { word: 'worker', limit: params.prefetch, nowUs }, deliveryPiece);
       return { ...all, queue: { ...all.queue, says: 'waiting' } };
     },

@@ -1,48 +1,68 @@
 /** The jobs whose acknowledgement has not come, as arrows: to their consumer, and again to another one. */
+import type { Message } from '../../../kernel/index';
 import type { Arrow } from '../../serving/insides/arrows';
 import type { Watched } from '../../serving/insides/contract';
 import { answerOf, sentOf, type Sent } from '../../serving/insides/sent';
 import type { DeliveryBody } from '../../serving/messages';
-import { counted } from '../../serving/phrases';
-import { messageName } from '../pieces';
 import type { QueueContext } from './state';
 
 /** A job stays in sight for so many real seconds after it was sent. */
 const HELD_SEC = 8;
 
-const bodyOf = ({ message }: Sent): DeliveryBody => message.body as DeliveryBody;
+export const bodyOf = ({ message }: Sent): DeliveryBody => message.body as DeliveryBody;
 
-function namesOf(jobs: readonly Sent[]): string {
-  const names = jobs.map((one) => messageName(bodyOf(one).id));
-  return `${names.join(', ')}|${names[0]} … ${names[names.length - 1]}|${counted(jobs.length, 'job')}`;
+/** The jobs that have reached a ledger for the second time. */
+export function doneTwice({ recent }: Watched): number[] {
+  const [jobs, twice] = [new Map<number, number>(), new Set<number>()];
+  for (const { kind, subject } of recent()) {
+    if (kind !== 'send') continue;
+    const { type, role, request, body } = subject as Message;
+    if (type === 'delivery' && role === 'request') jobs.set(request, (body as DeliveryBody).id);
+    const id = jobs.get(request);
+    if (
+      type === 'booking' &&
+      role === 'reply' &&
+      id !== undefined &&
+      (body as { repeated?: boolean } | null)?.repeated
+    )
+      twice.add(id);
+  }
+  return [...twice];
+}
+
+/** The recent deliveries to a consumer that went wrong: those whose “done” was lost, and those that repeat one. */
+export function troublesOf(seen: Watched, consumer: string): Record<'all' | 'unheard' | 'again', Sent[]> {
+  const all = sentOf(seen).filter(
+    ({ message: { type, to, sentAtUs } }) =>
+      type === 'delivery' && to === consumer && sentAtUs > seen.nowUs - HELD_SEC * seen.secondUs,
+  );
+  return {
+    all,
+    unheard: all.filter(({ reply }) => reply?.fate === 'lost'),
+    again: all.filter((one) => bodyOf(one).attempt > 1),
+  };
 }
 
 export function troubledJobs(seen: Watched<QueueContext['params']>): Arrow[] {
-  const { node, params, named, nowUs, secondUs } = seen;
-  const deliveries = sentOf(seen).filter(
-    ({ message: { type, from, sentAtUs } }) =>
-      type === 'delivery' && from === node.id && sentAtUs > nowUs - HELD_SEC * secondUs,
-  );
+  const { node, params, named } = seen;
   const isAcknowledged = params.delivery !== 'atMostOnce';
   return named(params.consumers).flatMap(({ id, up }): Arrow[] => {
-    const own = deliveries.filter(({ message }) => message.to === id);
+    const { all: own, unheard, again } = troublesOf(seen, id);
     const [there, back] = [
       { from: node.id, to: id },
       { from: id, to: node.id },
     ];
-    const unheard = own.filter(({ reply }) => isAcknowledged && up && reply?.fate === 'lost');
-    if (unheard.length > 0)
+    if (isAcknowledged && up && unheard.length > 0)
       return [
         { ...there, text: 'jobs', look: 'asks' },
         { ...back, text: '“done” is lost|done', look: 'answers', fate: 'lost' },
       ];
     if (!up && own.some(({ reply }) => !reply)) {
       const note = isAcknowledged ? 'no “done” comes back|no “done”' : 'sent, and forgotten|forgotten';
-      return [{ ...there, text: 'jobs', look: 'asks', note }];
+      return [{ ...there, text: 'jobs', look: 'dim', note }];
     }
-    const again = own.filter((one) => bodyOf(one).attempt > 1);
     if (again.length === 0 || !up) return [];
-    const resent: Arrow = { ...there, text: 'sent again|again', look: 'repeat', note: namesOf(again) };
+    const resent: Arrow = { ...there, text: 'sent again|again', look: 'repeat' };
     const isDone = again.some((one) => answerOf(one)?.status === 'completed');
     return isDone ? [resent, { ...back, text: 'done', look: 'answers' }] : [resent];
   });

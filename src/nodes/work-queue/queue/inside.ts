@@ -5,7 +5,6 @@ import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Piece } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
-import type { DeliveryBody } from '../../serving/messages';
 import { lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
 import { messageName } from '../pieces';
@@ -57,26 +56,6 @@ function kept({ state, params }: Queue): Vessel {
   return pile;
 }
 
-/** The jobs that have reached a ledger for the second time. */
-function doneTwice({ recent, node }: Queue): number[] {
-  const [jobs, twice] = [new Map<number, number>(), new Set<number>()];
-  for (const { kind, subject } of recent()) {
-    if (kind !== 'send') continue;
-    const { type, role, from, request, body } = subject as Message;
-    if (type === 'delivery' && role === 'request' && from === node.id)
-      jobs.set(request, (body as DeliveryBody).id);
-    const id = jobs.get(request);
-    if (
-      type === 'booking' &&
-      role === 'reply' &&
-      id !== undefined &&
-      (body as { repeated?: boolean } | null)?.repeated
-    )
-      twice.add(id);
-  }
-  return [...twice];
-}
-
 /** A consumer that is down shows the jobs that were lost with it. */
 function harm(seen: Queue): Vessel[] {
   const [{ dead }, lost] = [booksOf(seen.state), lostJobs(seen.state)];
@@ -84,7 +63,7 @@ function harm(seen: Queue): Vessel[] {
   const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
   const piles = [
     pileOf('given up', dead, (entry) => pieceOf(entry, 'wrong')),
-    ...(isDown ? [] : [pileOf('jobs lost', lost, wrong), pileOf('done twice', doneTwice(seen), wrong)]),
+    ...(isDown ? [] : [pileOf('jobs lost', lost, wrong)]),
   ];
   return piles
     .filter(({ level }) => level > 0)

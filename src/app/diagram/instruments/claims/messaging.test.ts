@@ -43,6 +43,10 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   idempotency: (...steps) => {
     expect(steps.map((one) => one.between('pay', 'ledger').length)).toEqual([2, 1, 2]);
+    const below = (card: string) =>
+      steps.map((one) => (one.all(card)[0] as Extract<Named<'log'>, { form: 'list' }>).below?.state);
+    expect(below('pay1')).toEqual(['harm', 'good', 'harm']);
+    expect(below('ledger')).toEqual(['harm', 'due', 'harm']);
   },
   'pub-sub': (broken, cured, price) => {
     expect(cells(broken, 'screen', 0, 'gap')).toBe(broken.count('screen.missed'));
@@ -56,7 +60,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(broken.between('queue', 'c')).toEqual(['jobs']);
     expect(cured.between('queue', 'c')).toEqual(['jobs', 'sent again', 'sent again']);
     expect(price.between('c1', 'queue')).toEqual(['“done” is lost: lost']);
-    expect(price.pile('queue', -1).level).toBe(price.count('ledger.repeatsKeptOut'));
+    const twice = ['c2', 'c3'].flatMap((id) => (price.all(id)[0] as Named<'slots'>).lists?.[0].pieces ?? []);
+    expect(twice.filter(({ look }) => look === 'wrong')).toHaveLength(price.count('ledger.repeatsKeptOut'));
   },
   outbox: (broken, cured, price) => {
     expect(verdicts([broken, cured, price], 'shipments')).toEqual([
@@ -71,6 +76,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   'live-voting': (broken, cured, price) => {
     expect([broken, cured].map((one) => one.between('log', 'tally').length)).toEqual([1, 3]);
+    expect([broken, cured].map((one) => one.between('tally', 'display').length)).toEqual([1, 3]);
     expect(broken.rows('log').map(({ off }) => off !== undefined)).toEqual([false, true, true]);
     const withFavourite = price.rows('log').filter(({ entries }) => entries.some(({ text }) => text === 'A'));
     expect(withFavourite).toHaveLength(1);
@@ -78,10 +84,11 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   'sync-vs-async': (broken, cured, price) => {
     expect(broken.between('chain', 'stock')).toEqual(['call: lost']);
+    expect(broken.pile('chain').level).toBe(broken.count('sync.failures'));
     expect(broken.between('chain', 'sync')).toEqual(['failed']);
     expect([cured, price].map((one) => one.between('desk', 'async'))).toEqual([
       ['accepted'],
-      ['accepted', 'declined'],
+      ['accepted', 'declined later'],
     ]);
   },
   saga: (...steps) => {
@@ -98,7 +105,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       level: broken.count('writer.itemsLost'),
     });
     expect(cured.pile('writer').level).toBeLessThanOrEqual(12);
-    expect(price.wires.find(({ to }) => to === 'clients')?.pieces[0].text).toBe('refused');
+    expect(cured.between('writer', 'parser')).toEqual(['full: wait']);
+    expect(price.between('reader', 'clients')).toEqual(['refused']);
   },
   chat: (broken, cured, price) => {
     expect(verdicts([broken, cured, price], 'crowds')).toEqual([
@@ -106,7 +114,11 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       'You wait for your turn.',
       'You wait for your turn.',
     ]);
-    expect(broken.between('crowd', 'gateway2')).toEqual(['connect: turned-back']);
+    expect(broken.between('gateway2', 'crowd')).toEqual(['refused']);
+    expect([broken, cured].map(({ cards }) => cards.gateway2?.said?.value)).toEqual([
+      broken.count('gateway2.refused').toLocaleString('en-US'),
+      '0',
+    ]);
   },
   observability: (broken, cured, price) => {
     expect([broken, cured].map((one) => one.pile('front').level)).toEqual([

@@ -128,14 +128,15 @@ function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, heigh
   return [...(body?.marks ?? []), ...words];
 }
 
-function noteMarks({ note }: Row, grid: Grid, y: number, room: number): Mark[] {
+function noteMarks({ note, entries }: Row, grid: Grid, y: number, room: number): Mark[] {
   const places = grid.columns.flatMap(({ from, to }, i) =>
     note && to >= note.from && from <= note.to ? i : [],
   );
   if (!note || places.length === 0) return [];
   const last = columnAt(grid, Math.max(...places));
   const [left, right] = [columnAt(grid, Math.min(...places)).x, last.x + last.cell];
-  const ink = note.stress && note.stress !== 'calm' ? STRESS[note.stress] : 'acc';
+  const isGood = entries.some(({ at, state }) => at === note.from && state === 'good');
+  const ink = note.stress && note.stress !== 'calm' ? STRESS[note.stress] : isGood ? 'ok' : 'acc';
   const type = { size: room < WIDE ? 13 : 15, ink, isBold: true, align: 'middle' } as const;
   const words = note.words.find((one) => widthOf(one, type) <= room) ?? '';
   const half = widthOf(words, type) / 2;
