@@ -89,7 +89,7 @@ function arrowsOf({ world }: Clients, sent: Sent): Arrow[] {
     fate,
     look,
     text: isCall ? 'call' : 'order',
-    across: 0.5,
+    ...(world.nodes.some(({ id, params }) => id === from && params.queue === to) && { across: 0.5 }),
     ...(fate === 'lost' && { note: 'no answer' }),
   };
   const answer = isCall ? answerOf(sent) : undefined;
