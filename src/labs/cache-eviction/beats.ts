@@ -12,7 +12,7 @@ export const beats: CureBeats = {
   },
   invitation: {
     is: 'Readers want six popular pages, and the cache has eight places.',
-    try: 'Start scans, which read other keys only once.',
+    try: 'Start scans, which read other pages only once.',
   },
   chart: { opposite: { says: 'hits', metric: 'cache.hits' } },
   break: {
@@ -22,7 +22,7 @@ export const beats: CureBeats = {
       trouble: 'scans begin',
       during: 'Scans read keys that nobody will want again. Each of them takes a place in {cache}.',
       outcome:
-        'The scans push the popular pages out of {cache}. {#total reads} of evicted pages had to wait for the database.',
+        'The scans push the popular pages out of the {cache}. {#total reads} of evicted pages had to wait for the database.',
     },
   },
   harm: { says: 'popular pages missed', metric: 'cache.missedAgain', stat: 'count' },
@@ -35,12 +35,12 @@ export const beats: CureBeats = {
       now: 'with LFU',
       during: 'The same scans, but {cache} counts uses, and evicts the key with the fewest: LFU.',
       outcome:
-        'LFU counts uses, so scans only evict each other. Popular pages missed: {#total.before with LRU}, {#total with LFU}.',
+        'LFU counts uses, so scans only evict each other. Misses of popular pages: {#total.before with LRU}, {#total with LFU}.',
     },
   },
   price: {
     isHarm: true,
-    button: 'Make other keys popular',
+    button: 'Make other pages popular',
     inputs: ['0s set readers.firstKey 6'],
     figure: { says: 'misses', metric: 'db.reads', stat: 'count' },
     words: {

@@ -65,7 +65,10 @@ export const lab: Lab = {
       { id: 'cache' },
     ],
   },
-  names: { keys: [...PAGES.slice(0, 6), 'skis', 'gloves', 'coats', 'sleds', 'boots', 'socks'] },
+  names: {
+    keys: [...PAGES.slice(0, 6), 'skis', 'gloves', 'coats', 'sleds', 'boots', 'socks'],
+    words: { thing: 'page' },
+  },
   scenario: {
     version: 1,
     title: 'Cache eviction',

@@ -25,7 +25,7 @@ export const beats: CureBeats = {
       atSec: 5,
       during: 'A new price goes through one server to {db}. The other servers keep their old copies.',
       outcome:
-        'A new price passes only one server, and the others keep the old one. {#total reads} got a price that {db} no longer has.',
+        'Each change passes only one server, so the others keep older prices. {#total reads} got a price that {db} no longer has.',
     },
   },
   harm: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
@@ -38,22 +38,22 @@ export const beats: CureBeats = {
       picture: facing('bus'),
       during: 'The same changes. Now {bus} tells the other servers to forget their copy.',
       outcome:
-        '{bus} tells the other servers to forget a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
+        'The {bus} tells the other servers to forget a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
     },
   },
   price: {
-    button: 'Cut the bus from app2',
-    inputs: [WRITES, '0s cut bus->app2'],
+    button: 'Cut app2 off from the bus',
+    inputs: [WRITES, '0s cut bus->app2', '0s cut app2->bus'],
     figure: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
     isLimit: true,
     words: {
       breaks: 'no-stale-read',
-      trouble: 'bus cannot reach app2',
+      trouble: 'prices change, and app2 is cut off',
       atSec: 5,
       picture: facing('bus'),
-      during: 'The prices change again, but the messages of {bus} no longer reach {app2}.',
+      during: 'The prices change again, but no message passes between {app2} and {bus}.',
       outcome:
-        'The limit: copies are only as fresh as the messages. {app2} hears nothing, and {#total read|reads} got an old price.',
+        'The limit: a lost message leaves an old copy. {app2} is cut off from the {bus}, and {#total read|reads} got an old price.',
     },
   },
 };

@@ -27,7 +27,7 @@ export const beats: CureBeats = {
       trouble: 'cache crashes',
       during: '{cache} has crashed with prices that {db} does not have.',
       outcome:
-        '{cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
+        'The {cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
       atSec: 1,
     },
   },

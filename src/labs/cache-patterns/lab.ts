@@ -21,11 +21,11 @@ export const lab: Lab = {
   },
   opening: {
     cards: ['app', 'cache', 'db'],
-    columns: [1, 2],
+    columns: [1, 1, 1],
     opened: [
-      { id: 'app', shows: ['application:writer'], wide: 0.32, apart: 176, isSpare: true },
-      { id: 'cache', high: 1.15 },
-      { id: 'db', shows: ['values'] },
+      { id: 'app', shows: ['application:writer'], wide: 0.64, apart: 176, isSpare: true },
+      { id: 'cache', high: 1.15, apart: 196 },
+      { id: 'db', shows: ['values'], wide: 0.85 },
     ],
   },
   names: { keys: GOODS, values: PRICES, words: { thing: 'price', writer: 'one of the sellers' } },

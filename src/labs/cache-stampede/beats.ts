@@ -47,7 +47,7 @@ export const beats: CureBeats = {
     inputs: ['0s do cache expire', '0s..0.3s cut app1->db', '0s..0.3s cut app2->db', '0s..0.3s cut app3->db'],
     figure: { says: 'readers wait', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },
     words: {
-      trouble: 'loads are lost',
+      trouble: 'the load is lost',
       during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
       outcome:
         'The price: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without a lock}, {#figure with it}.',

@@ -29,15 +29,15 @@ export const beats: CureBeats = {
   picture: { opening: funnel },
   invitation: {
     is: 'A read passes six caches on its way to the disk. All six are switched off.',
-    try: 'Send five times as many readers.',
+    try: 'Send a crowd of readers.',
   },
   broken: { 'no-stale-read': 'A reader got an old page' },
   break: {
     button: 'Send a crowd',
     inputs: ['0s set clients.ratePerSec 200'],
     words: {
-      trouble: 'five times the readers',
-      during: 'Five times as many reads fall through all levels to {disk}.',
+      trouble: 'a crowd of readers',
+      during: 'The reads of the crowd fall through all levels to {disk}.',
       outcome:
         'No level answers a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
     },

@@ -46,7 +46,7 @@ export const beats: CureBeats = {
       during:
         'A report reads neighbouring orders. Shards that it asks: {#figure.before by range}, {#figure by hash}.',
       outcome:
-        'The price: a report needs neighbours, which lie everywhere. Shards that it asks: {#figure.before by range}, {#figure by hash}.',
+        'The price: a report needs neighbours, which lie everywhere. Shards asked on average: {#figure.before by range}, {#figure by hash}.',
     },
   },
 };

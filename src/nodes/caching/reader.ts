@@ -71,7 +71,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
   }
   if (!answer)
     return {
-      items: [{ form: 'hole', text: `Loading “${name}” …`, small: `asked ${ago(waitedUs)}`, state: 'waits' }],
+      items: [{ form: 'hole', text: `Loading “${name}”`, small: `asked ${ago(waitedUs)}`, state: 'waits' }],
       verdict:
         waitedUs > LONG_SEC * seen.secondUs
           ? { text: 'Waits far too long.', stress: 'hurts' }
@@ -87,7 +87,7 @@ function shown(seen: Watched, read: Sent): Pick<Screen, 'items' | 'verdict'> {
 }
 
 export function phoneOf(seen: Watched, read?: Sent): Screen {
-  const screen = { is: 'screen', title: 'Browser', of: '', who: 'one of the readers' } as const;
+  const screen = { is: 'screen', title: 'Web shop', of: '', who: 'one of the readers' } as const;
   return { ...screen, items: [], ...(read && shown(seen, read)) };
 }
 

@@ -5,7 +5,7 @@ import type { Arrow } from '../../serving/insides/arrows';
 import type { Lent, Watched } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/insides/sent';
-import { keyWord, valueWord } from '../../serving/insides/slots';
+import { keyWord, rowOf, valueWord } from '../../serving/insides/slots';
 import { lasting } from '../../serving/phrases';
 import { LOSSES, type Losses } from '../cache/state';
 import { SLOW_WRITE_SEC } from '../copies';
@@ -60,13 +60,17 @@ function writesOf(seen: Watched): Write[] {
 }
 
 function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
+  const { database } = seen.params as Params;
+  const isStored = seen.named(database).some((node) => rowOf(node, key).value === bodyOf(sent.message).value);
   const words: Record<End, Partial<ScreenItem>> = {
     lost: { small: '“saved”, but lost', state: 'harm' },
     slow: { small: `saving for ${lasting(seen.nowUs - sent.message.sentAtUs)} …`, state: 'waits' },
     open: { small: 'saving …' },
-    failed: { small: 'not confirmed: try again', state: 'waits' },
+    failed: isStored
+      ? { small: `in ${database}, not confirmed` }
+      : { small: 'not confirmed: try again', state: 'waits' },
     cached: { small: '“saved”, only in the cache' },
-    saved: { small: `saved in ${(seen.params as Params).database}`, state: 'good' },
+    saved: { small: `saved in ${database}`, state: 'good' },
   };
   return { id: key, form: 'row', text: keyWord(seen, key), end: price, ...words[end] };
 }
@@ -84,9 +88,12 @@ function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Scre
 function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
   const [{ from, to }, { database }, { reply }] = [sent.message, seen.params as Params, sent];
   const name = `${keyWord(seen, key)} ${price}`;
-  const arrows: Arrow[] = [{ from, to, text: `save ${name}|${name}|${price}`, look: 'asks' }];
-  const onward = { from: to, to: database, text: `save ${name}|${price}`, look: 'asks' } as const;
   const through = tripOf(seen, sent).find(({ message }) => message.from === to && message.to === database);
+  const text = `save ${name}|${name}|${price}`;
+  const arrows: Arrow[] = [
+    { from, to, text, look: 'asks', order: 1, note: cacheOf(seen) ? undefined : 'before the crash' },
+  ];
+  const onward = { from: to, to: database, text, look: 'asks', order: through ? 2 : 3 } as const;
   if (end === 'lost')
     arrows.push({ ...onward, look: 'wrong', fate: 'lost', note: 'never sent: it crashed first|never sent' });
   else if (through) {
@@ -99,7 +106,10 @@ function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
     : end === 'saved'
       ? undefined
       : `before ${database} has it|at once`;
-  return [...arrows, { from: to, to: from, text: 'saved', look: 'answers', fate: reply.fate, note }];
+  return [
+    ...arrows,
+    { from: to, to: from, text: 'saved', look: 'answers', fate: reply.fate, note, order: through ? 3 : 2 },
+  ];
 }
 
 export function writer(seen: Watched): Lent {

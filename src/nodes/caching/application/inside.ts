@@ -2,7 +2,6 @@
 import { stateOf } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
-import { NO_NUMBER } from '../../serving/insides/notes';
 import { keyWord, type Slot, type Slots } from '../../serving/insides/slots';
 import { counted } from '../../serving/phrases';
 import { APPLICATION } from '../kinds';
@@ -55,37 +54,52 @@ function readers(seen: Application): Slots | null {
   return { is: 'slots', slots: [loadsOf(seen), waitersOf(seen)], more: 0 };
 }
 
-/** Each application of a group, with the readers that it has not answered yet. */
-function servers({ members, shows }: Watched): Slots | null {
-  if (shows.length === 0) return null;
-  const slots = members.map((node): Slot => {
-    const [{ id }, state] = [node, stateOf(node, APPLICATION)];
-    if (!state) return { id, title: id, state: 'off', note: ['down'] };
-    const count = state.tasks.size + state.sharing;
-    const hasLock = [...state.tasks.values()].some(({ locks }) => locks);
-    const note = [counted(count, 'reader waits', 'readers wait'), counted(count, 'waits', 'wait')];
-    return {
-      id,
-      title: hasLock ? `${id} has the lock` : id,
-      short: id,
-      state: hasLock ? 'loading' : 'held',
-      note,
-    };
-  });
-  return { is: 'slots', slots, more: 0 };
+const statesOf = ({ members }: Watched) => members.flatMap((node) => stateOf(node, APPLICATION) ?? []);
+
+/** The readers that have no answer yet. */
+const openIn = (seen: Watched): number =>
+  statesOf(seen).reduce((sum, { tasks, sharing }) => sum + tasks.size + sharing, 0);
+
+/** The readers in a group of applications, a dot each: above those that deal with the cache, below those that load. */
+function servers(seen: Watched): Slots | null {
+  if (seen.shows.length === 0) return null;
+  const tasks = statesOf(seen).flatMap((state) => [...state.tasks.values()]);
+  const loads = statesOf(seen)
+    .flatMap((state) => [...state.loads.values()])
+    .reduce((sum, count) => sum + count, 0);
+  const others = Math.max(0, openIn(seen) - loads);
+  const isHeld =
+    tasks.some(({ heldUpSinceUs }) => heldUpSinceUs >= 0) && seen.node.params.loading !== 'everyone';
+  const above: Slot = {
+    id: 'cache',
+    title: isHeld ? 'held back' : 'at the cache',
+    state: isHeld ? 'warns' : 'held',
+    dots: [{ look: isHeld ? 'repeat' : 'asks', count: others }],
+  };
+  const below: Slot = {
+    id: 'loads',
+    title: loads > 1 ? 'all load it' : loads > 0 ? 'one loads it' : 'nobody loads',
+    state: loads > 1 ? 'stale' : loads > 0 ? 'loading' : 'absent',
+    ...(loads > 0 && { dots: [{ look: loads > 1 ? 'wrong' : 'asks', count: loads }] }),
+  };
+  const down = seen.members.filter(({ up }) => !up).map(({ id }) => id);
+  const caption: Slots['caption'] =
+    down.length > 0
+      ? { words: [`down: ${down.join(', ')}`], stress: 'hurts' }
+      : { words: ['A dot is a reader'] };
+  return { is: 'slots', slots: [above, below], more: 0, caption };
 }
 
 export const inside = defineInside<ApplicationState, ApplicationContext['params']>({
   kind: APPLICATION,
-  head: ({ params: { strategy, loading }, state, members }) => ({
-    setting:
-      members.length > 1
-        ? ''
-        : strategy === 'cacheAside' && loading !== 'everyone'
-          ? LOADING[loading].title
-          : STRATEGIES[strategy].title,
-    said: members.length > 1 ? NO_NUMBER : { value: state.tasks.size + state.sharing, says: 'requests open' },
-  }),
+  head: (seen) => {
+    const [{ strategy, loading }, value] = [seen.params, openIn(seen)];
+    if (seen.members.length > 1)
+      return { setting: '', said: { value, says: value === 1 ? 'reader waits' : 'readers wait' } };
+    const { title } =
+      strategy === 'cacheAside' && loading !== 'everyone' ? LOADING[loading] : STRATEGIES[strategy];
+    return { setting: title, said: { value, says: 'requests open' } };
+  },
   parts: { readers },
   lasting: { servers },
   lends: { reader, writer },

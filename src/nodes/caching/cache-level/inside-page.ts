@@ -14,7 +14,6 @@ import { bodyOf, isStale, phoneOf, readArrows, readsOf, sourceOf, storeOf } from
 
 /** In real seconds: how long a read stays on the phone. */
 const STAYS_SEC = 1;
-const COLUMNS = 4;
 
 /**
  * A read that was harmed lately, or else any, with popular pages first.
@@ -71,33 +70,29 @@ function heldBy(seen: Watched, key: number, client: number): [id: string, versio
   });
 }
 
-/** The newest version stands at the right, and older ones further left. */
+/** A level's part of the funnel, and beside it the version that it holds. */
 export function versions(seen: Watched): Lent {
   const node = seen.world.nodes.find(({ kind }) => kind === TRAFFIC_SOURCE);
   const read = node && followed({ ...seen, node });
   const key = read ? keyOf(read) : 0;
   const [title, newest] = [keyWord(seen, key), newestOf(seen, key)];
-  const held = heldBy(seen, key, (read && clientFields(read.message).client) ?? 0).map(
-    ([id, version], _, all): Slot => {
-      const whose = all.some(([, other]) => other !== version) ? `${id}:` : `${title},`;
-      const number = numberOf(seen, key, version);
-      const column = Math.max(0, COLUMNS - 1 - (newest - number));
-      return {
-        id: column,
-        title: `${whose} version ${number}`,
-        short: `v${number}`,
-        state: number < newest ? 'stale' : 'hit',
-        column,
-      };
-    },
-  );
-  const slots =
-    held.length > 0
-      ? held
-      : [{ id: 'none', title: 'no copy', state: 'absent', column: COLUMNS - 1 } as const];
+  const all = heldBy(seen, key, (read && clientFields(read.message).client) ?? 0);
+  const isSplit = all.some(([, version]) => version !== all[0][1]);
+  const held = all.slice(0, isSplit ? all.length : 1).map(([id, version]): Slot => {
+    const number = numberOf(seen, key, version);
+    return {
+      id,
+      title: `${isSplit ? `${id}:` : `${title},`} version ${number}`,
+      short: `v${number}`,
+      state: number < newest ? 'stale' : 'hit',
+    };
+  });
+  const slots = held.length > 0 ? held : [{ id: 'none', title: 'no copy', state: 'absent' } as const];
+  const reach = seen.rate('requests.arrived');
+  const passed = seen.node === storeOf(seen) ? reach : Math.max(0, reach - seen.rate('hits'));
   return {
     setting: seen.names.words?.[seen.node.id] ?? 'has all the data',
     said: NO_NUMBER,
-    instruments: [{ is: 'slots', slots, more: 0, columns: COLUMNS }],
+    instruments: [{ is: 'slots', slots, more: 0, funnel: { reach, passed, isQuiet: true } }],
   };
 }

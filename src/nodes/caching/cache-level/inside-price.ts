@@ -5,7 +5,7 @@ import { hasFaultyLink } from '../../serving/insides/notes';
 import { keyOf, sentOf, steadyUs, tripOf, type Sent } from '../../serving/insides/sent';
 import { keyWord, valueWord, type Slot } from '../../serving/insides/slots';
 import { CACHE_LEVEL } from '../kinds';
-import { bodyOf, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
+import { bodyOf, isStale, phoneOf, readArrows, readsOf, readWords, storeOf } from '../reader';
 
 const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
 const CANDIDATES = 30;
@@ -26,14 +26,18 @@ function serverOf(seen: Watched, read: Sent) {
   return seen.world.nodes.find(({ id, kind }) => kind === CACHE_LEVEL && asked.includes(id));
 }
 
-/** A read after the last change of its key, at a server that the change has not passed. Its answer plays no part. */
+/**
+ * A read after the last change of its key, at a server that the change has not passed. Its answer plays a part only where
+ * a link has a fault, so a break and its cure follow the same read.
+ */
 function followed(seen: Watched): Sent | undefined {
   const untilUs = steadyUs(seen, CHOSEN);
   const weightOf = (read: Sent): number => {
     const [write, server] = [lastWrite(seen, keyOf(read))?.message, serverOf(seen, read)];
     if (!write || !server || write.from === server.id) return 0;
     const isAfter = read.message.sentAtUs > write.sentAtUs + CONFIRMED_SEC * seen.secondUs;
-    return (isAfter ? 4 : 1) + (hasFaultyLink(seen.world, server) ? 2 : 0);
+    const isCut = [server, ...seen.named(write.from)].some((node) => hasFaultyLink(seen.world, node));
+    return (isAfter ? 4 : 1) + (isCut && isStale(seen, read) ? 2 : 0);
   };
   return readsOf(seen)
     .filter(({ message }) => message.sentAtUs <= untilUs)
@@ -72,6 +76,7 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
     text: `${verb} ${name}|${verb}`,
     look: 'note',
     fate,
+    note: fate === 'lost' ? 'lost: the old copy stays|lost' : undefined,
   }));
 }
 

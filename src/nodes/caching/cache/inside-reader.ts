@@ -7,24 +7,24 @@ import { keyWord, scanNumber } from '../../serving/insides/slots';
 import { lasting } from '../../serving/phrases';
 import { phoneOf, readArrows, readsOf, readWords } from '../reader';
 
-const CHOSEN = { first: 0.6, every: 1, ago: 0.35 };
-const CANDIDATES = 4;
+const CHOSEN = { first: 0.6, every: 0.5, ago: 0.35 };
+const CANDIDATES = 6;
 
-/** Among scans it is the read whose key was unused longest, which is the same under every policy. Else it is a miss. */
-function followed(seen: Watched): Sent | undefined {
+/**
+ * Among scans it is the last read before which more other keys were read than the cache has places. That is the same read
+ * under every policy. Without scans it is the last miss.
+ */
+export function followed(seen: Watched): Sent | undefined {
   const untilUs = steadyUs(seen, CHOSEN);
-  const reads = readsOf(seen).filter(
-    (one) => one.message.sentAtUs <= untilUs && scanNumber(seen, keyOf(one)) === 0,
-  );
-  const weightOf = (read: Sent): number => {
-    if (seen.node.params.keyOrder !== 'scans') return tripOf(seen, read).length;
-    const before = reads.slice(0, reads.indexOf(read)).findLast((one) => keyOf(one) === keyOf(read));
-    return read.message.sentAtUs - (before?.message.sentAtUs ?? 0);
+  const all = readsOf(seen).filter(({ message }) => message.sentAtUs <= untilUs);
+  const standsOut = (read: Sent): boolean => {
+    if (seen.node.params.keyOrder !== 'scans') return tripOf(seen, read).length > 1;
+    const before = all.slice(0, all.indexOf(read)).map(keyOf);
+    const others = new Set(before.slice(before.lastIndexOf(keyOf(read)) + 1));
+    return others.size > Number(seen.named(read.message.to).at(0)?.params.capacity);
   };
-  return reads
-    .slice(-CANDIDATES)
-    .sort((a, b) => weightOf(a) - weightOf(b))
-    .at(-1);
+  const reads = all.filter((one) => scanNumber(seen, keyOf(one)) === 0).slice(-CANDIDATES);
+  return reads.findLast(standsOut) ?? reads.at(-1);
 }
 
 export function reader(seen: Watched): Lent {

@@ -38,8 +38,8 @@ import { evictionOptions } from './eviction-options';
 import { reader } from './inside-reader';
 import { lockOf } from './lock';
 import type { cacheParams } from './params';
-import { SHELF_PLACES, shelfOf } from './shelf';
-import { LOSSES, type CacheNodeState, type Losses } from './state';
+import { shelfOf } from './shelf';
+import { LOSSES, SHELF_PLACES, type CacheNodeState, type Losses } from './state';
 
 type Params = ParamsOf<typeof cacheParams>;
 type Cache = Seen<CacheNodeState, Params>;
@@ -117,9 +117,22 @@ function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
   if (!strategy || !database || !hasValues(seen, database)) return undefined;
   const [{ title }, dirty] = [strategy, dirtyCount(seen.state.buffer)];
   if (dirty > 0 || strategy === STRATEGIES.writeBehind)
-    return { words: [`${title}: the cache confirms a write, and saves it to ${database.id} later`, title] };
+    return {
+      words: [
+        `${title}: the cache confirms a write, and saves it to ${database.id} later`,
+        `${title}: confirms first, saves later`,
+        title,
+      ],
+    };
   const stress = slowWrites(seen, usersOf(seen)).length > 0 ? 'warns' : 'calm';
-  return { words: [`${title}: a write waits until ${database.id} has it`, title], stress };
+  return {
+    words: [
+      `${title}: a write waits until ${database.id} has it`,
+      `${title}: saves first, then confirms`,
+      title,
+    ],
+    stress,
+  };
 }
 
 function copies(seen: Cache): Slots {
@@ -149,7 +162,13 @@ function losses(seen: Watched<Params>): Slots {
   const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map(
     (key): Slot => {
       const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
-      if (!lost) return { id: key, title, state: 'absent', note: ['only a copy', 'no copy'] };
+      if (!lost)
+        return {
+          id: key,
+          title,
+          state: 'absent',
+          note: [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'no copy'],
+        };
       return {
         id: key,
         title,
@@ -162,10 +181,18 @@ function losses(seen: Watched<Params>): Slots {
   const lost = `${counted(count, 'confirmed write is', 'confirmed writes are')} lost`;
   const caption: Slots['caption'] =
     count > 0
-      ? { words: [`${strategyOf(seen)?.title ?? 'crashed'}: ${lost}`, lost], stress: 'hurts' }
+      ? {
+          words: [
+            `${strategyOf(seen)?.title ?? 'crashed'}: ${lost}`,
+            `${strategyOf(seen)?.title ?? 'crashed'}: ${counted(count, 'write')} lost`,
+            lost,
+          ],
+          stress: 'hurts',
+        }
       : {
           words: [
             `${strategyOf(seen)?.title ?? 'no write waited here'}: no confirmed write is lost`,
+            `${strategyOf(seen)?.title ?? 'crashed'}: only copies are gone`,
             'only copies are gone',
           ],
         };

@@ -1,4 +1,4 @@
-/** The place of the lock in a cache, with a dot for each reader that waits for the load of another. */
+/** The place of the lock in a cache, and whether readers wait there for the load of another. */
 import { stateOf } from '../../../kernel/index';
 import type { Watched } from '../../serving/insides/contract';
 import type { Slot } from '../../serving/insides/slots';
@@ -18,7 +18,7 @@ export function lockOf(seen: Watched): Slot[] {
         ...place,
         title: 'no lock',
         state: 'off',
-        note: ['after a miss, every reader loads it', 'each miss loads'],
+        note: ['every miss starts a load', 'each miss loads'],
       },
     ];
   const { title } = LOADING[loading];
@@ -33,9 +33,7 @@ export function lockOf(seen: Watched): Slot[] {
     );
   if (count === 0) return [{ ...place, title, hasLock: true, state: 'dim', note: ['nobody waits'] }];
   const isStuck = users.some((user) => lostLoads(user, seen) > 0);
-  const note = isStuck
-    ? ['the one load is lost: all these wait', 'its load is lost: all wait', 'load lost']
-    : ['one reader loads, these wait', 'one loads, these wait', 'these wait'];
+  const note = isStuck ? ['its one load is lost', 'load lost'] : ['one loads, others wait', 'one loads'];
   return [
     {
       ...place,
@@ -43,7 +41,6 @@ export function lockOf(seen: Watched): Slot[] {
       hasLock: true,
       state: isStuck ? 'stale' : 'loading',
       note,
-      dots: [{ look: isStuck ? 'wrong' : 'repeat', count }],
     },
   ];
 }

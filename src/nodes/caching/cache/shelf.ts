@@ -1,16 +1,17 @@
-/** A small cache with all its places, in the order of eviction. */
+/** A small cache with all its places, in the order of eviction, as the followed read has met it. */
 import { US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
-import { entriesOf, usesOf, type EvictionPolicy } from '../../../patterns/cache/index';
+import type { EvictionPolicy } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Seen } from '../../serving/insides/contract';
+import { keyOf } from '../../serving/insides/sent';
 import { keyWord, scanNumber, type Shelf, type Slot, type Slots } from '../../serving/insides/slots';
 import { counted } from '../../serving/phrases';
+import { followed } from './inside-reader';
 import type { cacheParams } from './params';
-import type { CacheNodeState } from './state';
+import { contentsOf, LOOKUPS, type CacheNodeState, type Contents, type Lookups } from './state';
 
 type Cache = Seen<CacheNodeState, ParamsOf<typeof cacheParams>>;
 
-export const SHELF_PLACES = 12;
 const SHOWN = { out: 6, scansOut: 2, reads: 12 };
 /** In real seconds: how long a hit is lit, and from when an entry counts as unused. */
 const HIT_SEC = 0.3;
@@ -45,72 +46,89 @@ function readsOf({ node, recent }: Pick<Cache, 'node' | 'recent'>): Read[] {
   return reads;
 }
 
-function captionOf(slots: readonly Slot[], out: readonly Slot[]): Slots['caption'] {
-  const has = (all: readonly Slot[], state: Slot['state']): boolean =>
-    all.some((slot) => slot.state === state);
-  if (out.length === 0) return { words: ['All keys that were read have a place'] };
-  if (!has(out, 'missed'))
-    return { words: ['Scans evict only each other: the popular keys stay', 'Scans evict each other'] };
-  if (has(slots, 'warns'))
-    return {
-      words: ['Idle keys keep their places, and wanted keys are evicted', 'Idle keys keep their places'],
-      stress: 'hurts',
-    };
-  if (has(slots, 'dim'))
-    return {
-      words: ['Scans are read only once, but they push the popular keys out', 'Scans push popular keys out'],
-      stress: 'hurts',
-    };
-  return { words: ['More keys are read than there are places'] };
+/** The contents at the lookup of the followed read, with its key. Without such a read they are those of now. */
+function metBy(seen: Cache, reads: readonly Read[]): Contents & { wanted?: number } {
+  const { node, world, nowUs, troubleUs, secondUs } = seen;
+  const source = world.nodes.find(({ params }) => params.to === node.id);
+  const read = source && followed({ ...seen, node: source });
+  const lookup =
+    read && reads.find(({ key, atUs }) => key === keyOf(read) && atUs >= (read.arrivedUs ?? Infinity));
+  const met = (world.notes.get(LOOKUPS) as Lookups | undefined)
+    ?.get(node.id)
+    ?.find(({ atUs }) => atUs === lookup?.atUs);
+  const isRecent = met && met.atUs >= Math.max(troubleUs ?? 0, nowUs - UNUSED_SEC * secondUs);
+  return isRecent ? { ...met, wanted: lookup?.key } : contentsOf(seen.state, nowUs);
 }
 
-/** @param slotOf the slot of a key that the cache holds */
-export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
-  const { state, params, nowUs, secondUs } = seen;
-  const all = readsOf(seen);
-  const slots = entriesOf(state.cache)
+function captionOf({ names }: Cache, slots: readonly Slot[], out: readonly Slot[]): Slots['caption'] {
+  const things = `${names.words?.thing ?? 'key'}s`;
+  const has = (state: Slot['state']): boolean => slots.some((slot) => slot.state === state);
+  if (out.length === 0) return { words: [`All ${things} that were read have a place`] };
+  if (out.every(({ state }) => state === 'absent'))
+    return { words: [`Scans evict only each other: the popular ${things} stay`, 'Scans evict each other'] };
+  if (has('warns'))
+    return {
+      words: [
+        `Idle ${things} keep their places, and wanted ${things} are evicted`,
+        `Idle ${things} keep their places`,
+      ],
+      stress: 'hurts',
+    };
+  if (has('dim'))
+    return {
+      words: [
+        `Scans are read only once, but they push the popular ${things} out`,
+        `Scans push popular ${things} out`,
+      ],
+      stress: 'hurts',
+    };
+  return { words: [`More ${things} are read than there are places`] };
+}
+
+/** The last victims, the newest last. Popular keys stay in sight longer than those of scans. */
+function outOf(seen: Cache, { evicted, held, wanted }: ReturnType<typeof metBy>): Slot[] {
+  return [...new Set(evicted.toReversed())]
+    .filter((key) => held.every((one) => one.key !== key))
+    .filter((key, i) => i < SHOWN.scansOut || scanNumber(seen, key) === 0)
+    .filter((key, i) => i < SHOWN.out || key === wanted)
     .toReversed()
-    .map(({ key: held }): Slot => {
-      const key = Number(held);
-      const [slot, last, uses] = [
-        slotOf(key),
-        all.findLast((one) => one.key === key),
-        usesOf(state.cache, key),
-      ];
-      if (slot.state !== 'held') return slot;
-      const idleUs = nowUs - (last?.atUs ?? seen.recent().at(0)?.atUs ?? nowUs);
-      const counts = uses === null ? {} : { value: counted(uses, 'use') };
-      if (last?.isHit && idleUs < HIT_SEC * secondUs)
-        return { ...slot, ...counts, state: 'hit', note: ['hit'] };
-      if (scanNumber(seen, key) > 0)
-        return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
-      const note = [
-        `idle for ${Math.floor(idleUs / US_PER_S)} s`,
-        `idle ${Math.floor(idleUs / US_PER_S)} s`,
-        'idle',
-      ];
-      return idleUs < UNUSED_SEC * secondUs
-        ? { ...slot, ...counts }
-        : { ...slot, ...counts, state: 'warns', note };
+    .map((key): Slot => {
+      const named = { id: key, title: keyWord(seen, key) };
+      if (key === wanted) return { ...named, state: 'stale', note: ['wanted now', 'wanted'] };
+      return { ...named, state: scanNumber(seen, key) > 0 ? 'absent' : 'missed' };
     });
-  const gone = [...new Set(state.evicted.toReversed())].filter((key) => !state.cache.slotOf.has(key));
-  // Popular keys stay in sight longer than those of scans.
-  const out = gone
-    .filter((key, i) => i < SHOWN.scansOut || scanNumber(seen, Number(key)) === 0)
-    .slice(0, SHOWN.out)
-    .toReversed()
-    .map(Number)
-    .map((key): Slot => ({
-      id: key,
-      title: keyWord(seen, key),
-      state: scanNumber(seen, key) > 0 ? 'absent' : 'missed',
-    }));
+}
+
+/** @param slotOf the slot of a key that the cache holds now */
+export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
+  const { state, params, secondUs } = seen;
+  const every = readsOf(seen);
+  const met = metBy(seen, every);
+  const all = every.filter(({ atUs }) => atUs <= met.atUs);
+  const slots = met.held.toReversed().map(({ key, uses }): Slot => {
+    const slot: Slot = state.cache.slotOf.has(key)
+      ? slotOf(key)
+      : { id: key, title: keyWord(seen, key), state: 'held' };
+    if (slot.state !== 'held') return slot;
+    const last = all.findLast((one) => one.key === key);
+    const idleUs = met.atUs - (last?.atUs ?? seen.recent().at(0)?.atUs ?? met.atUs);
+    const counts = uses === null ? {} : { value: counted(uses, 'use') };
+    const isLit = met.wanted === undefined ? idleUs < HIT_SEC * secondUs : key === met.wanted;
+    if (last?.isHit && isLit) return { ...slot, ...counts, state: 'hit', note: ['hit'] };
+    if (scanNumber(seen, key) > 0)
+      return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
+    const note = [`idle ${Math.floor(idleUs / US_PER_S)} s`, 'idle'];
+    return idleUs < UNUSED_SEC * secondUs
+      ? { ...slot, ...counts }
+      : { ...slot, ...counts, state: 'warns', note };
+  });
+  const out = outOf(seen, met);
   const reads = all.slice(-SHOWN.reads).map(({ id, key, isHit }): Shelf['reads'][number] => {
     const miss = scanNumber(seen, key) > 0 ? 'dim' : 'wrong';
     return { id, text: keyWord(seen, key), look: isHit ? 'asks' : miss, isHit };
   });
   const safest = SAFEST[params.policy] ?? 'safest';
   const ends = [safest, safest === '' ? '' : 'next to go'] as const;
-  const caption = captionOf(slots, out);
+  const caption = captionOf(seen, slots, out);
   return { is: 'slots', slots, more: 0, caption, shelf: { places: params.capacity, ends, out, reads } };
 }

@@ -1,8 +1,10 @@
 /** The state of a cache node, and functions that several of its files use. */
 import { US_PER_MS, type Context, type EventHandle } from '../../../kernel/index';
 import {
+  entriesOf,
   lookup,
   sizeOf,
+  usesOf,
   type CacheEntry,
   type CacheKey,
   type CacheState,
@@ -54,7 +56,36 @@ export type CacheNodeState = {
 export type Losses = Map<string, { count: number; writes: BufferedWrite[] }>;
 export const LOSSES = 'cacheLosses';
 
-/** So many evicted keys, expired keys and lost writes are remembered. */
+/** A cache with at most so many places is drawn with all of them. */
+export const SHELF_PLACES = 12;
+
+/** What a small cache holds at one moment. */
+export type Contents = {
+  readonly $shared: true;
+  readonly atUs: number;
+  /** The next victim first. */
+  readonly held: readonly { readonly key: number; readonly uses: number | null }[];
+  /** The oldest first. */
+  readonly evicted: readonly number[];
+};
+
+/** By cache, its contents right after each of its last lookups. */
+export type Lookups = Map<string, Contents[]>;
+export const LOOKUPS = 'cacheLookups';
+
+export function contentsOf({ cache, evicted }: Readonly<CacheNodeState>, atUs: number): Contents {
+  const held = entriesOf(cache).map(({ key }) => ({ key: Number(key), uses: usesOf(cache, key) }));
+  return { $shared: true, atUs, held, evicted: evicted.map(Number) };
+}
+
+function noteLookup(ctx: CacheContext, state: CacheNodeState): void {
+  const all = ctx.observer.notes<Lookups>(LOOKUPS, () => new Map());
+  const own = all.get(ctx.id) ?? [];
+  all.set(ctx.id, own);
+  if (own.push(contentsOf(state, ctx.nowUs)) > REMEMBERED) own.shift();
+}
+
+/** So many lookups, evicted keys, expired keys and lost writes are remembered. */
 export const REMEMBERED = 32;
 
 /** Key of the policies for calls to the database. */
@@ -83,6 +114,7 @@ export type Found = Versioned & {
 export function find(ctx: CacheContext, state: CacheNodeState, key: number): Found | null {
   ctx.count('lookups');
   const found = lookup(state.cache, key, ctx.nowUs);
+  if (ctx.params.capacity <= SHELF_PLACES) noteLookup(ctx, state);
   const entry = found.outcome === 'hit' ? found.entry : null;
   if (key < REMEMBERED && found.outcome === 'expired') state.expiredAtUs.set(key, found.entry.expiresAtUs);
   if (found.outcome === 'miss' && state.evicted.includes(key)) ctx.count('missedAgain');

@@ -85,7 +85,7 @@ function failures(seen: Database): Slots | null {
     is: 'slots',
     slots: [],
     more: 0,
-    lists: [{ title: `${refused} of them refused`, stress: 'hurts', pieces }],
+    lists: [{ title: `${refused} refused: no room`, stress: 'hurts', pieces }],
   };
 }
 
@@ -143,12 +143,11 @@ function funnel({ rate, shows, params }: Database): Slots | null {
     reach > limit
       ? { id: 'limit', title: `overloaded: can serve ${most}`, short: 'overloaded', state: 'stale' }
       : { id: 'limit', title: `keeps up: can serve ${most}`, short: 'keeps up', state: 'dim' };
-  // The chart has the rate of its reads.
   return {
     is: 'slots',
     slots: [slot],
     more: 0,
-    funnel: { reach, passed: Math.min(reach, limit), limit, isQuiet: true },
+    funnel: { reach, passed: Math.min(reach, limit), limit },
   };
 }
 

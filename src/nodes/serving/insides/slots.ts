@@ -78,6 +78,7 @@ export type Slots = {
   /** In place of slots. */
   lists?: readonly List[];
   shelf?: Shelf;
+  /** Above `columns` it is a bar. */
   funnel?: Funnel;
 };
 

@@ -29,8 +29,8 @@ function askedOf(seen: Watched, some: readonly Routed[]): Slot {
     return { ...place, title: 'report', note: [`reads neighbouring ${word}s`, 'reads neighbours'] };
   return {
     ...place,
-    title: counted(some.length, word),
-    note: [`${Math.min(...keys)} to ${Math.max(...keys)}`],
+    title: `a sample of ${some.length}`,
+    note: [`${word}s ${Math.min(...keys)} to ${Math.max(...keys)}`, counted(some.length, word)],
   };
 }
 
@@ -41,7 +41,7 @@ function lookup(seen: Seen<RouterState>): Slots {
   const [shards, refused] = [shardsOf(some), some.filter((one) => refusersOf(one).length > 0).length];
   const rule: Slot = keepsOrder(map)
     ? { id: 'rule', title: 'no hash', note: [`the ${map.scheme} decides`], state: 'off' }
-    : { id: 'rule', title: 'hash', note: ['scatters neighbours'], state: 'loading' };
+    : { id: 'rule', title: 'hash', note: ['mixes the numbers'], state: 'loading' };
   const found: Slot =
     some[0].type === 'scan' && !keepsOrder(map) && shards.length > 1
       ? { id: 'found', title: `asks all ${shards.length} shards`, state: 'warns' }
@@ -52,7 +52,7 @@ function lookup(seen: Seen<RouterState>): Slots {
         };
   const harm: Partial<Slot> | false = refused > 0 && {
     state: 'stale',
-    note: [`${counted(refused, 'client gets', 'clients get')} an error`, `${refused} refused`],
+    note: [`it refuses ${refused} of these ${some.length}`, `${refused} refused`],
   };
   return { is: 'slots', slots: [askedOf(seen, some), rule, { ...found, ...harm }], more: 0, isChain: true };
 }

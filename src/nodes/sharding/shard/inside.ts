@@ -1,4 +1,4 @@
-/** The inside of a shard: those of the last requests that came to it. All shards share their columns. */
+/** The inside of a shard: its load, and those of the last requests that came to it. All shards share their columns. */
 import { diskOf } from '../../../kernel/index';
 import { keepsOrder } from '../../../patterns/sharding/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
@@ -22,16 +22,25 @@ function slotOf(seen: Watched, one: Routed): Slot {
   if (type !== 'scan') return { ...named, state: 'held' };
   const map = diskOf(seen.node, SHARD)?.map;
   const isSpread = map && !keepsOrder(map) && ends.size > 1;
-  return isSpread ? { ...named, state: 'warns', note: ['asks all'] } : { ...named, state: 'loading' };
+  return isSpread ? { ...named, state: 'warns' } : { ...named, state: 'loading' };
 }
 
-function requests(seen: Watched): Slots {
+function requests(seen: Watched<Params>): Slots {
   const slots = lastRouted(seen).flatMap((one, column) =>
     one.ends.has(seen.node.id) ? { ...slotOf(seen, one), column } : [],
   );
-  const isFirst = seen.world.nodes.find(({ kind }) => kind === SHARD) === seen.node;
-  const words = ['A column is one request, from the oldest at the left to the newest', 'oldest to newest'];
-  return { is: 'slots', slots, more: 0, columns: ROUTED_SHOWN, ...(isFirst && { caption: { words } }) };
+  const { workers, serviceTimeMs } = seen.params;
+  const [reach, limit] = [
+    seen.rate('requests.arrived'),
+    (workers * 1000) / Math.max(1, serviceTimeMs * seen.node.slow),
+  ];
+  return {
+    is: 'slots',
+    slots,
+    more: 0,
+    columns: ROUTED_SHOWN,
+    funnel: { reach, passed: Math.min(reach, limit), limit },
+  };
 }
 
 function head(seen: Seen<ShardState, Params>): Pick<Inside, 'setting' | 'said'> {
@@ -39,7 +48,7 @@ function head(seen: Seen<ShardState, Params>): Pick<Inside, 'setting' | 'said'> 
   const { map, leaving } = state.durable;
   const part =
     map?.scheme === 'range'
-      ? `shard for ${rowWord(seen)}s ${state.part.replaceAll('–', 'to')}`
+      ? `${rowWord(seen)}s ${state.part.replaceAll('–', 'to')}`
       : map?.scheme === 'hash'
         ? `shard for ${rowWord(seen)}s by their hash`
         : state.part;

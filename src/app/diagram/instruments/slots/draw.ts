@@ -5,7 +5,7 @@ import type { Drawer, Named, Place } from '../drawers';
 import { group, type Mark } from '../marks';
 import { fitted, STRESS } from '../type';
 import { envelopesMarks } from './envelopes';
-import { funnelMarks } from './funnel';
+import { funnelMarks, LOAD_HEIGHT, loadMarks } from './funnel';
 import { chainMarks, columnMarks, gridMarks } from './grid';
 import { listsMarks } from './lists';
 import { shelfMarks } from './shelf';
@@ -14,19 +14,17 @@ import { slotWords } from './slot';
 type Slots = Named<'slots'>;
 
 const CAPTION = { height: 22, needs: 50 };
-const HEADING = { height: 18, needs: 80 };
+/** From this height on, columns have the load above them. */
+const WITH_LOAD = 64;
 
 function draw(data: Slots, place: Place<Slots>): Mark[] {
   const { slots, more, caption, shelf, funnel, lists } = data;
   const { width, height } = place;
   if (shelf) return shelfMarks(data, shelf, place);
   if (data.columns !== undefined) {
-    if (!caption || height < HEADING.needs) return columnMarks(slots, data.columns, place);
-    const columns = columnMarks(slots, data.columns, { width, height: height - HEADING.height });
-    return [
-      ...fitted(caption.words, { x: width / 2, y: 8 }, width, { align: 'middle' }),
-      group('columns', { x: 0, y: HEADING.height }, columns),
-    ];
+    if (!funnel || height < WITH_LOAD) return columnMarks(slots, data.columns, place);
+    const columns = columnMarks(slots, data.columns, { width, height: height - LOAD_HEIGHT });
+    return [...loadMarks(funnel, width), group('columns', { x: 0, y: LOAD_HEIGHT }, columns)];
   }
   if (data.envelopes) return envelopesMarks(slots, data.envelopes, place);
   if (funnel) return funnelMarks(data, funnel, place);

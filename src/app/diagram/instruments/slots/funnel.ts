@@ -1,7 +1,7 @@
 /** A level's part of a funnel. All levels share one scale, so the cards of a chain make one shape. */
 import { formatNumber } from '../../../../ui/format';
 import type { Named, Place } from '../drawers';
-import { outline, type Mark, type Type } from '../marks';
+import { box, outline, type Mark, type Type } from '../marks';
 import { fitted } from '../type';
 import { gridMarks } from './grid';
 
@@ -11,6 +11,26 @@ type Funnel = NonNullable<Slots['funnel']>;
 const NUMBER: Type = { size: 15, ink: 'ink', isBold: true, align: 'end' };
 /** The head stands at the left of a wide card. So far left of the place's middle run the wires between the cards. */
 const OFF_CENTRE = 61;
+
+export const LOAD_HEIGHT = 28;
+/** The limit stands at this part of the width, so that an overload has room beyond it. */
+const LIMIT_AT = 0.6;
+
+/** The same numbers as a bar with a mark at the limit. */
+export function loadMarks({ reach, limit = reach }: Funnel, width: number): Mark[] {
+  const [x, isOver] = [width * LIMIT_AT, reach > limit];
+  const bar = { x: 2, y: 16, width: width - 4, height: 8 };
+  const filled = Math.min(bar.width, (x * reach) / Math.max(1, limit));
+  const [rate, most] = [reach, limit].map((one) => formatNumber(Math.round(one)));
+  const type: Type = { ...NUMBER, align: 'start', ink: isOver ? 'bad' : 'ink' };
+  return [
+    box(bar, 4, { fill: 'hover' }),
+    ...(filled >= 1 ? [box({ ...bar, width: filled }, 4, { fill: isOver ? 'bad' : 'acc' })] : []),
+    box({ x, y: 0, width: 2, height: 27 }, 1, { fill: 'ink' }),
+    ...fitted([`${rate} requests/s`, `${rate}/s`], { x: 2, y: 7 }, x - 8, type),
+    ...fitted([`it can serve ${most}/s`, `${most}/s`], { x: x + 8, y: 7 }, width - x - 8),
+  ];
+}
 
 export function funnelMarks(
   { slots }: Slots,
@@ -41,7 +61,7 @@ export function funnelMarks(
       [middle - bottom, to],
       [middle - bottom, half, middle - top, half, middle - top, from],
     ],
-    { fill: limit !== undefined && reach > limit ? 'bad' : 'acc', tint: 0.55 },
+    limit !== undefined && reach > limit ? { fill: 'bad' } : { fill: 'acc', tint: 0.55 },
   );
   const rate = formatNumber(Math.round(reach));
   const at = { x: numberRoom - 4, y: half };

@@ -38,8 +38,8 @@ function listMarks(list: List, size: number, rows: number, { x, y, width }: Box)
       ? [
           line(
             [
-              [x, y - 3],
-              [x + width, y - 3],
+              [x, y - 6],
+              [x + width, y - 6],
             ],
             { stroke: type.ink, thick: 2, dash: [8, 5] },
           ),

@@ -42,8 +42,8 @@ function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[
 
 /** The newest victim tips over the edge. It has the key of its place on the shelf, so it glides from there. */
 function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
-  const pitch = width > 800 ? 112 : 78;
-  const size = { width: pitch - 8, height: width > 800 ? 42 : 36 };
+  const pitch = width > 800 ? 118 : 78;
+  const size = { width: pitch - 8, height: width > 800 ? 48 : 36 };
   const shown = out.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
   const marks = shown.map((slot, i): Mark => {
     const at = { x: width - (shown.length - i - 0.5) * pitch, y };

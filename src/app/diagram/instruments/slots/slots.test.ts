@@ -52,9 +52,13 @@ it('what passes a level reaches the next one, also through a group', async () =>
     expect(Math.abs((level?.reach ?? NaN) - (levels[i]?.passed ?? NaN))).toBeLessThan(8);
 });
 
-it('only the server that hears nothing has stale copies', async () => {
-  const { cards } = await seenIn('cache-invalidation', 2);
-  expect(['app1', 'app2', 'app3'].map((id) => cards[id]?.said?.value !== 0)).toEqual([false, true, false]);
+it('a server that is cut off from the bus leaves stale copies, and otherwise there are none', async () => {
+  const staleIn = async (index: number) => {
+    const { cards } = await seenIn('cache-invalidation', index);
+    return sum(['app1', 'app2', 'app3'].map((id) => Number(cards[id]?.said?.value)));
+  };
+  expect(await staleIn(1)).toBe(0);
+  expect(await staleIn(2)).toBeGreaterThan(0);
 });
 
 it('a cache that is down shows the writes that it has lost', async () => {
