@@ -128,11 +128,12 @@ describe('a bulkhead', () => {
     'has no more readers than seats, and is never said to refuse beside a free one, in beat %i',
     async (beat) => {
       const all = (await seenIn('cascading-failure', beat, seatsOf, 1_000_000)).all.flat();
-      for (const { seats, taken, note } of all) {
+      for (const { seats, taken, note, wall } of all) {
         const readers = seats.filter((seat) => seat?.text === 'reader').length;
         expect(taken).toBe(seats.filter(Boolean).length);
         if (seats.includes(null)) expect(readers).toBeLessThanOrEqual(8);
-        if (/are refused|refuses/.test(note?.words[0] ?? '')) expect(readers).toBeGreaterThanOrEqual(8);
+        if (/refuse/.test(note?.words[0] ?? '') || (typeof wall === 'object' && wall.refused))
+          expect(readers).toBeGreaterThanOrEqual(8);
       }
       expect(all.some(({ wall }) => typeof wall === 'object' && wall.refused)).toBe(true);
     },

@@ -51,7 +51,7 @@ export const beats: CureBeats = {
       during:
         'Now {reviews} is well, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
       outcome:
-        'The price: whenever full, the bulkhead refused readers beside free threads. Failed: {#total.before without bulkheads}, {#total with them}.',
+        'The price: the full bulkhead refuses readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
     },
   },
 };

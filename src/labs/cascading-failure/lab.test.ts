@@ -75,7 +75,7 @@ describe('what has run out', BUSY, () => {
 
   it('threads: every place is taken, and the card says so', () => {
     const face = faceOf(runFor(lab, 9, { inputs: slow }), 'shop');
-    expect(face.chip).toEqual({ text: 'no thread', tone: 'bad' });
+    expect(face.chip).toEqual({ text: 'out of threads', tone: 'bad' });
     expect(meter(face, 'threads')).toMatchObject({ text: '16 of 16', places: Array(16).fill('bad') });
   });
 

@@ -9,8 +9,8 @@ export const beats: CureBeats = {
     'dependency.showsRate': true,
   },
   invitation: {
-    is: 'For each request a worker of caller calls dependency, and waits up to a second.',
-    try: 'Make dependency hang. What do the workers do?',
+    is: 'For each request, one worker of the caller waits up to a second for the dependency.',
+    try: 'Make the dependency hang. What do the workers do?',
   },
   break: {
     button: 'Make the dependency hang',
@@ -20,7 +20,7 @@ export const beats: CureBeats = {
       during:
         '{dependency} hangs, and each call holds a worker of {caller} for a second. Failed so far: {#total request|requests}.',
       outcome:
-        '{caller} keeps calling although {dependency} hangs. Its workers are stuck, so {#total requests} failed.',
+        'The {caller} keeps calling although the {dependency} hangs. Its workers are stuck, so {#total requests} failed.',
     },
   },
   harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 6 },
@@ -44,7 +44,7 @@ export const beats: CureBeats = {
       during:
         'Now {dependency} fails for only one second. Fallback answers: {#total.before without a breaker}, {#total with it}.',
       outcome:
-        'The price: {dependency} is well again, but the breaker stays open. Fallbacks: {#total.before without a breaker}, {#total with it}.',
+        'The price: the {dependency} is well again, but the breaker stays open. Fallbacks: {#total.before without a breaker}, {#total with it}.',
     },
   },
 };

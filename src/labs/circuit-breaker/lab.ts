@@ -10,7 +10,7 @@ export const lab: Lab = {
     cards: ['clients', 'caller', 'dependency'],
     columns: [1, 1, 1],
     opened: [
-      { id: 'clients', shows: ['service:answers'], wide: 0.9, isSpare: true },
+      { id: 'clients', shows: ['service:answers'], wide: 1.1, apart: 112, isSpare: true },
       { id: 'caller', shows: ['load', 'breaker'], wide: 3 },
       { id: 'dependency', shows: ['health'], isSpare: true },
     ],

@@ -6,7 +6,7 @@ export const lab: Lab = {
     is: 'Clients send api thirty requests a second. They retry what fails, within a retry budget.',
     try: 'Stall api and see how the budget runs out.',
   },
-  opening: { cards: ['clients', 'api'], opened: [{ id: 'clients', wide: 1.15 }, { id: 'api' }] },
+  opening: { cards: ['clients', 'api'], opened: [{ id: 'clients', wide: 1.15, apart: 190 }, { id: 'api' }] },
   scenario: {
     version: 1,
     title: 'Retries',

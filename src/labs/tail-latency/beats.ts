@@ -36,7 +36,7 @@ export const beats: CureBeats = {
       during:
         'Now all servers are slow, so most parts are late. Copies: {#total.before without hedging}, {#total with it}.',
       outcome:
-        'The price: when all are slow, most copies are wasted. Copies: {#total.before without hedging}, {#total with it}.',
+        'The price: when all are slow, most copies are wasted. Copies sent: {#total.before without hedging}, {#total with it}.',
     },
   },
 };

@@ -116,7 +116,7 @@ function emptyPool({ connections, cores, station, limit }: ServiceState, params:
   const says = (text: string): Face['chip'] => ({ text, tone: 'bad' });
   if (cores.pool.line.length > 0) return says('no core');
   if (connections.line.length > 0) return says('no connection');
-  return station.busy >= params.workers && waitingCount(station) > 0 ? says('no thread') : undefined;
+  return station.busy >= params.workers && waitingCount(station) > 0 ? says('out of threads') : undefined;
 }
 
 function poolMeter(label: string, { taken, size, line }: Pool): Meter {

@@ -1,22 +1,36 @@
-/** The card of a service's clients: how their requests have ended lately, with an arrow for each kind of reply. */
-import { US_PER_S, type Message } from '../../../kernel/index';
+/** The phone of one user of a service: a real page, a fallback or an error. The card is that of the clients. */
+import type { Message } from '../../../kernel/index';
 import type { Arrow } from '../insides/arrows';
 import type { Lent, Watched } from '../insides/contract';
-import { NO_NUMBER } from '../insides/notes';
+import type { Screen, ScreenItem } from '../insides/screen';
 import { sentOf, type Sent } from '../insides/sent';
-import type { Slot } from '../insides/slots';
 import { lasting } from '../phrases';
 
-/** In real seconds: so long the counts begin at the last input, and otherwise they cover the last few. */
-const COUNTED = { afterTrouble: 10, usual: 5 };
+/** In real seconds: so long the worst answer stays on the phone. */
+const STAYS = 1.5;
 /** A reply within this part of a second has not waited for anything. */
 const AT_ONCE = 0.25;
 
-const KINDS = [
-  { title: 'real answers', arrow: 'real answer|answer', state: 'held', look: 'answers', at: 0.3 },
-  { title: 'fallbacks', arrow: 'fallback answer|fallback', state: 'warns', look: 'repeat', at: 0.56 },
-  { title: 'failed', arrow: 'refused', state: 'stale', look: 'wrong', at: 0.83 },
-] as const;
+const KINDS: readonly (Pick<Arrow, 'text' | 'look'> & Pick<Screen, 'verdict'> & { item: ScreenItem })[] = [
+  {
+    text: 'full page|page',
+    look: 'answers',
+    item: { form: 'photo', text: 'Your offers' },
+    verdict: { text: 'Gets the full page.', stress: 'calm' },
+  },
+  {
+    text: 'fallback',
+    look: 'repeat',
+    item: { form: 'hole', text: 'No offers right now', small: 'a fallback', state: 'waits' },
+    verdict: { text: 'Gets a page, but no offers.', stress: 'warns' },
+  },
+  {
+    text: 'error',
+    look: 'wrong',
+    item: { form: 'hole', text: 'The page did not load' },
+    verdict: { text: 'Gets no page at all.', stress: 'hurts' },
+  },
+];
 
 /** `kind` is a place in `KINDS`. */
 type End = { kind: number; atUs: number; tookUs: number; reply?: Message };
@@ -30,38 +44,44 @@ function endOf({ message: { sentAtUs, deadlineUs }, reply }: Sent, nowUs: number
   return { kind, atUs, tookUs: atUs - sentAtUs, reply: got };
 }
 
-function arrowOf({ kind, tookUs, reply }: End, { node, secondUs }: Watched): Arrow | [] {
+function arrowOf({ kind, tookUs, reply }: End, { node, secondUs }: Watched): Arrow[] {
   if (!reply) return [];
-  const { arrow, look, at } = KINDS[kind];
-  const text = reply.status === 'rejected' || kind < 2 ? arrow : 'error';
+  const { text, look } = KINDS[kind];
   const note = tookUs < AT_ONCE * secondUs ? 'at once' : `after ${lasting(Math.round(tookUs / 1e5) * 1e5)}`;
-  return { from: reply.from, to: node.id, text, look, at, ...(kind > 0 && { note }) };
+  const isRefused = reply.status === 'rejected';
+  return [
+    {
+      from: reply.from,
+      to: node.id,
+      text: isRefused ? 'refused' : text,
+      look,
+      ...(kind > 0 && !isRefused && { note }),
+    },
+  ];
 }
 
 export function answers(seen: Watched): Lent {
-  const { node, nowUs, secondUs, troubleUs, recent } = seen;
-  const isAfterTrouble = troubleUs !== null && nowUs - troubleUs <= COUNTED.afterTrouble * secondUs;
-  const fromUs = Math.max(
-    isAfterTrouble ? troubleUs : nowUs - COUNTED.usual * secondUs,
-    recent().at(0)?.atUs ?? 0,
-  );
+  const { node, nowUs, secondUs } = seen;
   const sent = sentOf(seen).filter(({ message }) => message.from === node.id && message.role === 'request');
-  const ends = sent.flatMap((one) => endOf(one, nowUs));
-  const slots = KINDS.map(({ title, state }, kind): Slot => {
-    const { length } = ends.filter((end) => end.kind === kind && end.atUs > fromUs);
-    return { id: title, title, value: String(length), state: length > 0 ? state : 'absent' };
-  });
-  const replies = KINDS.flatMap((_, kind) => {
-    const last = ends.findLast((end) => end.kind === kind && end.atUs > nowUs - 2 * secondUs);
-    return last ? arrowOf(last, seen) : [];
-  });
+  const worst = sent
+    .flatMap((one) => endOf(one, nowUs))
+    .filter(({ atUs }) => atUs > nowUs - STAYS * secondUs)
+    .sort((a, b) => a.kind - b.kind)
+    .at(-1);
+  const screen = { is: 'screen', title: 'Web shop', of: '', who: 'one of the users' } as const;
   const to = sent.at(-1)?.message.to;
+  if (!worst || to === undefined) return { instruments: [{ ...screen, items: [] }] };
+  const { item, verdict } = KINDS[worst.kind];
+  const rest: ScreenItem[] =
+    worst.kind < 2
+      ? [
+          { form: 'row', text: 'Search' },
+          { form: 'row', text: 'Your cart' },
+        ]
+      : [];
   return {
-    said: NO_NUMBER,
-    instruments: [
-      { is: 'slots', slots, more: 0, caption: { words: [`since ${(fromUs / US_PER_S).toFixed(1)} s`] } },
-    ],
-    arrows:
-      to === undefined ? [] : [{ from: node.id, to, text: 'request', look: 'asks', at: 0.1 }, ...replies],
+    instruments: [{ ...screen, items: [...rest, item], verdict }],
+    follows: 'the user with the worst answer',
+    arrows: [{ from: node.id, to, text: 'request', look: 'asks' }, ...arrowOf(worst, seen)],
   };
 }

@@ -5,6 +5,7 @@ import type { Seen, Watched } from '../insides/contract';
 import type { Wire } from '../insides/instruments';
 import { isWell, remark, type Remark } from '../insides/notes';
 import type { Seat, Seats, Wall } from '../insides/seats';
+import { sentOf } from '../insides/sent';
 import type { Slot, Slots } from '../insides/slots';
 import { SERVICE } from '../kinds';
 import { senderOf } from '../senders';
@@ -30,13 +31,56 @@ function boundFor({ seats }: Seats, { around, sender }: Wall): Seat[] {
   ];
 }
 
+/** The calls that were open when the last request was refused, with the age that they had then. */
+function atLastRefusal(seen: Service): Seat[] {
+  const { node, world, nowUs } = seen;
+  const sent = sentOf(seen);
+  const thenUs = Math.max(
+    0,
+    ...sent.flatMap(({ reply }) =>
+      reply?.message.from === node.id && reply.message.status === 'rejected' ? reply.message.sentAtUs : [],
+    ),
+  );
+  return sent.flatMap(({ message, reply }): Seat[] => {
+    const { from, to, role, sentAtUs, deadlineUs, link, number } = message;
+    const untilUs = Math.min(reply?.arrivedUs ?? Infinity, deadlineUs > 0 ? deadlineUs : Infinity);
+    if (from !== node.id || role !== 'request' || sentAtUs > thenUs || untilUs < thenUs) return [];
+    const { name = '', who } = senderOf(clientFields(message), world.nodes) ?? {};
+    return [
+      {
+        id: `${link} ${number}`,
+        text: name,
+        who,
+        look: 'asks',
+        waitsFor: to,
+        sinceUs: nowUs - thenUs + sentAtUs,
+      },
+    ];
+  });
+}
+
 /**
  * Counts what a bulkhead refuses. A request has a worker for a moment before it meets a full bulkhead. While other
- * workers are free that takes nothing from anybody, so the request is drawn at the wall and not on a seat.
+ * workers are free that takes nothing from anybody, so the request is drawn at the wall and not on a seat. A bulkhead
+ * that has refused in the last second, and has room again, is drawn as the last refused request has met it.
  */
-export function withRefusals({ count, nowUs, secondUs }: Service, all: Seats): Seats {
+export function withRefusals(seen: Service, all: Seats): Seats {
+  const { count, nowUs, secondUs } = seen;
   const { wall, seats, taken } = all;
   if (typeof wall !== 'object') return all;
+  const refused = Math.round(count('refusedByBulkhead', secondUs));
+  const met = refused > 0 && boundFor(all, wall).length < wall.seats ? atLastRefusal(seen) : [];
+  const within = met.filter(({ waitsFor }) => waitsFor === wall.around).slice(0, wall.seats);
+  if (within.length === wall.seats && met.length <= seats.length) {
+    const then = [...within, ...met.filter(({ waitsFor }) => waitsFor !== wall.around)];
+    const sender = wall.sender ?? { text: within[0].text, who: within[0].who };
+    return {
+      ...all,
+      seats: seats.map((_, i) => then.at(i) ?? null),
+      taken: then.length,
+      wall: { ...wall, sender, refused },
+    };
+  }
   const passing = boundFor(all, wall)
     .slice(seats.includes(null) ? wall.seats : Infinity)
     .filter(({ waitsFor, sinceUs }) => waitsFor === undefined && nowUs - sinceUs < PASSING * secondUs);
@@ -44,7 +88,7 @@ export function withRefusals({ count, nowUs, secondUs }: Service, all: Seats): S
     ...all,
     seats: seats.map((seat) => (seat && passing.includes(seat) ? null : seat)),
     taken: taken - passing.length,
-    wall: { ...wall, refused: Math.round(count('refusedByBulkhead', secondUs)) },
+    wall: { ...wall, refused },
   };
 }
 
@@ -54,7 +98,10 @@ function refusedByWall({ named }: Service, all: Seats, wall: Wall): Remark {
   const isHealthy = named(wall.around).every(isWell);
   if (!isHealthy && boundFor(all, wall).length >= wall.seats)
     return remark('warns', `the bulkhead refuses further ${sender}s at once`, `more ${sender}s are refused`);
-  return remark('warns', `each time the bulkhead was full, it refused ${sender}s`, `${sender}s were refused`);
+  const free = all.count - all.taken;
+  const idle =
+    free > 1 ? [`the full bulkhead refused ${sender}s, though ${free} ${all.word}s were free`] : [];
+  return remark('warns', ...idle, `the full bulkhead refused ${sender}s`, `${sender}s were refused`);
 }
 
 function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): Remark {
@@ -101,12 +148,12 @@ export function isUnused({ params, state, count, secondUs }: Service): boolean {
 /** How the service is, in one tile. It is shown only on request. */
 export function health({ node, params, shows, count, secondUs }: Service): Slots | null {
   if (!shows.includes('health')) return null;
-  const calls = count('requests.arrived', secondUs) > 0 ? 'gets calls' : 'gets no calls';
+  const calls = count('requests.arrived', secondUs) > 0 ? 'Calls arrive.' : 'No call arrives.';
   const tile: Slot = isWell(node)
-    ? { id: 'health', title: 'healthy', state: 'held', note: [calls] }
+    ? { id: 'health', title: 'It is healthy.', state: 'held', note: [calls] }
     : {
         id: 'health',
-        title: params.hangRatio === 1 ? 'never answers' : 'in trouble',
+        title: params.hangRatio === 1 ? 'It never answers.' : 'It is in trouble.',
         state: 'off',
         note: [calls],
       };

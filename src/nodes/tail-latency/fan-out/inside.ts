@@ -51,8 +51,10 @@ function rowOf(tries: readonly Try[], asked: Bar, nowUs: number): Row {
       bar.try > 1
         ? { ...bar, says: bar.end === 'cancelled' ? 'wasted copy' : 'copy' }
         : bar.end === 'cancelled'
-          ? { ...bar, says: 'too slow' }
-          : bar,
+          ? { ...bar, says: 'cancelled' }
+          : isLate && bar === last[0] && bar.end !== 'answer'
+            ? { ...bar, says: 'still no answer' }
+            : bar,
     ],
     isLate: isLate && bar === last[0],
   }));

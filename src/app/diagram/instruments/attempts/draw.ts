@@ -32,7 +32,7 @@ function endMarks({ end, why }: Row, x: number, room: number): Mark[] {
   if (end === undefined || room < 16) return [];
   const at = { x: x + 9, y: 0 };
   if (end === 'answered') return [tick(at)];
-  const wordings = why === undefined ? ['failed'] : [`${why}: failed`, why];
+  const wordings = why === undefined ? ['failed'] : [`failed: ${why} was left`, `${why}: failed`, why];
   const words = fitted(wordings, { x: x + 21, y: 0 }, room - 21, { ink: 'bad', isBold: true });
   return [...(why === undefined ? cross(at) : diamond(at, true)), ...words];
 }
@@ -43,7 +43,8 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
   for (const [i, bar] of row.bars.entries()) {
     const x = Math.max(along(bar.fromUs), end + (i > 0 ? 2 : 0));
     const width = Math.max(SHORTEST, along(bar.untilUs ?? nowUs) - x - 2);
-    if (x + width > room) break;
+    // A try that has only just begun has no room before now.
+    if (x + width > (i > 0 && bar.untilUs === undefined ? along(nowUs) + 4 : room)) break;
     const wait = [
       [end + 3, 0],
       [x - 3, 0],
@@ -73,14 +74,14 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
   const stepOf = ({ bars }: Row): number => Math.floor((10 * (bars[0]?.fromUs ?? 0)) / spanUs);
   const shown = rows.filter((row) => stepOf(row) % every === 0).slice(-places);
   const bottom = height - AXIS;
-  const grid = [0, 1, 2, 3, 4].map((i) => {
+  const grid = [0, 1, 2, 3, 4, 5].map((i) => {
     const x = left + ((right - left) * i) / 5;
     return line(
       [
         [x, 0],
         [x, bottom],
       ],
-      { stroke: 'line', thick: 1 },
+      { stroke: i < 5 ? 'line' : 'link', thick: 1 },
     );
   });
   const axis = [

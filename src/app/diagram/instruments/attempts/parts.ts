@@ -71,7 +71,11 @@ function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale
     } as const;
     const within = fitted(words, { x: (x + to) / 2, y }, to - x - 3, type);
     const [before, behind] = [
-      fitted(words, { x: x - 6, y }, i === 0 ? x - left - 6 : 0, { ...BOLD, ink, align: 'end' }),
+      fitted(words, { x: x - 6, y }, i === 0 && bar.try === 1 ? x - left - 6 : 0, {
+        ...BOLD,
+        ink,
+        align: 'end',
+      }),
       fitted(words, { x: to + 6, y }, i === length - 1 ? width - to - (one.said ? 86 : 6) : 0, {
         ...BOLD,
         ink,
@@ -99,6 +103,19 @@ function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
   ];
 }
 
+/** The moment at which the first copy of a late part is sent. */
+function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: number): Mark[] {
+  const at = lanes.findIndex(({ bars }) => (bars.at(0)?.try ?? 1) > 1);
+  if (at < 0) return [];
+  const x = xOf((lanes[at]?.bars[0]?.fromUs ?? fromUs) - fromUs);
+  const words = ['late: ask a second server', 'late: ask again', 'late'];
+  const type = { ink: 'warn', isBold: true, align: 'end' } as const;
+  return [
+    box({ x: x - 2, y: HEADING - 2, width: 2, height: bottom - HEADING + 4 }, 1, { fill: 'warn' }),
+    ...(lane >= 15 ? fitted(words, { x: x - 8, y: HEADING + (at + 0.5) * lane }, x - left - 8, type) : []),
+  ];
+}
+
 function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
   const bottom = HEADING + row.lanes.length * scale.lane;
   const x = scale.xOf(limitUs ?? 0);
@@ -109,12 +126,10 @@ function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
     ],
     { stroke: 'ink2', dash: [4, 4] },
   );
-  const width = scale.xOf((row.untilUs ?? scale.nowUs) - row.fromUs) - scale.left;
-  const waited = box({ x: scale.left, y: HEADING, width, height: bottom - HEADING }, 4, { fill: 'hover' });
   const stress = row.hasFailed ? 'hurts' : 'calm';
   return [
     ...noteMarks({ words: headingOf(row, limitUs !== undefined), stress }, { x: 0, y: 10 }, scale.width),
-    ...(limitUs === undefined ? [] : [waited, limit]),
+    ...(limitUs === undefined ? [] : [limit, ...hedgeMarks(row, scale, bottom)]),
     ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING + (i + 0.5) * scale.lane)),
   ];
 }
@@ -133,7 +148,8 @@ function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number):
   const span = formatSpan(limitUs ?? spanUs);
   const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
   const x = xOf(limitUs ?? spanUs);
-  return [text('0', { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
+  const first = limitUs !== undefined && x - left > 300 ? 'the user asks' : '0';
+  return [text(first, { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
 }
 
 /** A sidecar as a frame around the calls that it has made for one request. They share its width, whatever their time. */

@@ -48,20 +48,18 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   'cascading-failure': (broken, cured, price) => {
     const readers = ({ of }: Step) => of('seats', 'shop')[0].seats.filter((seat) => seat?.text === 'reader');
-    expect([broken, cured].map((step) => readers(step).length)).toEqual([16, 8]);
-    expect(price.of('seats', 'shop')[0].note?.words[0]).toMatch(/^each time the bulkhead was full/);
+    expect([broken, cured, price].map((step) => readers(step).length)).toEqual([16, 8, 8]);
+    expect(price.of('seats', 'shop')[0].note?.words[0]).toMatch(/^the full bulkhead refused readers, though/);
     expect(price.of('seats', 'shop')[0].seats).toContain(null);
   },
   'circuit-breaker': (broken, cured, price) => {
-    for (const { of, count } of [broken, cured, price])
-      expect(
-        of('slots', 'clients')[0]
-          .slots.slice(1)
-          .map(({ value }) => Number(value)),
-      ).toEqual([count('requests.degraded'), count('errorsPerSec')]);
-    expect(broken.said('caller', 'clients')).toEqual(['fallback answer', 'refused']);
+    expect([broken, cured].map(({ verdict }) => verdict('clients'))).toEqual([
+      'Gets no page at all.',
+      'Gets a page, but no offers.',
+    ]);
+    expect(broken.said('caller', 'clients')).toEqual(['refused']);
     for (const { said, of } of [cured, price]) {
-      expect(said('caller', 'clients')).toEqual(['fallback answer']);
+      expect(said('caller', 'clients')).toEqual(['fallback']);
       expect(of('vessel', 'caller')[0].state?.value).toBe('open');
     }
   },

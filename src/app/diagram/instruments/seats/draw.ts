@@ -15,6 +15,8 @@ type Seats = Named<'seats'>;
 const LOW = 100;
 /** The room of a note below the seats. */
 const NOTE = 28;
+/** The width of the words above an empty queue. */
+const EMPTY_WORDS = 110;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
 function titlesOf({ word, count, taken, seats, note }: Seats): string[] {
@@ -96,7 +98,7 @@ function drawAll(data: Seats, place: Place<Seats>): Mark[] {
   const y = top + (height - top - grid.height) / (seats.length === 1 && lines > 1 ? 1.25 : 2);
   const drawn = grid.at(middleX - grid.width / 2, y);
   const goneAtUs = seats.length === 1 && lines > 1 ? seats[0]?.goneAtUs : undefined;
-  const left = `its caller left ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)} ago`;
+  const left = `its caller left ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)}${NO_BREAK}ago`;
   const note =
     goneAtUs === undefined
       ? []
@@ -111,10 +113,17 @@ function drawAll(data: Seats, place: Place<Seats>): Mark[] {
   const bounce =
     hasRoom && typeof wall === 'object' ? bounceMarks(wall, { x: wallX, y: y + grid.walled / 2 }) : [];
   const lane = bounce.length > 0 ? { ...room, y: below, height: height - below } : room;
+  const waiting = queueMarks(queue, lane, wallX - 24);
+  // The count of an empty queue stands right above its band.
+  const band = waiting[0]?.is === 'shape' ? waiting[0].legs : [];
+  const corner = {
+    x: Math.max(0, Math.min(room.width - EMPTY_WORDS, ...band.map(([x]) => x - 14))),
+    y: Math.max(0, Math.min(...band.map((leg) => leg[1])) - lines * 24 - 22),
+  };
   return [
     ...bounce,
-    ...queueMarks(queue, lane, wallX - (wall === undefined ? 14 : 24)),
-    ...queueWords(queue, { ...room, y: 0 }, lines),
+    ...waiting,
+    ...queueWords(queue, { ...room, ...(queue.length === 0 ? corner : { y: 0 }) }, lines),
     ...title,
     ...note,
     ...drawn,
