@@ -114,9 +114,9 @@ export const lab: Lab = {
     cards: ['feed', 'api', 'db'],
     columns: [1, 1, 1],
     opened: [
-      { id: 'feed', shows: ['graphql-server:phone'], wide: 0.42, high: 0.5, apart: 110, isSpare: true },
-      { id: 'api', wide: 0.62, apart: 126 },
-      { id: 'db', shows: ['graphql-server:line'], high: 1.5 },
+      { id: 'feed', shows: ['graphql-server:phone'], wide: 0.42, high: 0.5, apart: 120, isSpare: true },
+      { id: 'api', wide: 0.68, apart: 132 },
+      { id: 'db', shows: ['graphql-server:line'], wide: 1.15, high: 1.5 },
     ],
   },
   views: ['query-rounds', 'space-time'],

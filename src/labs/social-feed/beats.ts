@@ -2,7 +2,7 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   invitation: {
-    is: 'Each new post is copied into the feeds of its 75 followers. But the celebrity nova has 100,000.',
+    is: 'A post is copied into the feeds of its author’s 75 followers. But the celebrity nova has 100,000.',
     try: 'Let her post, and watch the other posts.',
   },
   break: {
@@ -10,7 +10,7 @@ export const beats: CureBeats = {
     inputs: ['0s do posts celebrity'],
     words: {
       atSec: 6,
-      trouble: 'nova posts',
+      trouble: 'nova posts a photo',
       during:
         '{w4} must copy the photo of nova into 100,000 feeds, one by one. So far {#total read has|reads have} got an old feed.',
       outcome:
@@ -23,12 +23,12 @@ export const beats: CureBeats = {
     knobs: { 'posts.way': 'hybrid' },
     words: {
       atSec: 6,
-      before: 'when copied',
-      now: 'when fetched',
+      before: 'with copying',
+      now: 'with fetching',
       during:
-        'Same photo, but readers fetch it, and nothing is copied. Old feeds read: {#total.before when copied}, {#total when fetched}.',
+        'Same photo, but each read fetches it. Old feeds read: {#total.before with copying}, {#total with fetching}.',
       outcome:
-        'Readers now fetch the photo of nova, so no post waits. Old feeds read: {#total.before when copied}, {#total when fetched}.',
+        'Each read now fetches nova’s photo, so no post waits. Old feeds read: {#total.before with copying}, {#total with fetching}.',
     },
   },
   price: {
@@ -37,9 +37,9 @@ export const beats: CureBeats = {
     figure: { says: 'extra fetches', metric: 'posts.authorsAsked', stat: 'count' },
     words: {
       during:
-        'Now nova posts nothing, but each read asks for her posts. Extra fetches: {#total.before when copied}, {#total when fetched}.',
+        'Now nova posts nothing, but each read asks for her posts. Extra fetches: {#total.before with copying}, {#total with fetching}.',
       outcome:
-        'The price: each read asks for her posts, even when she has none. Extra fetches: {#total.before when copied}, {#total when fetched}.',
+        'The price: each read asks for her posts, even when she has none. Extra fetches: {#total.before with copying}, {#total with fetching}.',
     },
   },
 };

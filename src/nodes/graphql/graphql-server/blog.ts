@@ -31,6 +31,8 @@ const drafts: readonly Row[] = users.map(({ id, text }) => ({
   text: `Secret plan of ${text}`,
 }));
 
+export const titleOf = (post: number): string => posts.find(({ id }) => id === post)?.text ?? `post ${post}`;
+
 const turnOf = ({ parent }: Row): number => Math.ceil(parent / WRITING_TOGETHER);
 const newestPosts = posts.toSorted((a, b) => turnOf(a) - turnOf(b) || b.id - a.id);
 

@@ -7,7 +7,7 @@ import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import type { List, Slot, Slots } from '../../serving/insides/slots';
 import { counted, lasting } from '../../serving/phrases';
 import { GRAPHQL_SERVER } from '../kinds';
-import { nameOf, SELECTS, type Source } from './blog';
+import { nameOf, SELECTS, titleOf, type Source } from './blog';
 import type { ServerParams } from './params';
 import type { Statement } from './plan';
 import type { Run, ServerState } from './state';
@@ -25,21 +25,17 @@ const WORDS: Readonly<Record<Source, { rows: string; of?: 'user' | 'post' | 'aut
 };
 const MOST_PIECES = 200;
 const POSTS_SHOWN = 4;
-const KEYS_SHOWN = 4;
+const KEYS_SHOWN = 3;
 
 function keyText(source: Source, key: number): string {
-  return WORDS[source].of === 'post' ? `post ${key}` : nameOf(key);
+  return WORDS[source].of === 'post' ? titleOf(key) : nameOf(key);
 }
 
 function textOf({ source, keys }: Statement): string {
   const { rows, of } = WORDS[source];
-  if (!of) return `the ${rows}`;
-  if (keys.length > 1)
-    return `${keys
-      .slice(0, 2)
-      .map((key) => keyText(source, key))
-      .join(', ')}, … all ${keys.length}`;
-  return keyText(source, keys[0]);
+  if (!of) return rows;
+  if (keys.length > 1) return `${rows} of all ${counted(keys.length, of)}`;
+  return of === 'post' ? rows : `${rows} of ${nameOf(keys[0])}`;
 }
 
 /** The SQL queries of a run in the order in which they stand in line. */
@@ -72,8 +68,8 @@ function mixUp({ plan, error }: Run): List[] {
       .slice(0, KEYS_SHOWN)
       .map((key, i) => ({ text: keyText(source, key), look: key === keys[i] ? 'answers' : 'wrong' }));
   return [
-    { title: 'The batch asks in this order', pieces: piecesOf(keys) },
-    { title: 'The rows come in another order', stress: 'hurts', pieces: piecesOf(came) },
+    { title: `The batch asks for the ${WORDS[source].rows} of`, pieces: piecesOf(keys) },
+    { title: 'They come back in another order', stress: 'hurts', pieces: piecesOf(came) },
   ];
 }
 
@@ -179,11 +175,11 @@ function phone(seen: Watched): Lent {
   const [late, isMixed] = [all.filter((one) => !one.isAnswered).length, last.plan.mistakes.length > 0];
   const page = last.error !== '' ? 'error' : isMixed ? 'wrong page|wrong' : 'page';
   const arrows: Arrow[] = [
-    { from, to: api, text: '1 query', look: 'asks' },
+    { from, to: api, text: 'get the page|get', look: 'asks' },
     {
       from: api,
       to: db,
-      text: queries(all.length),
+      text: `${counted(all.length, 'SQL query', 'SQL queries')}|${queries(all.length)}`,
       look: all.length > last.plan.rounds.length ? 'repeat' : 'asks',
     },
     {

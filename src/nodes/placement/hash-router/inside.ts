@@ -63,9 +63,13 @@ function captionOf(
   if (moved === 0)
     return { words: ['Each node caches the keys that it owns. A dot is a key.', 'A dot is a key'] };
   const words = `${counted(moved, 'key')} moved`;
+  if (moved > (mean * counts.length) / 2)
+    return { words: [`${words}, and each must be loaded again`, words], stress: 'hurts' };
   return {
-    words: [`${words}: their readers miss, and wait for the database`, words],
-    stress: moved > (mean * counts.length) / 2 ? 'hurts' : 'calm',
+    words: [
+      `Only ${words}. The other ${Math.round(mean * counts.length) - moved} stay where they are.`,
+      words,
+    ],
   };
 }
 

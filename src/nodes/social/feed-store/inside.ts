@@ -39,11 +39,7 @@ function partsOf(seen: Feeds): CrowdPart[] | null {
           {
             state: 'waits',
             count,
-            says: [
-              'followers ask for her posts at each read',
-              'followers ask at each read',
-              'ask at each read',
-            ],
+            says: ['feeds need a second fetch when read', 'feeds need a second fetch', 'need two fetches'],
           },
         ]
       : [{ state: 'calm', count, says: ['users follow the celebrity nova', 'follow nova'] }];
@@ -94,7 +90,7 @@ function shownOf(seen: Feeds, { state }: CrowdPart): Pick<Screen, 'items' | 'ver
     };
   if (state === 'waits')
     return {
-      items: [feed, { form: 'row', text: 'Posts of nova?', small: 'extra fetch: none', state: 'waits' }],
+      items: [feed, { form: 'row', text: 'Posts of nova?', small: 'asked: nothing new', state: 'waits' }],
       verdict: { text: 'A read needs two fetches.', stress: 'warns' },
     };
   const photo = { form: 'photo', text: isFetched(seen) ? 'nova, fetched' : 'nova' } as const;
@@ -121,7 +117,7 @@ function wayOf(seen: Feeds, { state }: CrowdPart): Arrow[] {
   const look = state === 'waits' ? 'repeat' : 'asks';
   const answer = photo
     ? ({ text: 'her photo|photo', look: 'answers' } as const)
-    : ({ text: 'none', look: 'dim' } as const);
+    : ({ text: 'nothing new|none', look: 'dim' } as const);
   return [
     { from: feeds, to: posts, text: 'fetch nova’s posts|fetch', look, note: 'at every read' },
     { from: posts, to: feeds, ...answer },
@@ -169,7 +165,7 @@ function phone(readers: Watched): Lent {
 function photo(posts: Watched): Lent {
   const slot: Slot = photoOf(feedsOf(posts))
     ? { id: 'photo', title: 'nova’s photo', state: 'hit', isWide: true, note: ['stored once'] }
-    : { id: 'photo', title: 'no photo of nova', state: 'absent', isWide: true };
+    : { id: 'photo', title: 'no new post by nova', state: 'absent' };
   return {
     setting: 'has each post once',
     said: NO_NUMBER,
@@ -178,8 +174,9 @@ function photo(posts: Watched): Lent {
 }
 
 function settingOf(seen: Feeds): string {
+  if (storeOf(seen)?.params.way === 'hybrid') return 'fetches the posts of celebrities';
   if (isFetched(seen)) return 'fan-out on read';
-  return storeOf(seen)?.params.way === 'push' ? 'fan-out on write' : 'has a feed for each user';
+  return storeOf(seen)?.params.way === 'push' ? 'gets a copy of every post' : 'has a feed for each user';
 }
 
 export const inside = defineInside<FeedStoreState, Feeds['params']>({

@@ -65,7 +65,7 @@ function backlog(seen: Writer): LogList {
     shows: 'oldest',
     entries: waiting.length > 2 || behind.length > 0 ? open : [...doneBy(seen), ...open],
     empty: 'no post waits',
-    ...(behind.length > 0 && { said: { value: behind.length, says: 'stuck behind nova', stress: 'hurts' } }),
+    ...(behind.length > 0 && { said: { value: '', says: 'All are stuck behind nova', stress: 'hurts' } }),
   };
 }
 

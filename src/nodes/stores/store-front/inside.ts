@@ -29,9 +29,15 @@ function shardsOf({ params, named }: Watched<Params>, { accounts }: Transfer): (
   return accounts.map((account) => shards.at(shardOf(account, shards.length)));
 }
 
+const wayOf = (seen: Watched<Params>, transfer: Transfer): string =>
+  shardsOf(seen, transfer)
+    .map((shard) => shard?.id)
+    .join(' to ');
+
 /**
- * The transfer that is followed: the newest that has failed at its second account, or else the first of the last second.
- * Only those between two shards count, and those that have ended in all databases.
+ * The transfer that is followed: the newest that has failed at its second account, or else the newest of all.
+ * Only those between two shards count, and those that have ended in all databases. The users wait for their answers, so
+ * two runs share no transfer. They follow the same way from one shard to another: the first in the order of the shards.
  */
 function followed(seen: Watched<Params>): Transfer | undefined {
   const { node, nowUs, secondUs } = seen;
@@ -50,9 +56,14 @@ function followed(seen: Watched<Params>): Transfer | undefined {
         alike.length === lists.length && (first !== second || seen.named(seen.params.shards).length < 2);
       return isWhole ? [{ mine, isSplit, endedAtUs: Math.max(...alike.map((one) => one.endedAtUs)) }] : [];
     });
-  const settled = cases.filter(({ endedAtUs }) => endedAtUs <= Math.floor(nowUs / secondUs) * secondUs);
-  const split = settled.findLast(({ isSplit }) => isSplit) ?? cases.find(({ isSplit }) => isSplit);
-  return (split ?? settled.at(-1) ?? cases.at(0))?.mine ?? own.at(-1);
+  const wanted = cases.some(({ isSplit }) => isSplit) ? cases.filter(({ isSplit }) => isSplit) : cases;
+  const way = wanted
+    .map(({ mine }) => wayOf(seen, mine))
+    .sort()
+    .at(0);
+  const alike = wanted.filter(({ mine }) => wayOf(seen, mine) === way);
+  const settled = alike.findLast(({ endedAtUs }) => endedAtUs <= Math.floor(nowUs / secondUs) * secondUs);
+  return (settled ?? alike.at(0))?.mine ?? own.at(-1);
 }
 
 type Pieces = Coins['steps'][number]['pieces'];
@@ -128,4 +139,8 @@ export const inside = defineInside<FrontState, Params>({
   kind: STORE_FRONT,
   head: () => ({ setting: 'database', said: NO_NUMBER }),
   lasting: { transfer },
+  follows: (seen) => {
+    const one = followed(seen);
+    return one && `a transfer from ${wayOf(seen, one)}`;
+  },
 });

@@ -32,8 +32,9 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(cured.cards.db?.said?.value).toBe(1);
     expect(price.arrow('app', 'db')?.fate).toBe('lost');
     expect(price.phone('clients').verdict?.text).toBe('Waits far too long.');
-    for (const { id, note } of price.slots('apps').slots)
-      expect(total([note?.[0]])).toBe(gaugeOf(price.session, `${id}.inProgress`));
+    const waiting = [1, 2, 3].reduce((sum, n) => sum + gaugeOf(price.session, `app${n}.inProgress`), 0);
+    const dots = price.slots('apps').slots.map((slot) => slot.dots?.[0]?.count);
+    expect([price.cards.apps?.said?.value, ...dots]).toEqual([waiting, waiting - 1, 1]);
   },
   'cache-patterns': (broken, cured, price) => {
     const lost = broken.slots('cache').slots.filter(({ state }) => state === 'stale');
@@ -41,6 +42,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       expect.arrayContaining(broken.phone('app').items.map(({ end }) => end)),
     );
     expect(broken.arrow('cache', 'db')?.fate).toBe('lost');
+    expect([broken, cured].map((one) => one.arrow('cache', 'db')?.order)).toEqual([3, 2]);
     for (const { id, end } of cured.phone('app').items.filter(({ state }) => state === 'good'))
       expect(cured.slots('db').slots.find((slot) => slot.id === id)?.value).toBe(end);
     expect(cured.phone('app').verdict?.stress).toBe('calm');
@@ -55,12 +57,18 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(broken.arrow('bus', 'app')).toBeUndefined();
     const told = cured.arrows.filter(({ from }) => from === 'bus').map(({ to }) => to);
     expect([...told, cured.arrow('app', 'bus')?.from].sort()).toEqual(['app1', 'app2', 'app3']);
-    expect(limit.arrow('bus', 'app2')?.fate).toBe('lost');
-    expect(limit.arrow('app2', 'clients')?.look).toBe('wrong');
+    expect((limit.arrow('bus', 'app2') ?? limit.arrow('app2', 'bus'))?.fate).toBe('lost');
+    expect(limit.arrow('app', 'clients')?.look).toBe('wrong');
   },
   'cache-eviction': (...steps) => {
     expect(steps.map((one) => one.arrow('cache', 'readers')?.text)).toEqual(['miss', 'hit', 'miss']);
     expect(steps.map((one) => one.arrow('cache', 'db') !== undefined)).toEqual([true, false, true]);
+    const places = steps.map(({ phone, slots }) => {
+      const { slots: held, shelf } = slots('cache');
+      return [...held, ...(shelf?.out ?? [])].find(({ title }) => title === phone('readers').items[0]?.text)
+        ?.note?.[0];
+    });
+    expect(places).toEqual(['wanted now', 'hit', 'wanted now']);
   },
   'multi-level-cache': (broken, cured, price) => {
     expect([broken, cured].map((one) => one.arrow('browser', 'clients')?.text)).toEqual(['error', 'home']);
@@ -71,7 +79,10 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   'social-feed': (broken, cured, price) => {
     expect([broken.arrow('w4', 'f1')?.look, broken.arrow('f1', 'posts')]).toEqual(['asks', undefined]);
     expect(broken.phone('readers').verdict?.text).toBe('My feed is old.');
-    expect([cured, price].map((one) => one.arrow('posts', 'f1')?.text)).toEqual(['her photo|photo', 'none']);
+    expect([cured, price].map((one) => one.arrow('posts', 'f1')?.text)).toEqual([
+      'her photo|photo',
+      'nothing new|none',
+    ]);
   },
   'graphql-n-plus-one': (broken, cured, price) => {
     const [answered, late] = broken.slots('db').lists?.map(({ pieces }) => pieces.length) ?? [];
@@ -86,6 +97,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   sharding: (broken, cured, price) => {
     expect(broken.arrows.map(({ to }) => to)).toEqual(['s4']);
+    expect([broken, cured].map((one) => (one.slots('s4').funnel?.reach ?? NaN) > 100)).toEqual([true, false]);
     expect(cured.arrows.length).toBeGreaterThan(1);
     for (const { to, text } of cured.arrows) expect(cured.slots(to).slots).toHaveLength(total([text]));
     expect(price.arrows.map(({ text }) => text)).toEqual(Array(4).fill('report'));
@@ -101,9 +113,16 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
 };
 
+/** Whether a miss or an old copy is in the picture depends on the moment of the press. */
+const MORE_PRESSES_SEC: Partial<Record<string, number[]>> = {
+  'cache-eviction': [10.8, 11.05, 11.3],
+  'cache-invalidation': [10.8, 11.05, 11.3],
+};
+
 describe.each(testedLabs.filter(({ id }) => id in CLAIMS))('$id', ({ id }) => {
   it('shows what its steps claim', async () => {
-    const [press] = pressesOf((await openLab(id)).lab.scenario.seed);
-    CLAIMS[id](await stepOf(id, 0, press), await stepOf(id, 1, press), await stepOf(id, 2, press));
+    const [first] = pressesOf((await openLab(id)).lab.scenario.seed);
+    for (const press of [first, ...(MORE_PRESSES_SEC[id] ?? []).map((atSec) => ({ ...first, atSec }))])
+      CLAIMS[id](await stepOf(id, 0, press), await stepOf(id, 1, press), await stepOf(id, 2, press));
   }, 120_000);
 });

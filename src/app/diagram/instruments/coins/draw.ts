@@ -83,7 +83,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
     ...arrow({ x: from, y }, are === 'given' ? to : to - 18, are === 'given' ? 'acc' : 'link'),
     ...(are === 'given' ? [] : cross({ x: to - 5, y }, 5, 'you')),
     ...(hasPlaces
-      ? fitted([label], { x: width / 2, y: y - 17 }, to - from, { ...BOLD, align: 'middle' })
+      ? fitted([label], { x: width / 2, y: y - 22 }, to - from, { ...BOLD, align: 'middle' })
       : []),
   ];
 }
