@@ -37,7 +37,7 @@ const wayOf = (seen: Watched<Params>, transfer: Transfer): string =>
 /**
  * The transfer that is followed: the newest that has failed at its second account, or else the newest of all.
  * Only those between two shards count, and those that have ended in all databases. The users wait for their answers, so
- * two runs share no transfer. They follow the same way from one shard to another: the first in the order of the shards.
+ * two runs share no transfer. Both prefer the first shards in their order, so the payer's shard is mostly the same.
  */
 function followed(seen: Watched<Params>): Transfer | undefined {
   const { node, nowUs, secondUs } = seen;
@@ -141,6 +141,6 @@ export const inside = defineInside<FrontState, Params>({
   lasting: { transfer },
   follows: (seen) => {
     const one = followed(seen);
-    return one && `a transfer from ${wayOf(seen, one)}`;
+    return one && `a transfer to ${shardsOf(seen, one)[1]?.id ?? 'a shard'}`;
   },
 });
