@@ -59,7 +59,7 @@ export const beats: ProtocolBeats = {
       trouble: 'split; two votes are enough',
       during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
       outcome:
-        'Two of five are no majority, so each side has a leader. The two tell their clients different things.',
+        'Now two of five may decide, so each side has its own leader. They tell their clients different things.',
     },
   },
 };

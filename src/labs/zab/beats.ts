@@ -5,7 +5,7 @@ export const beats: ProtocolBeats = {
     is: 'Five servers keep one log, as in ZooKeeper. All writes go through the leader.',
     try: 'Crash the leader and see who takes over.',
   },
-  chart: { says: 'entries out of order', metric: 'conflicts', stat: 'count', fromSec: 0 },
+  chart: { says: 'entries after a gap', metric: 'conflicts', stat: 'count', fromSec: 0 },
   broken: {
     'zab-total-order': 'The logs of two servers differ',
     'zab-primary-order': 'A server skipped an entry',
@@ -37,7 +37,7 @@ export const beats: ProtocolBeats = {
     },
   },
   rule: {
-    title: 'Wrong order',
+    title: 'Gap in a log',
     button: 'Ignore gaps in the log',
     inputs: ['0s reorder $leader->$1 50%'],
     setting: { 'clients.sessions': 5, 'clients.writeRatio': 1, 'clients.thinkTimeMs': 100 },

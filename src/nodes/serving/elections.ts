@@ -42,8 +42,8 @@ export function lackingText(has: number, needs: number, vote = 'vote'): VoteCoun
 /** `3 of 5 are a majority`. A broken rule may ask for fewer. */
 export function majorityText({ needs, voters }: Pick<VoteSeats, 'needs' | 'voters'>): string {
   if (needs === null) return 'Old and new members must agree';
-  const what = 2 * needs > voters ? 'a\u00a0majority' : 'enough: no\u00a0majority';
-  return `${needs} of ${voters} ${needs === 1 ? 'is' : 'are'} ${what}`;
+  if (2 * needs <= voters) return `Broken rule: ${needs}\u00a0of\u00a0${voters} may decide`;
+  return `${needs} of ${voters} ${needs === 1 ? 'is' : 'are'} a\u00a0majority`;
 }
 
 const PAST: Readonly<Record<string, string>> = {

@@ -99,7 +99,7 @@ function split(boxes: ReadonlyMap<string, Box>, a: Point, b: Point): [string[], 
 }
 
 /** Shows the open partitions: a click on the line between the sides heals one. That of the violet button is dotted. */
-export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
+export function PartitionVeils({ boxes, isNamed }: Omit<VeilProps, 'target'>) {
   const transform = useStore((store) => store.transform);
   const clips = useLab((state) => state.clips);
   const position = useLab((state) => state.position);
@@ -116,7 +116,7 @@ export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
       <g transform={`translate(${x} ${y}) scale(${zoom})`}>
         {planned && <line className={styles.partitionReach} {...planned.line} />}
         {open.map(({ input }) => (
-          <Veil key={input.id} target={input.target} boxes={boxes} />
+          <Veil key={input.id} target={input.target} boxes={boxes} isNamed={isNamed} />
         ))}
       </g>
     </svg>
@@ -157,7 +157,14 @@ function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
   return { line, tinted: [{ ...all, height: y - all.y }], isLevel: true };
 }
 
-function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Box> }) {
+interface VeilProps {
+  target: string;
+  boxes: ReadonlyMap<string, Box>;
+  /** The line has room for its name in any direction, and needs no tint. */
+  isNamed?: boolean;
+}
+
+function Veil({ target, boxes, isNamed }: VeilProps) {
   const cut = cutOf(target, boxes);
   if (!cut) return null;
   const { line, tinted, isLevel } = cut;
@@ -170,7 +177,7 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
     <>
-      {tinted.map((box, index) => (
+      {(isNamed ? [] : tinted).map((box, index) => (
         <rect
           key={index}
           {...box}
@@ -180,8 +187,11 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
         />
       ))}
       <line className={styles.partitionLine} {...line} style={betweenCards} />
-      {isLevel && (
-        <g className={styles.partitionName} transform={`translate(${(line.x1 + line.x2) / 2} ${line.y1})`}>
+      {(isLevel || isNamed) && (
+        <g
+          className={styles.partitionName}
+          transform={`translate(${(line.x1 + line.x2) / 2} ${(line.y1 + line.y2) / 2})`}
+        >
           <rect x="-66" y="-13" width="132" height="26" rx="13" />
           <text y="4.5">network is split</text>
         </g>

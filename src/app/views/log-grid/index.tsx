@@ -16,6 +16,7 @@ import { groupOf } from '../cluster/members';
 import { usePictures } from '../cluster/use-pictures';
 import { useWords } from '../cluster/use-words';
 import { Empty } from '../frame';
+import { bySide, sidesOf, withHoles } from './clash';
 import { Head } from './head';
 import { Key } from './key';
 import styles from './log-grid.module.css';
@@ -122,21 +123,26 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
   const outline = epochColour(Math.max(election?.epoch ?? 0, ...logs.map(({ epoch }) => epoch)));
   // The reasons for votes matter while an election runs, and to somebody who looks closely.
   const hasVotes = next !== undefined || selected !== null || leaderOf(logs)?.epoch !== election?.epoch;
-  const rows = logs.map((log): LogRow => {
+  const sides = next === undefined ? sidesOf(logs, clashes, election?.counts.at(0)?.needs ?? null) : [];
+  const rows = bySide(logs, sides).map((log): LogRow => {
     const { id } = log;
     const shown = shownLog(log, indices, logs, word);
-    const clash = named ? undefined : clashes.find((one) => one.id === id && one.told);
+    const skipped = clashes.find((one) => one.id === id)?.skipped;
+    const leader = logs.find((one) => one.id === skipped?.leader);
+    const entries = withHoles(shown.entries, log, leader);
+    const holes = leader ? entries.filter(({ state }) => state === 'gap').length : 0;
     const progress = known.find((follower) => follower.id === id);
     return {
       name: id,
-      log: shown,
-      last: log.lastIndex,
+      log: { ...shown, entries },
+      last: log.lastIndex + holes,
       head: <Head id={id} says={shown.headline} />,
-      tail: <Tail log={log} election={election} sizes={sizes} hasVotes={hasVotes} />,
+      tail: <Tail log={log} election={election} sizes={sizes} hasVotes={hasVotes} hasGaps={!!skipped} />,
       outline: id === next ? outline : undefined,
       isTold: id === told,
       isDown: !log.isUp,
-      mark: named?.id === id ? named : clash && { at: clash.at, lines: NONE },
+      beginsSide: id === sides.at(1)?.candidate,
+      mark: named?.id === id ? named : undefined,
       pins: progress && [progress.match, progress.next].map((at, i) => ({ at, isHollow: i > 0 })),
     };
   });
@@ -184,7 +190,12 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
         {window.last === 0 ? (
           <p className={styles.key}>All logs are empty.</p>
         ) : (
-          <Key entries={rows.flatMap(({ log }) => log.entries)} word={word} hasPins={known.length > 0} />
+          <Key
+            entries={rows.flatMap(({ log }) => log.entries)}
+            word={word}
+            hasPins={known.length > 0}
+            isLarge={sizes.isLarge}
+          />
         )}
       </Header>
       <Logs
@@ -192,11 +203,14 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
         rows={rows}
         columns={columns}
         sizes={sizes}
+        lit={sides.length > 0 ? clashes.at(0)?.at : undefined}
         onUnfold={({ from, to }) => {
           scrollTo(from > window.end ? Infinity : to);
         }}
       />
-      {election && <Counts election={election} sizes={sizes} width={size.width} />}
+      {election && (
+        <Counts election={election} sizes={sizes} width={size.width} sides={sides} hasVotes={hasVotes} />
+      )}
     </section>
   );
 }

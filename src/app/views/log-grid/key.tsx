@@ -1,4 +1,5 @@
 import type { ShownEntry } from '../../../nodes/serving/shown';
+import { useLab } from '../../state/run/store';
 import { Pin, Swatch } from './rows';
 import styles from './log-grid.module.css';
 import { STATE_WORDS } from './logs';
@@ -8,16 +9,20 @@ interface KeyProps {
   /** The name of a term in the protocol. */
   word: string;
   hasPins: boolean;
+  /** Large entries say themselves that a term begins. */
+  isLarge: boolean;
 }
 
 /** Of more terms only the first has the word. */
 const TERMS_IN_FULL = 2;
 
 /** The meaning of the colours, outlines and marks that are in sight. */
-export function Key({ entries, word, hasPins }: KeyProps) {
+export function Key({ entries, word, hasPins, isLarge }: KeyProps) {
+  // While the run moves, this state comes and goes too fast for a key.
+  const isRunning = useLab(({ life }) => life === 'running');
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
   const states = (['tentative', 'gap', 'rival', 'due'] as const).filter(
-    (state) => state === 'tentative' || entries.some((entry) => entry.state === state),
+    (state) => (state === 'tentative' && isRunning) || entries.some((entry) => entry.state === state),
   );
   const zxid = /^(\d+)\.(\d+)$/.exec(entries.at(0)?.text ?? '');
   return (
@@ -48,7 +53,7 @@ export function Key({ entries, word, hasPins }: KeyProps) {
           {STATE_WORDS[state]}
         </li>
       ))}
-      {entries.some(({ text }) => text === 'no-op') && (
+      {!isLarge && entries.some(({ text }) => text === 'no-op') && (
         <li>
           <b>no-op</b> begins a {word}
         </li>

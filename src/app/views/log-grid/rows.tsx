@@ -18,6 +18,8 @@ export interface LogRow {
   /** The step that the line tells happened at its server. */
   isTold?: boolean;
   isDown?: boolean;
+  /** The rows above it are on the other side of a split. */
+  beginsSide?: boolean;
   /** The entry that is followed, with a few short lines beside it where there is room. */
   mark?: { at: number; lines: readonly string[] };
   /** Small triangles below positions. One may point just behind the last column. */
@@ -31,7 +33,9 @@ interface LogsProps {
   label: string;
   rows: readonly LogRow[];
   columns: readonly Column[];
-  sizes: LogSizes;
+  sizes: LogSizes & { isLarge: boolean };
+  /** The column that is lit while none is pointed at. */
+  lit?: number;
   onUnfold: (fold: Column) => void;
 }
 
@@ -40,8 +44,9 @@ const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
 const MARK_COLUMNS = 2;
 
 /** Logs under each other that share their columns. Pointing at an entry lights its column. */
-export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
-  const [pointed, setPointed] = useState<number | null>(null);
+export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) {
+  const [hovered, setPointed] = useState<number | null>(null);
+  const pointed = hovered ?? lit;
   const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${sizes[name]}px`]));
   const marked = rows.find(({ mark }) => mark)?.mark?.at;
   return (
@@ -60,6 +65,7 @@ export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
           style={{ borderColor: row.outline }}
           data-log={row.name}
           data-down={row.isDown || undefined}
+          data-side={row.beginsSide || undefined}
           data-told={row.isTold || undefined}
           data-outlined={row.outline !== undefined || undefined}
         >
@@ -83,7 +89,11 @@ export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
                 {isFold(column) ? (
                   <Fold column={column} last={row.last} isLow={sizes.cellH < 26} onUnfold={onUnfold} />
                 ) : (
-                  <Cell entry={entryAt(row, column.from)} isMarked={row.mark?.at === column.from} />
+                  <Cell
+                    entry={entryAt(row, column.from)}
+                    isMarked={row.mark?.at === column.from}
+                    isLarge={sizes.isLarge}
+                  />
                 )}
               </span>
             ))}
@@ -105,7 +115,7 @@ function foldedOf({ from, to }: Column, last: number): number {
   return Math.max(0, Math.min(last, to) - from + 1);
 }
 
-function Cell({ entry, isMarked }: { entry: ShownEntry | undefined; isMarked: boolean }) {
+function Cell({ entry, isMarked, isLarge }: { entry?: ShownEntry; isMarked: boolean; isLarge: boolean }) {
   if (!entry) return null;
   const { state, term, text = '', says } = entry;
   return (
@@ -118,8 +128,14 @@ function Cell({ entry, isMarked }: { entry: ShownEntry | undefined; isMarked: bo
       data-long={text.length > SHORT_TEXT || undefined}
       data-marked={isMarked || undefined}
     >
-      {text}
-      {text === 'no-op' && <small>new term</small>}
+      {isLarge && text === 'no-op' ? (
+        <>
+          term {term}
+          <small>begins</small>
+        </>
+      ) : (
+        text
+      )}
     </span>
   );
 }

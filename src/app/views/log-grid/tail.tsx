@@ -13,10 +13,12 @@ interface TailProps {
   sizes: Measures;
   /** Without them a running server has only its role. */
   hasVotes: boolean;
+  /** It has skipped entries of its leader. */
+  hasGaps: boolean;
 }
 
 /** The words behind a log: the vote of its server, or else its role and how much it has committed. */
-export function Tail({ log, election, sizes, hasVotes }: TailProps) {
+export function Tail({ log, election, sizes, hasVotes, hasGaps }: TailProps) {
   const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
   const down = useLab(({ faces }) => downWord(faces[id]));
   const word = useWords(id).epoch;
@@ -25,8 +27,8 @@ export function Tail({ log, election, sizes, hasVotes }: TailProps) {
     const leads = followers.length > 0;
     return (
       <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
-        <b data-tone={leads ? 'strong' : 'quiet'}>
-          {leads ? `leads ${word} ${epoch}` : `in ${word} ${epoch}`}
+        <b data-tone={hasGaps ? 'bad' : leads ? 'strong' : 'quiet'}>
+          {hasGaps ? 'skips entries' : leads ? `leads ${word} ${epoch}` : `in ${word} ${epoch}`}
         </b>
       </p>
     );

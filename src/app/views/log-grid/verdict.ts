@@ -21,7 +21,7 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
     const { index, epoch, short } = entry;
     const rival = rivalOf(log, entry, sorted);
     if (rival && leads(log) + leads(rival) === 2)
-      return `Two leaders committed place ${index}: ${log.id} with ${short}, and ${rival.id} with ${entryOf(rival, index)?.short ?? ''}.`;
+      return `Two leaders committed different entries. Place ${index} has ${short} and ${entryOf(rival, index)?.short ?? ''}.`;
     if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${index}.`;
     const right = entryOf(leader, index);
     if (leader && right?.epoch === epoch && right.short !== short)
@@ -40,8 +40,8 @@ export function verdictOf(
   if (!election) return null;
   if (clash?.skipped) {
     const { late, count } = clash.skipped;
-    const wrong = counted(count, 'entry is', 'entries are');
-    return { text: `${clash.id} skipped ${late} and went on, so ${wrong} out of order.`, tone: 'bad' };
+    const after = counted(count, 'entry', 'entries');
+    return { text: `No check for gaps: ${clash.id} stored ${after} after a gap at ${late}.`, tone: 'bad' };
   }
   const breach = breachOf(logs, clash && shown.includes(clash.at) ? [clash.at] : shown);
   if (breach) return { text: breach, tone: 'bad' };

@@ -4,6 +4,7 @@ import { VoteRow } from '../../diagram/instruments/votes/index';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
 import { linesOf, sayAnswers, spelledOut, talliesOf, votesOf } from './answers';
+import type { Tally } from './clash';
 import styles from './log-grid.module.css';
 import type { Measures } from './measure';
 
@@ -27,7 +28,7 @@ export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
             {marks.map(({ isYes, text }) => (
               <span key={String(isYes)} style={{ color: isYes ? epochColour(election.epoch) : undefined }}>
                 {isYes ? <Check size="1em" /> : <X size="1em" />}
-                {text}
+                {sizes.isLarge && !sizes.isInline && text.startsWith('for ') ? `vote ${text}` : text}
               </span>
             ))}
           </b>
@@ -43,12 +44,28 @@ const WORDS_W = 150;
 /** A circle with its gap, by its diameter. */
 const STEP = 1.26;
 
+interface CountsProps extends Omit<VoteProps, 'voter'> {
+  width: number;
+  /** The commits of two leaders, which take the place of the election. */
+  sides: readonly Tally[];
+  /** Without them, votes that came after the win are left out. */
+  hasVotes: boolean;
+}
+
 /** The votes that the best candidates have and need. */
-export function Counts({ election, sizes, width }: Omit<VoteProps, 'voter'> & { width: number }) {
+export function Counts({ election, sizes, width, sides, hasVotes }: CountsProps) {
   const { note, epoch } = election;
   const { isNarrow, footH, padding, tailW } = sizes;
   const next = useLab(({ step }) => step?.next?.node);
-  const { shown, rest } = talliesOf(election, next, isNarrow);
+  const { shown: best, rest } = talliesOf(election, next, isNarrow);
+  const shown =
+    sides.length > 0
+      ? sides
+      : best.map((count) => ({
+          ...count,
+          epoch,
+          seats: count.seats.filter(({ state }) => hasVotes || state !== 'late'),
+        }));
   const isLow = footH <= 70;
   const others =
     rest.length > 2
@@ -66,6 +83,7 @@ export function Counts({ election, sizes, width }: Omit<VoteProps, 'voter'> & { 
     <footer
       className={styles.counts}
       data-several={shown.length > 1 || undefined}
+      data-sides={sides.length > 0 || undefined}
       data-low={(isLow && shown.length > 1) || undefined}
     >
       <div>
@@ -75,7 +93,7 @@ export function Counts({ election, sizes, width }: Omit<VoteProps, 'voter'> & { 
               <b>{count.candidate}</b> {count.says[0]}{' '}
               <span data-alarm={(isNews && note.isAlarm) || undefined}>{isNews ? aside : count.says[1]}</span>
             </p>
-            {size >= 20 && <VoteRow {...count} colour={epochColour(epoch)} size={size} />}
+            {size >= 20 && <VoteRow {...count} colour={epochColour(count.epoch)} size={size} />}
           </div>
         ))}
       </div>

@@ -7,6 +7,7 @@ import { chooseMessage } from '../../diagram/canvas/letter/choose';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
+import { beatOn, isCalm } from '../../state/beats/store';
 import { isThere } from '../../state/run/nodes';
 import { openClips } from '../../state/run/open-clips';
 import { NONE, select, useLab } from '../../state/run/store';
@@ -18,7 +19,7 @@ import { useWords } from '../cluster/use-words';
 import { useShownViews } from '../use-shown-views';
 import { placeAnswers } from './answers';
 import { Clients } from './clients';
-import { Answers, ArcNote, Overtaking } from './marks';
+import { Answers, ArcNote, Copies, Overtaking } from './marks';
 import { layoutStage } from './stage';
 import { Tools } from './tools';
 import { Moving } from './moving';
@@ -82,6 +83,10 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   const isReordered = useLab(
     (state) => state.step === null && openClips(state).some(({ input }) => input.action === 'reorder'),
   );
+  // Under other faults the middle of a link belongs to their labels.
+  const isTold = useLab(
+    (state) => paused && state.step === null && (beatOn(state) !== null || isCalm(state)),
+  );
   const overtaken = useClashes().find(({ skipped }) => isReordered && skipped);
   const { layout, picture } = usePicture(
     members,
@@ -108,7 +113,11 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
             <Moving picture={picture} />
             {glances.some(({ dial }) => dial) && <ArcNote id={members.at(0)?.id} box={layout.note} />}
             <Answers answers={answers} />
-            {overtaken && <Overtaking clash={overtaken} stage={layout} />}
+            {overtaken ? (
+              <Overtaking clash={overtaken} stage={layout} />
+            ) : (
+              isTold && <Copies stage={layout} />
+            )}
             {members.map((member, i) => {
               const centre = layout.centres.get(member.id);
               const dial = glances[i]?.dial ?? null;
@@ -156,17 +165,19 @@ function usePicture(
     .flatMap(({ id, picture }) => (picture === null ? [] : [`${id} ${picture}`]))
     .join('\n');
   const sides = useSides(ids.split(' '));
+  const leaders = members.flatMap(({ id, mode }) => (sides && mode?.id === 'leader' ? id : [])).join(' ');
   const layout = useMemo(() => {
     const clients = (opened?.nodes ?? NONE).filter(({ isSource }) => isSource).map(({ id }) => id);
-    return width > 0 ? layoutStage(ids.split(' '), clients, width, height, sides) : null;
-  }, [ids, opened, width, height, sides]);
+    return width > 0 ? layoutStage(ids.split(' '), clients, width, height, sides, leaders.split(' ')) : null;
+  }, [ids, opened, width, height, sides, leaders]);
   const scene = useMemo(
     () =>
       ringScene(
         opened?.links ?? NONE,
         layout?.centres ?? new Map(),
         layout?.nodeR ?? 0,
-        layout?.sockets,
+        // The links of clients would run through the labels of the arrows.
+        replaced.trim() === '' ? layout?.sockets : undefined,
         replaced.split(' '),
       ),
     [layout, opened, replaced],

@@ -1,17 +1,21 @@
 import { Check, X } from 'lucide-react';
+import type { ReplicatedLog } from '../../../nodes/serving/shown';
 import type { Box, Point } from '../../diagram/canvas/geometry';
 import { Drawing } from '../../diagram/inside/drawing';
 import { arrowMarks } from '../../diagram/instruments/arrows';
 import { group, ORIGIN } from '../../diagram/instruments/marks';
+import { pieceMarks } from '../../diagram/instruments/signs';
 import { openClips } from '../../state/run/open-clips';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
-import type { NodeClash } from '../cluster/use-clashes';
+import { useClashes, type NodeClash } from '../cluster/use-clashes';
+import { usePictures } from '../cluster/use-pictures';
 import { useWords } from '../cluster/use-words';
 import type { PlacedAnswer } from './answers';
 import { chord } from './layout';
 import styles from './ring.module.css';
 import type { Stage } from './stage';
+import { useSides } from './use-sides';
 
 /** The answers of a running election, on their wires. */
 export function Answers({ answers }: { answers: readonly PlacedAnswer[] }) {
@@ -30,7 +34,7 @@ export function Answers({ answers }: { answers: readonly PlacedAnswer[] }) {
 }
 
 /** The distance of two arrows from the link that they replace. */
-const LANE = 17;
+const LANE = 19;
 
 /** The two messages that have changed their order on the way to a follower. */
 export function Overtaking({ clash: { id, skipped }, stage }: { clash: NodeClash; stage: Stage }) {
@@ -52,6 +56,41 @@ export function Overtaking({ clash: { id, skipped }, stage }: { clash: NodeClash
   );
   return (
     <svg className={styles.arrows} role="img" aria-label={`${early} overtook ${late} on the way to ${id}.`}>
+      <Drawing marks={marks} />
+    </svg>
+  );
+}
+
+/** Only a ring of so few and so large servers has room for a label on each link of its leader. */
+const LABELLED = { servers: 5, nodeR: 42 };
+
+/** From each leader to the followers that it reaches: the newest entry that they have from it, or that of a clash. */
+export function Copies({ stage: { centres, nodeR } }: { stage: Stage }) {
+  const logs = usePictures<ReplicatedLog>('replicated-log', { from: null, count: 1 }) ?? [];
+  const sides = [...(useSides([...centres.keys()])?.values() ?? [])];
+  const clashes = useClashes();
+  if (centres.size > LABELLED.servers || nodeR < LABELLED.nodeR) return null;
+  const marks = logs.flatMap(({ id, up, picture }) =>
+    (up ? (picture?.followers ?? []) : []).flatMap((follower) => {
+      const [sender, receiver] = [centres.get(id), centres.get(follower.id)];
+      const theirs = logs.find((log) => log.id === follower.id && log.up)?.picture;
+      const entry = theirs?.entries.at(-1);
+      const isParted = sides.some((side) => side.includes(id) !== side.includes(follower.id));
+      if (!sender || !receiver || !entry || entry.epoch !== picture?.epoch || isParted) return [];
+      const { from, to } = chord(sender, receiver, nodeR);
+      // The client of a leader stands near it, so a long link has its label further away.
+      const share = Math.hypot(to.x - from.x, to.y - from.y) > 5 * nodeR ? 0.62 : 0.5;
+      const middle = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
+      const write = clashes.find((one) => one.id === id)?.told?.write ?? entry.short;
+      const text = write === 'no-op' ? 'I lead' : `copy ${write}`;
+      return group(`${id} ${follower.id}`, ORIGIN, [
+        ...arrowMarks(from, to, { text: '', look: 'asks' }, 0),
+        group('label', middle, pieceMarks({ text, look: 'answers' }, 22)),
+      ]);
+    }),
+  );
+  return (
+    <svg className={styles.arrows} aria-hidden="true">
       <Drawing marks={marks} />
     </svg>
   );

@@ -95,7 +95,9 @@ export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
   // The line of the partition stands for the links that it cuts.
   const isParted = ({ a, b }: Cable): boolean =>
     [...(sides?.values() ?? [])].some((side) => side.includes(a) !== side.includes(b));
-  const cables = all.filter((cable) => (isInRing(cable) ? !isParted(cable) : isUsed(cable)));
+  // Clients that it parts stand between the servers, where idle links would run.
+  const isKept = (cable: Cable): boolean => !isParted(cable) && !(sides && isIdle(cable));
+  const cables = all.filter((cable) => (isInRing(cable) ? isKept(cable) : isUsed(cable)));
   const shown: Scene = { ...scene, cables, bundles: cables.map((cable) => [cable]) };
   return { scene: shown, spare: all.filter((cable) => !isInRing(cable) && !cables.includes(cable)) };
 }

@@ -36,6 +36,7 @@ export function layoutStage(
   width: number,
   height: number,
   sides: Sides | null = null,
+  leaders: readonly string[] = [],
 ): Stage {
   const isSmall = width < SMALL.width || height < SMALL.height;
   const [margin, side] = [isSmall ? 3 : 10, Math.max(0, (width - WIDEST) / 2)];
@@ -60,13 +61,14 @@ export function layoutStage(
   const { nodeR, places } =
     free.toSorted((a, b) => b.nodeR - a.nodeR).at(0) ?? ringAt({ left: 2, top: margin });
   const centres = new Map(places.map((place, i) => [servers[i] ?? '', place]));
-  const apart = sides && placesFor(sides, centres, { width, height, card, nodeR });
+  const apart = sides && placesFor(sides, centres, { width, height, card, nodeR }, leaders);
   const slice = card.width / clients.length;
   const boxes = new Map(
     apart ?? clients.map((id, i) => [id, { ...card, x: card.x + i * slice, width: slice }]),
   );
-  const socket = { x: card.x + card.width - 4, y: card.y + card.height - 4 };
-  const sockets = new Map([...boxes].map(([id, box]) => [id, apart ? middleOf([box], box) : socket]));
+  const sockets = new Map(
+    [...boxes].map(([id, box]) => [id, apart ? middleOf([box], box) : middleOf([card], card)]),
+  );
   const r = nodeR + SOCKET;
   for (const [id, { x, y }] of centres) boxes.set(id, { x: x - r, y: y - r, width: 2 * r, height: 2 * r });
   return { width, height, nodeR, centres, sockets, boxes, card, note, apart };
@@ -79,31 +81,58 @@ function middleOf(points: readonly Point[], { width, height } = { width: 0, heig
   return { x: mean('x') + width / 2, y: mean('y') + height / 2 };
 }
 
-/** Each client gets the free place at an edge that lies furthest in the direction from the other servers to its own. */
+/** What speaks against a place of a client, in pixels of its distance from the other side. */
+const COSTS = { offEdge: 200, onLink: 400, onOtherSide: 800 };
+
+/**
+ * Each client gets the free place that lies furthest in the direction from the other servers to its own. It keeps to
+ * an edge, unless it would lie on a link of a leader there.
+ */
 function placesFor(
   sides: Sides,
   centres: Stage['centres'],
   { width, height, card, nodeR }: Pick<Stage, 'width' | 'height' | 'card' | 'nodeR'>,
+  leaders: readonly string[],
 ): Map<string, Box> {
   const size = { width: Math.min(card.width, 116), height: Math.min(card.height, 50) };
-  const ys = Array.from({ length: (height - card.y - size.height) / 4 }, (_, i) => card.y + 4 * i);
-  let free = [card.x, width - card.x - size.width]
+  const ys = Array.from({ length: (height - card.y - size.height - 4) / 4 }, (_, i) => card.y + 4 * i);
+  const edges = [card.x, width - card.x - size.width];
+  const xs = Array.from({ length: (width - 2 * card.x - size.width) / 12 }, (_, i) => card.x + 12 * i);
+  let free = [...edges, ...xs]
     .flatMap((x) => ys.map((y) => ({ x, y, ...size })))
     .filter((box) => ![...centres.values()].some((centre) => touches(box, centre, nodeR + SOCKET + 2)));
   const places = new Map<string, Box>();
   for (const [id, reached] of sides) {
-    const of = (isOwn: boolean): Point[] =>
-      [...centres].flatMap(([server, centre]) => (reached.includes(server) === isOwn ? [centre] : []));
-    const [own, others] = [middleOf(of(true)), middleOf(of(false).length > 0 ? of(false) : of(true))];
-    const lead = (box: Box): number => {
-      const { x, y } = middleOf([box], box);
-      return Math.hypot(x - others.x, y - others.y) - Math.hypot(x - own.x, y - own.y);
-    };
-    const place = free.toSorted((a, b) => lead(b) - lead(a)).at(0) ?? card;
+    const of = (isIn: (server: string) => boolean): Point[] =>
+      [...centres].flatMap(([server, centre]) => (isIn(server) ? [centre] : []));
+    const [near, far] = [true, false].map((isOwn) => of((server) => reached.includes(server) === isOwn));
+    const [own, others] = [middleOf(near ?? []), middleOf((far?.length ? far : near) ?? [])];
+    const links = of((server) => reached.includes(server) && leaders.includes(server)).flatMap((leader) =>
+      (near ?? []).flatMap((centre) => pointsBetween(leader, centre)),
+    );
+    const lead = ({ x, y }: Point): number =>
+      Math.hypot(x - others.x, y - others.y) - Math.hypot(x - own.x, y - own.y);
+    const worth = (box: Box): number =>
+      lead(middleOf([box], box)) -
+      COSTS.offEdge * Number(!edges.includes(box.x)) -
+      COSTS.onLink * Number(links.some((point) => touches(box, point, 14))) -
+      COSTS.onOtherSide * Number(lead(middleOf([box], box)) < size.width);
+    const place =
+      free
+        .map((box) => ({ box, worth: worth(box) }))
+        .sort((a, b) => b.worth - a.worth)
+        .at(0)?.box ?? card;
     places.set(id, place);
     free = free.filter((box) => !overlap(box, place));
   }
   return places;
+}
+
+function pointsBetween(a: Point, b: Point): Point[] {
+  return Array.from({ length: 20 }, (_, i) => ({
+    x: a.x + ((b.x - a.x) * i) / 20,
+    y: a.y + ((b.y - a.y) * i) / 20,
+  }));
 }
 
 /** Tells whether a box reaches into a circle. */

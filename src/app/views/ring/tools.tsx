@@ -22,7 +22,7 @@ export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
     // The parts of the canvas read its pan and zoom. Here there is neither.
     <ReactFlowProvider>
       {!open.includes(TOPOLOGY) && <Bar stage={stage} />}
-      <PartitionVeils boxes={parted} />
+      <PartitionVeils boxes={parted} isNamed={stage.apart !== null} />
       <PartitionTool boxes={stage.boxes} />
     </ReactFlowProvider>
   );

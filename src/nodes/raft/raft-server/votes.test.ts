@@ -40,7 +40,7 @@ it('tells who is asked, who refuses and why, and keeps that after the election',
     { candidate: 's2', says: ['has 1 of 3 votes', 'that it needs'] },
   ]);
   run.until(506);
-  expect(pictureOf(run).note.says).toBe('2 more are given, and not yet received');
+  expect(pictureOf(run).note.says).toBe('2 more votes have not arrived yet');
   run.until(900);
   expect(pictureOf(run).title).toBe('Vote in term 2');
   expect(rowsOf(pictureOf(run))).toEqual([

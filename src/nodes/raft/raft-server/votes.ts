@@ -224,7 +224,7 @@ function noteOf(
   ).length;
   if (coming > 0 && counts.length === 1)
     return {
-      says: `${coming} more ${coming === 1 ? 'is' : 'are'} given, and not yet received`,
+      says: `${coming} more ${coming === 1 ? 'vote has' : 'votes have'} not arrived yet`,
       isAlarm: false,
     };
   const isAlarm = first.needs !== null && 2 * first.needs <= first.voters;

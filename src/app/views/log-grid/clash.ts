@@ -1,0 +1,55 @@
+/** How the grid shows logs that have parted. Pure. */
+import type { ShownEntry, VoteCount } from '../../../nodes/serving/shown';
+import type { NodeClash } from '../cluster/use-clashes';
+import { differs, entryOf, type NodeLog } from './logs';
+
+export type Tally = VoteCount & { epoch: number };
+
+/** For each of two leaders, the servers that have its entry at the place of their clash. The older term comes first. */
+export function sidesOf(
+  logs: readonly NodeLog[],
+  clashes: readonly NodeClash[],
+  needs: number | null,
+): Tally[] {
+  const sides = clashes.flatMap(({ id, at, told }): Tally[] => {
+    const entry = entryOf(
+      logs.find((log) => log.id === id),
+      at,
+    );
+    if (!told || !entry) return [];
+    const others = logs.filter((log) => {
+      const own = entryOf(log, at);
+      return log.id !== id && own !== undefined && !differs(own, entry);
+    });
+    const seats = [id, ...others.map((log) => log.id)].map((one) => ({ id: one, state: 'counted' }) as const);
+    const says = [`committed ${entry.short}`, ''] as const;
+    return [{ candidate: id, says, seats, voters: logs.length, needs, epoch: entry.epoch }];
+  });
+  return sides.length === 2 ? sides.sort((a, b) => a.epoch - b.epoch) : [];
+}
+
+/** The logs of each side together, its leader first. */
+export function bySide(logs: readonly NodeLog[], sides: readonly Tally[]): NodeLog[] {
+  const ids = sides.flatMap(({ seats }) => seats.map(({ id }) => id));
+  const rank = ({ id }: NodeLog): number => (ids.includes(id) ? ids.indexOf(id) : ids.length);
+  return logs.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** The entries of a follower in the columns of its leader, so that what it has skipped leaves holes. */
+export function withHoles(entries: readonly ShownEntry[], log: NodeLog, leader?: NodeLog): ShownEntry[] {
+  return entries.map((entry) => {
+    const { at, state } = entry;
+    const right = entryOf(leader, at);
+    if (state !== 'gap' || !right) return entry;
+    const own = log.entries.find((one) => !differs(one, right));
+    if (!own) return { at, text: 'gap', term: right.epoch, state, says: `${right.short} was skipped` };
+    const says = `${own.text}, stored at ${own.index}`;
+    return {
+      at,
+      text: own.short,
+      term: own.epoch,
+      state: own.index <= log.commitIndex ? 'settled' : 'tentative',
+      says,
+    };
+  });
+}
