@@ -1,23 +1,27 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'coordinator.backAfterSec': 30 },
+  // Trips take their rows in turn. Else one waits for the lock of another, and for longer with a third phase.
+  opening: { 'coordinator.backAfterSec': 30, 'trips.keyOrder': 'loop' },
+  formerly: {
+    opening: { 'coordinator.backAfterSec': 30 },
+    inputs: ['0s set coordinator.crashAt afterRecord'],
+  },
   invitation: {
     is: 'Flight, hotel and car vote, and the coordinator decides.',
-    try: 'Crash it just then. Who must wait?',
+    try: 'Crash it during a vote. Who must wait?',
   },
   chart: { earlier: '*.inDoubt' },
   break: {
-    button: 'Crash it as it decides',
-    inputs: ['0s set coordinator.crashAt afterRecord'],
-    // A trip that is under way at the press is the same in both runs.
-    when: { gauge: 'coordinator.undecided', above: 0 },
+    button: 'Crash it during a vote',
+    // Only up to the vote are both protocols alike, so only there do both runs crash in the same trip.
+    inputs: ['0s set coordinator.crashAt afterPrepare'],
     words: {
       trouble: 'coordinator crashes',
       during:
-        '{coordinator} crashes at its next decision. A database that has voted yes keeps its lock until it hears the decision.',
+        '{coordinator} crashes in the next trip. A database that has voted yes keeps its lock until it hears the decision.',
       outcome:
-        'Only {coordinator} may decide, and it is down. So the databases wait, and {#figure locks} stay blocked.',
+        'Only {coordinator} may decide, and it is down. So flight, hotel and car wait, and {#figure locks} stay blocked.',
     },
   },
   harm: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
@@ -29,7 +33,7 @@ export const beats: CureBeats = {
       during:
         'Same crash, with a third phase. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
       outcome:
-        'With a third phase the databases can decide without {coordinator}. Blocked: {#figure.before with two phases}, {#figure with three}.',
+        'With a third phase the others can decide without {coordinator}. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
       before: 'with two phases',
       now: 'with three',
     },

@@ -6,7 +6,7 @@ import { labEntries } from '../../../labs/index';
 import { nextLab, ROUTES } from '../../../labs/routes';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { play } from '../../../run/beats/play';
-import { beatsOf } from '../../../scenario/beats';
+import { beatsOf, formerBeats } from '../../../scenario/beats';
 import { builtIn } from '../../../scenario/parts';
 import { textOf } from '../narration/hold';
 import { animate, openPage, settle, withoutBrowser } from '../../state/run/testing/page';
@@ -165,5 +165,19 @@ describe('a visitor', () => {
     void takeUpBeat(number ?? 0);
     await settle();
     expect(index()).toBe(pressed);
+  });
+
+  it('finds a beat again in a link that has its former inputs', async () => {
+    const { enter, press, controller, done, index, takeUpBeat, store } = await openBeats();
+    const { lab, beats } = await enter('two-phase-commit');
+    store.enterBeats(lab, formerBeats(beats), true);
+    expect((await press(0)).now.inputs).toMatchObject([{ args: ['afterRecord'] }]);
+    const [place, pressUs] = [structuredClone(controller.place()), store.pressTime()];
+    store.enterBeats(lab, beats, false);
+    if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
+    expect(index()).toBeUndefined();
+    void takeUpBeat(1, pressUs ?? undefined);
+    await settle();
+    expect(index()).toBe(0);
   });
 });

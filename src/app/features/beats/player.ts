@@ -1,14 +1,14 @@
 /** Plays a beat: the worker makes it ready, the playhead runs back to the press, and the run goes on from there. */
 import type { StagedBeat } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
-import { beatsOf } from '../../../scenario/beats';
+import { beatsOf, formerBeats } from '../../../scenario/beats';
 import type { Lab } from '../../../scenario/types';
 import { prefersStillness } from '../../diagram/canvas/stillness';
 import { controller } from '../../state/run/controller';
 import { remember } from '../../state/run/history';
 import { OPENS_AT_SEC, type RunStart } from '../../state/run/place';
 import { select, useLab, type RunPlace } from '../../state/run/store';
-import { beatOn, beatsFor, isCalm, noteBeat, useBeats } from '../../state/beats/store';
+import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, useBeats } from '../../state/beats/store';
 
 const US_PER_S = 1_000_000;
 const RUNS_BACK_MS = 600;
@@ -120,7 +120,12 @@ export async function takeUpBeat(number: number, pressUs?: number): Promise<void
   if (number === 0 || atUs === undefined) return;
   const press = { seed: spec.seed, atSec: atUs / US_PER_S };
   if (press.atSec > LATEST_SEC) return;
-  const staged = await controller.look('beat', { beats, index: number - 1, press });
+  const [index, former] = [number - 1, formerBeats(beats)];
+  const older = former && (await controller.look('beat', { beats: former, index, press }));
+  const staged =
+    older && isRunOf(older, useLab.getState())
+      ? older
+      : await controller.look('beat', { beats, index, press });
   // A run that has left its beat leads back to it.
   if (useLab.getState().spec === spec && staged) noteBeat(spec, staged);
 }

@@ -68,7 +68,7 @@ export function sameKnobs(a: RunSpec['knobs'], b: RunSpec['knobs']): boolean {
 }
 
 /** Tells whether the run on screen is that of a beat, with no other input. */
-function isRunOf({ now, press }: StagedBeat, { spec, log }: LabState): boolean {
+export function isRunOf({ now, press }: StagedBeat, { spec, log }: LabState): boolean {
   if (!spec || !log || spec.seed !== press.seed || !sameKnobs(spec.knobs, now.knobs)) return false;
   const { inputs } = currentBranch(log);
   return (

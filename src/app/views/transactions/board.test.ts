@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OpenTransaction, Transactions } from '../../../nodes/commit/shown';
 import { glance } from '../cluster/testing/glance';
-import { boardOf, endOf, sayWaiting } from './board';
+import { boardOf, endOf } from './board';
 
 const nothing = { transactions: [], ended: [], log: [], locks: [] };
 const open = (id: number, mode: OpenTransaction['mode'], blocked = false): OpenTransaction => ({
@@ -43,12 +43,6 @@ describe('the board', () => {
     ]);
     expect(board?.locks[2]?.cells[0]?.map(({ count }) => count)).toEqual([1, 2, 1, 1]);
     expect(board?.locks[2]?.cells[0]?.[0]?.standing).toBe('blocked');
-    const queue = board?.locks[2].cells[0] ?? [];
-    expect([queue.slice(1, 2), queue.slice(2, 3), queue.slice(1)].map(sayWaiting)).toEqual([
-      '2 guests wait',
-      '1 trip waits',
-      '4 requests wait',
-    ]);
     expect(board?.transactions.map(({ id, cells }) => [id, ...cells.map(({ says }) => says)])).toEqual([
       [3, 'no decision', 'voted yes, waits'],
       [5, 'asks for votes', 'waits for lock'],

@@ -220,18 +220,6 @@ export function queueAt({ locks }: Board, participant: number): Claimant[] {
   return [holder, ...shown.flatMap((queue) => queue.slice(1))];
 }
 
-/** `2 guests wait`: those behind the owner of a lock; empty for none. */
-export function sayWaiting(waiting: readonly Claimant[]): string {
-  const count = waiting.reduce((sum, one) => sum + one.count, 0);
-  if (count === 0) return '';
-  const who = waiting.every(({ isGuest }) => isGuest)
-    ? GUEST
-    : waiting.some(({ isGuest }) => isGuest)
-      ? 'request'
-      : 'trip';
-  return count === 1 ? `1 ${who} waits` : `${count} ${who}s wait`;
-}
-
 /** The end of a transaction over all nodes. */
 export function endOf({
   cells,

@@ -12,7 +12,7 @@ import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed, type Followed } from '../rows/use-followed';
 import { Waited } from '../rows/waited';
-import { boardOf, endOf, queueAt, sayWaiting, type Board, type Claimant, type TransactionRow } from './board';
+import { boardOf, endOf, queueAt, type Board, type Claimant, type TransactionRow } from './board';
 import { arrowOf, drawLifelines } from './lifelines';
 import styles from './transactions.module.css';
 import { roundsOf, tripOf } from './trip';
@@ -45,11 +45,8 @@ export function View() {
 function Drawn({ board, followed }: { board: Board; followed: Followed }) {
   const room = useRef<HTMLDivElement>(null);
   const size = useSize(room);
-  const troubleUs = useLab(({ clips, position }) =>
-    Math.max(0, ...clips.map(({ input }) => input.atUs).filter((us) => us <= position.us)),
-  );
   const isSlow = useLab(({ speed }) => speed <= SLOW);
-  const trip = board.transactions.find(({ id }) => id === followed.id) ?? tripOf(board, troubleUs, isSlow);
+  const trip = board.transactions.find(({ id }) => id === followed.id) ?? tripOf(board, isSlow);
   const { nodes, participants, hasPreCommit } = board;
   const width = size?.width ?? 0;
   const side = width > 860 ? 170 : width > 500 ? 100 : 52;
@@ -125,11 +122,10 @@ function Drawn({ board, followed }: { board: Board; followed: Followed }) {
   );
 }
 
-/** The owner of a lock, and how many wait for it. */
+/** The owner of a lock. Its title names those that wait. */
 function Queue({ claimants, followed }: { claimants: readonly Claimant[]; followed: number | null }) {
-  const [holder, ...waiting] = claimants;
+  const holder = claimants.at(0);
   if (holder === undefined) return <span className={styles.pill}>all free</span>;
-  const [count, who, wait] = sayWaiting(waiting).split(' ');
   return (
     <span
       className={styles.pill}
@@ -138,14 +134,7 @@ function Queue({ claimants, followed }: { claimants: readonly Claimant[]; follow
       title={claimants.map(({ name }) => name).join(', then ')}
     >
       <Lock size={15} aria-hidden="true" />
-      <span>
-        {holder.name}
-        {waiting.length > 0 && (
-          <strong>
-            {count} <span>{who}</span> {wait}
-          </strong>
-        )}
-      </span>
+      <span>for {holder.name}</span>
     </span>
   );
 }

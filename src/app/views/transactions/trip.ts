@@ -15,11 +15,11 @@ export interface Round {
 const LAST = 7;
 
 /**
- * A trip that a fault has hit, or else the newest one with the usual end. Of several that are hit, it is the last that
- * began before the trouble, which a break and its cure both have. It may be hit in only one of them.
+ * A trip that a fault has hit, or else the newest one with the usual end. Of several that are hit, it is the newest:
+ * the one in which the coordinator has crashed.
  * @param isSlow the run is slow enough to watch a trip that is under way
  */
-export function tripOf(board: Board, troubleUs: number, isSlow = false): TransactionRow | undefined {
+export function tripOf(board: Board, isSlow = false): TransactionRow | undefined {
   const { transactions, nodes } = board;
   const hopsOf = ({ id }: TransactionRow): readonly Hop[] => board.hops.get(id) ?? [];
   const trips = transactions.filter((trip) => hopsOf(trip).length > 0).sort((a, b) => b.id - a.id);
@@ -28,7 +28,7 @@ export function tripOf(board: Board, troubleUs: number, isSlow = false): Transac
     trips.filter(({ blockedSinceUs }) => blockedSinceUs !== undefined),
     trips.filter((trip) => !nodes.at(0)?.up && hopsOf(trip).some(({ says }) => says === 'ask')),
   ].find((some) => some.length > 0);
-  if (hit) return hit.find((trip) => (hopsOf(trip).at(0)?.atUs ?? 0) <= troubleUs) ?? hit.at(-1);
+  if (hit) return hit.at(0);
   const isOver = (trip: TransactionRow): boolean =>
     endOf(trip) !== 'under way' &&
     trip.cells.every(({ standing }) => ['none', 'committed', 'aborted'].includes(standing)) &&
