@@ -38,15 +38,20 @@ it.each(PRESSES)(
   async (press) => {
     const [broken, cured, paid] = await Promise.all(
       [0, 1, 2].map(async (index) => {
-        const { sim, branch } = (await pausedStep('two-phase-commit', index, press)).session;
+        const { sim } = (await pausedStep('two-phase-commit', index, press)).session;
         const ask = { name: 'transactions', ask: null } as const;
         const board = boardOf(sim.world.nodes.map((node) => glanceAt<Transactions>(sim, node, ask)));
-        const trip = board && tripOf(board, branch.inputs.at(-1)?.atUs ?? 0);
+        const trip = board && tripOf(board);
         if (!board || !trip) throw new Error('No trip is shown.');
         const rounds = roundsOf(board, trip);
         return { trip, rounds, answer: answerOf(rounds[rounds.length - 1], board.hasPreCommit).says };
       }),
     );
+    expect(cured.trip.id).toBe(broken.trip.id);
+    const [votes, same] = [broken, cured].map(({ rounds }) =>
+      rounds[0].hops.map(({ says, fate }) => `${says} ${String(fate)}`),
+    );
+    expect(same).toEqual(votes);
     expect(broken.answer).toBe('Nobody knows, so all must wait');
     expect(cured.answer).toMatch(
       endOf(cured.trip) === 'all booked' ? /commit is safe$/ : /abort is safe$|knows the outcome$/,
@@ -93,15 +98,21 @@ it.each(PRESSES)(
 );
 
 it.each(PRESSES)(
-  'gossip: the objection spreads while others still suspect, with time left, %o',
+  'gossip: at one moment m7 is declared dead, or only suspected with time left, %o',
   async (press) => {
-    const { insides } = await pausedStep('gossip', 1, press);
-    const [{ lines, arrows }] = Object.values(insides.cards).flatMap(
-      (card) => card?.instruments.flatMap((one) => (one.is === 'circle' ? [one] : [])) ?? [],
+    const [broken, cured] = await Promise.all(
+      [0, 1].map(async (index) => {
+        const { insides } = await pausedStep('gossip', index, press);
+        const [{ lines }] = Object.values(insides.cards).flatMap(
+          (card) => card?.instruments.flatMap((one) => (one.is === 'circle' ? [one] : [])) ?? [],
+        );
+        return { nowUs: insides.nowUs, lines };
+      }),
     );
-    expect(lines[0].says).toContain('objects');
-    expect(lines.filter(({ tone }) => tone === 'hurts')).toEqual([]);
-    expect(lines.find(({ left }) => left !== undefined)?.left).toBeGreaterThan(0);
-    expect(arrows.some(({ from, tone }) => from === 'm7' && tone === 'good')).toBe(true);
+    expect(cured.nowUs).toBe(broken.nowUs);
+    expect(broken.lines.some(({ tone }) => tone === 'hurts')).toBe(true);
+    expect(cured.lines[0].says).toBe('m7 is alive, only paused');
+    expect(cured.lines.filter(({ tone }) => tone === 'hurts')).toEqual([]);
+    expect(cured.lines.find(({ left }) => left !== undefined)?.left).toBeGreaterThan(0);
   },
 );

@@ -1,5 +1,8 @@
 import type { CureBeats } from '../../scenario/beats';
 
+/** Both runs are told while m7 still pauses. */
+const TOLD_SEC = 4.9;
+
 export const beats: CureBeats = {
   opening: { 'members.suspectsFirst': false },
   invitation: {
@@ -15,7 +18,7 @@ export const beats: CureBeats = {
     inputs: ['0s..5s pause m7'],
     words: {
       breaks: 'time-to-refute',
-      atSec: 4.9,
+      atSec: TOLD_SEC,
       notes:
         'A pause is common: think of a long garbage collection. Point at the dashed arrow: one probe got no answer. Each member that turns orange has heard “m7 is dead”, and tells others. But m7 is healthy.',
       trouble: 'm7 pauses for 5 s',
@@ -31,13 +34,13 @@ export const beats: CureBeats = {
     knobs: { 'members.suspectsFirst': true },
     setting: 'suspicion',
     words: {
-      atSec: 5.7,
+      atSec: TOLD_SEC,
       notes:
-        'The same pause at the same moment. Now a missed probe only makes m7 suspected, and m7 gets some seconds to object. It wakes up and says “I am alive”. That spreads by gossip too: these members are green. This protocol is called SWIM.',
+        'The same pause at the same moment. Now a missed probe only makes m7 suspected, and m7 gets some seconds to object. Play on: it wakes up and says “I am alive”. That spreads by gossip too, and these members turn green. This protocol is called SWIM.',
       during:
         'Same pause, but m7 is first only suspected. So far {#total member has|members have} declared it dead.',
       outcome:
-        'm7 was only suspected. It has just woken up, and objects in time: with suspicion, {#total members} declared it dead.',
+        'm7 is only suspected, and has time to wake up and object. Declared dead by: {#total.before without suspicion}, {#total with it}.',
     },
   },
   price: {

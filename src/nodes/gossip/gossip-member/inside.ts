@@ -88,7 +88,7 @@ function countdownLine(id: string, members: readonly SeenNode[], seen: Group): C
   const { dueUs = 0, spanUs = 0 } = countdownOf(id, members, seen.world, seen.params) ?? {};
   const leftUs = dueUs - seen.nowUs;
   if (leftUs <= 0) return [];
-  const says = `${(leftUs / US_PER_S).toFixed(1)} s until “suspected” becomes “dead”`;
+  const says = `${(leftUs / US_PER_S).toFixed(1)} s left to object; each further missed probe cuts it short`;
   return [{ left: leftUs / spanUs, says, tone: 'warns' }];
 }
 
@@ -98,7 +98,7 @@ function newsLine(id: string, told: readonly Arrow[]): Circle['lines'] {
     told.some(({ tone }) => tone === TONES[one]),
   );
   if (!standing) return [];
-  return [{ isArrow: true, says: `one tells another: “${id} is ${standing}”`, tone: TONES[standing] }];
+  return [{ isArrow: true, says: `gossip: “${id} is ${standing}”`, tone: TONES[standing] }];
 }
 
 function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group): Circle {
@@ -135,7 +135,7 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
       ...counted('hurts', `say that ${id} is dead`),
       ...counted('good', 'have heard its objection'),
       ...counted('warns', up ? 'only suspect it, and wait' : 'only suspect it, and still send it requests'),
-      ...counted('calm', 'have not heard it yet'),
+      ...counted('calm', 'have heard nothing yet'),
       ...countdownLine(id, members, seen),
       ...missed.map(({ from, tone }) => ({
         isArrow: true,

@@ -32,7 +32,7 @@ const LARGEST = 21;
 const STRETCH = 1.8;
 
 /** @param pull the point towards which it bends */
-function arrow(from: Point, to: Point, pull: Point, tone: Tone, clear = 0): Mark[] {
+function arrow(from: Point, to: Point, pull: Point, tone: Tone, [start, clear] = [0, 0]): Mark[] {
   const towards = ({ x, y }: Point, by: number, turn = 0): [number, number] => {
     const heading = Math.atan2(pull.y - y, pull.x - x) + turn;
     return [x + by * Math.cos(heading), y + by * Math.sin(heading)];
@@ -40,7 +40,7 @@ function arrow(from: Point, to: Point, pull: Point, tone: Tone, clear = 0): Mark
   const [x, y] = towards(to, clear);
   const paint: Paint = { stroke: INKS[tone], thick: 2, ...(tone === 'fault' && { dash: [6, 5], thick: 3 }) };
   return [
-    line([towards(from, clear), [pull.x, pull.y, pull.x, pull.y, ...towards(to, clear + 8)]], paint),
+    line([towards(from, start), [pull.x, pull.y, pull.x, pull.y, ...towards(to, clear + 8)]], paint),
     outline([towards({ x, y }, 12, -0.4), [x, y], towards({ x, y }, 12, 0.4)], { fill: INKS[tone] }),
   ];
 }
@@ -70,23 +70,43 @@ function placesIn({ x, y, width, height }: Box, count: number): [Point[], number
   return [Array.from({ length: count }, (_, i) => placeOf(i)), length / Math.max(1, count)];
 }
 
+/** The point towards which an arrow bends inwards, and still passes the middle at a distance. */
+function pullOf(a: Point, b: Point, middle: Point, clear: number): Point {
+  const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
+  const across = { x: (a.y - b.y) / length, y: (b.x - a.x) / length };
+  const off = (a.x - middle.x) * across.x + (a.y - middle.y) * across.y;
+  // A curve goes three quarters of the way to the point that pulls it.
+  const by = ((off < 0 ? -1 : 1) * Math.max(clear, 0.7 * Math.abs(off)) - off) / 0.75;
+  return { x: (a.x + b.x) / 2 + by * across.x, y: (a.y + b.y) / 2 + by * across.y };
+}
+
+/** The member that the others talk about stands in the middle. */
 function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size): Mark[] {
   const edge = Math.min(LARGEST + 5, 8 + height / 16);
   const inner = { x: edge, y: edge, width: width - 2 * edge, height: height - 2 * edge };
   const [places, apart] = placesIn(inner, members.length);
-  const radius = Math.max(2, Math.min(edge - 5, apart / 2 - 3));
+  const small = Math.max(2, Math.min(edge - 5, apart / 2 - 3));
+  const large = Math.max(small, Math.min(inner.width, inner.height) / 7);
+  const middle = { x: width / 2, y: height / 2 };
+  const subject = members.find(({ isSubject }) => isSubject)?.name;
   const left = lines.find((one) => one.left !== undefined)?.left;
-  const size = radius > 18 ? 14 : 12;
-  const placeOf = (id: string): Point | undefined => places[members.findIndex(({ name }) => name === id)];
+  const placeOf = (id: string): Point | undefined =>
+    id === subject ? middle : places[members.findIndex(({ name }) => name === id)];
+  const clearOf = (id: string): number => (id === subject ? large + 12 : small + 2);
   return [
     ...arrows.flatMap(({ from, to, tone }) => {
       const [a, b] = [placeOf(from), placeOf(to)];
       if (!a || !b) return [];
-      const pull = { x: (a.x + b.x + width / 2) / 3, y: (a.y + b.y + height / 2) / 3 };
-      return arrow(a, b, pull, tone, radius + 2);
+      const isStraight = from === subject || to === subject;
+      const pull = isStraight
+        ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }
+        : pullOf(a, b, middle, subject === undefined ? 0 : large + 30);
+      return arrow(a, b, pull, tone, [clearOf(from), clearOf(to)]);
     }),
-    ...members.flatMap(({ name, tone, isSubject, isDown }, i) => {
-      const [at, isPlain] = [places[i] ?? ORIGIN, tone === 'calm' && !isSubject];
+    ...members.flatMap(({ name, tone, isSubject, isDown }) => {
+      const [at, isPlain] = [placeOf(name) ?? ORIGIN, tone === 'calm' && !isSubject];
+      const radius = isSubject ? large : small;
+      const size = radius > 30 ? 24 : radius > 19 ? 14 : 12;
       const type: Type = {
         size,
         ink: isPlain || isDown ? 'ink' : 'on-acc',
@@ -94,7 +114,7 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
         align: 'middle',
       };
       return [
-        ...(isSubject && left !== undefined ? dial(at, radius + 4, left) : []),
+        ...(isSubject && left !== undefined ? dial(at, radius + 6, left) : []),
         ...(isSubject && !isDown && left === undefined
           ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })]
           : []),
