@@ -24,12 +24,12 @@ export const beats: CureBeats = {
     setting: 'read-your-writes',
     knobs: { 'c.model': 'readYourWrites' },
     words: {
-      before: 'without waiting',
-      now: 'with waiting',
+      before: 'if no replica waits',
+      now: 'if they wait',
       during:
-        'Now a replica waits until it has the user’s own bids. Own bids not seen: {#total.before without waiting}, {#total with it}.',
+        'Now a replica waits for the user’s own bids. Own bids not seen: {#total.before if no replica waits}, {#total if they wait}.',
       outcome:
-        'The replica waits for the user’s last bid. Own bids not seen: {#total.before without waiting}, {#total with it}.',
+        'The replica waits for the user’s last bid. Own bids not seen: {#total.before if no replica waits}, {#total if they wait}.',
     },
   },
   price: {

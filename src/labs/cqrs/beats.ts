@@ -9,7 +9,7 @@ export const beats: CureBeats = {
     'bus.pollMs': 0,
   },
   invitation: {
-    is: 'Changes go into store. Users read a copy, which bus keeps up to date.',
+    is: 'Changes go into the store. Users read a copy, which the bus keeps up to date.',
     try: 'Delay the events. Do users see their changes?',
   },
   chart: { says: 'own changes not seen' },

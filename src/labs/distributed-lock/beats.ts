@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'storage.ignoresTokens': true },
   invitation: {
-    is: 'Three clients each add €10 to one balance. A lock lets one work at a time, for 2 s.',
-    try: 'Pause c1 when it next holds the lock.',
+    is: 'Three clients add €10 to one balance. A lock lets one work at a time, for at most 2 s.',
+    try: 'Pause c1 while it holds the lock.',
   },
   chart: {
     opposite: { says: 'updates', metric: 'storage.writes' },
@@ -44,7 +44,7 @@ export const beats: CureBeats = {
     },
     chart: { says: 'writes refused' },
     words: {
-      trouble: 'each pauses once',
+      trouble: 'each client pauses once',
       during: 'The fence does not stop a client from working with an old lock. It only refuses the result.',
       outcome:
         'The price: a slow client works in vain. {storage} refused {#total write|writes}, and that work must be done again.',

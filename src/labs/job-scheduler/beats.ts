@@ -16,7 +16,7 @@ export const beats: CureBeats = {
       trouble: 'leader crashes',
       during: 'The leader {$leader} crashes. Nobody launches a job until its lease has run out.',
       outcome:
-        'After {$leader} crashed, nobody led for a while. The next leader dropped what was overdue: {#total runs} were missed.',
+        'After {$leader} crashed, nobody led for a while. The next leader dropped what was long overdue: {#total runs} were missed.',
     },
   },
   harm: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10.9 },
@@ -37,7 +37,7 @@ export const beats: CureBeats = {
     figure: { says: 'runs late', metric: 'results.late', stat: 'count', toSec: 12.9 },
     chart: { opposite: DONE },
     words: {
-      trouble: 'no scheduler runs',
+      trouble: 'all three are down',
       during:
         'Runs that are caught up come late. So far: {#total.before late without catch-up}, {#total with it}.',
       outcome:

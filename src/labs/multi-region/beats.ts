@@ -15,7 +15,7 @@ export const beats: CureBeats = {
       during:
         '{east} is lost. {dns} must notice it, {west} must take over, and users must ask anew: {#total request|requests} failed so far.',
       outcome:
-        '{east} is lost. {dns} needs long to notice, and users keep the old address: {#total requests} failed.',
+        '{east} is lost. {dns} notices it late, and users keep the old address: {#total requests} failed.',
     },
   },
   harm: {
@@ -36,7 +36,7 @@ export const beats: CureBeats = {
       during:
         'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
       outcome:
-        'Users reach {west} sooner; {#lost uncopied write is|uncopied writes are} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
+        '{west} is live, and takes over sooner, without {#lost uncopied write|uncopied writes}. Requests failed: {#total.before with slow failover}, {#total with fast}.',
     },
   },
   price: {

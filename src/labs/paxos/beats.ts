@@ -52,10 +52,10 @@ export const beats: ProtocolBeats = {
     words: {
       breaks: 'paxos-one-value',
       before: 'with a majority',
-      trouble: 'split; two votes are enough',
+      trouble: 'split; two votes choose a value',
       during: 'The network is split. A vote now needs two servers, and a new leader asks the other three.',
       outcome:
-        'Two servers chose one value. A new leader asked the other three, heard nothing of it, and chose another for the same slot.',
+        'Two servers chose a value. A new leader asked the other three, heard nothing, and chose another. {#total slot has|slots have} two values.',
     },
   },
 };

@@ -17,7 +17,7 @@ export const beats: ProtocolBeats = {
       during:
         '{$leader} lies: it gives one number to two requests. A request needs three of four signatures.',
       outcome:
-        '{$leader} gave one number to two requests. Both cannot get three of four signatures, so the replicas still agree.',
+        '{$leader} gave one number to two requests. Only one can get three of four signatures, so the replicas still agree.',
     },
   },
   limit: {
@@ -35,7 +35,7 @@ export const beats: ProtocolBeats = {
   },
   rule: {
     title: 'Liar wins',
-    button: 'Do with three replicas',
+    button: 'Try only three replicas',
     inputs: ['0s do $leader lie'],
     knobs: { 'replicas.present': 3, 'replicas.threeFAreEnough': true },
     figure: { says: 'promise broken', metric: 'pbft-agreement', stat: 'broken' },

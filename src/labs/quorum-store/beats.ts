@@ -35,12 +35,12 @@ export const beats: CureBeats = {
     setting: 'majorities',
     knobs: { 'nodes.readLevel': 'quorum', 'nodes.writeLevel': 'quorum' },
     words: {
-      before: 'with one copy',
-      now: 'with a majority',
+      before: 'with one of three',
+      now: 'with two of three',
       during:
-        'Now reads and writes each need two of three copies. Old prices: {#total.before with one copy}, {#total with a majority}.',
+        'Now reads and writes each need two of three copies. Old prices: {#total.before with one of three}, {#total with two of three}.',
       outcome:
-        'Two majorities overlap, so a read meets the write. Old prices: {#total.before with one copy}, {#total with a majority}.',
+        'Two majorities overlap, so a read meets the write. Old prices: {#total.before with one of three}, {#total with two of three}.',
     },
   },
   price: {
@@ -49,9 +49,9 @@ export const beats: CureBeats = {
     words: {
       picture: { opening: openingOf(['refusal']) },
       during:
-        'A server that reaches too few copies cannot answer. Requests failed: {#total.before with one copy}, {#total with a majority}.',
+        'With too few copies, a server cannot answer. Requests failed: {#total.before with one of three}, {#total with two of three}.',
       outcome:
-        'The price: the side with too few copies cannot answer. Requests failed: {#total.before with one copy}, {#total with a majority}.',
+        'The price: the side with one copy cannot answer. Requests failed: {#total.before with one of three}, {#total with two of three}.',
     },
   },
 };

@@ -61,8 +61,14 @@ export function followedVisit(seen: Watched): Visit | undefined {
   const waited = moved.filter(({ waitedUs, first, then }) => waitedUs > 0 && first.value === then.value);
   const asked = all.find(({ then }) => then.request === seen.asked);
   if (asked) return asked;
+  // The copy from one replica to the other can be drawn only between neighbours.
+  const placeOf = (id: string): number => world.nodes.findIndex((node) => node.id === id);
+  const areNeighbours = ({ first, then }: Visit): boolean =>
+    Math.abs(placeOf(first.replica) - placeOf(then.replica)) === 1;
   if (seen.shows.includes('wait') && waited.length > 0)
-    return waited.reduce((a, b) => (b.waitedUs > a.waitedUs ? b : a));
+    return (waited.some(areNeighbours) ? waited.filter(areNeighbours) : waited).reduce((a, b) =>
+      b.waitedUs > a.waitedUs ? b : a,
+    );
   const isFirstKey = ({ then }: Visit): boolean => then.key === 0;
   const some = [
     own.filter(({ isHarmed }) => isHarmed),
@@ -76,6 +82,7 @@ export function followedVisit(seen: Watched): Visit | undefined {
     all,
   ]
     .flatMap((ones) => [ones.filter(isFirstKey), ones])
+    .flatMap((ones) => [ones.filter(areNeighbours), ones])
     .find(({ length }) => length > 0);
   // A break and its cure drift apart with every wait, so the first case after the trouble is the most alike in both.
   const first = some?.find(({ then }) => then.toldUs > (seen.troubleUs ?? Infinity));

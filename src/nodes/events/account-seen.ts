@@ -25,6 +25,7 @@ interface Command {
 }
 
 export interface SeenAccount extends Command {
+  store: string;
   /** The events of the account up to this command, and their sum. */
   events: readonly StoredEvent[];
   sumCents: number;
@@ -78,7 +79,7 @@ export function accountSeen(seen: Watched): SeenAccount | undefined {
   const service = world.nodes.find(({ id }) => id === command?.service);
   const store = world.nodes.find(({ id }) => id === service?.params.store);
   const stream = command && store && diskOf(store, EVENT_STORE)?.streams.get(command.body.stream);
-  if (!command || !service || !stream) return undefined;
+  if (!command || !service || !store || !stream) return undefined;
   const { load, answer } = command;
   const events = stream.events.items.slice(0, answer?.version ?? load?.version ?? stream.events.length);
   const sumCents = events.reduce((sum, event) => sum + movementCents(upcast(event)), 0);
@@ -92,6 +93,7 @@ export function accountSeen(seen: Watched): SeenAccount | undefined {
     load && !answer ? Math.max(0, load.events.length - (nowUs - load.atUs) / Math.max(1, eachUs)) : 0;
   return {
     ...command,
+    store: store.id,
     events,
     sumCents,
     ...(kept && {

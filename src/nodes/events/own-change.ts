@@ -4,8 +4,8 @@ import { movementCents, type DomainEvent, type StoredEvent } from '../../pattern
 import type { Watched } from '../serving/insides/contract';
 import { isGone } from '../serving/insides/pieces';
 import { euros } from '../serving/phrases';
-import { EVENT_STORE } from './kinds';
-import type { CommandAnswer, QueryAnswer, UserMessages } from './messages';
+import { EVENT_STORE, READ_MODEL } from './kinds';
+import type { CommandAnswer, EventMessages, QueryAnswer, UserMessages } from './messages';
 
 export interface OwnChange {
   user: string;
@@ -21,6 +21,8 @@ export interface OwnChange {
   changedUs: number;
   askedUs: number;
   tookUs: number;
+  /** The time at which the read has reached the model. */
+  arrivedUs?: number;
   /** The answer lacks the change. */
   isMissing: boolean;
 }
@@ -38,7 +40,7 @@ export const PAYMENTS = 7;
 const NEWEST = 100;
 
 /** The last events that move money, numbered among those. None unless the system has exactly one store. */
-export function lastPayments({ world }: Watched): { at: number; event: StoredEvent }[] {
+function lastPayments({ world }: Watched): { at: number; event: StoredEvent }[] {
   const stores = world.nodes.flatMap((node) => diskOf(node, EVENT_STORE)?.all ?? []);
   if (stores.length !== 1) return [];
   const all = stores[0].items.filter((event, i) => i < stores[0].length && movementCents(event) !== 0);
@@ -92,6 +94,7 @@ export function changesOf(seen: Watched): OwnChange[] {
       if (isGone(message, seen.nowUs)) givenUp.add(request);
     }
     const asked = asks.get(request);
+    if (asked && kind === 'deliver' && message.role === 'request') asked.arrivedUs = atUs;
     if (asked && kind === 'deliver' && message.role === 'reply' && message.body)
       Object.assign(asked, {
         answer: message.body,
@@ -123,4 +126,38 @@ export function followedChange(seen: Watched): OwnChange | undefined {
   const some = all.filter(({ isMissing }) => isMissing === areMissed);
   const stepOf = ({ askedUs }: OwnChange): number => Math.floor((2 * askedUs) / stepUs);
   return some.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
+}
+
+/**
+ * The last payments, and whether a read model has applied each. A read that has missed its change is past, so they
+ * are shown as that read met them, up to its change.
+ */
+export function paymentsSeen(
+  seen: Watched,
+  modelId?: string,
+): { at: number; event: StoredEvent; isApplied: boolean }[] {
+  const own = followedChange(seen);
+  const id = modelId ?? own?.model;
+  const model = seen.world.nodes.find((node) => node.id === id);
+  const versions = model && diskOf(model, READ_MODEL)?.model.entries;
+  const missed = own?.isMissing ? own : undefined;
+  const nameOf = ({ stream, version }: StoredEvent): string => `${stream} ${version}`;
+  const cameUs = new Map<string, number>();
+  for (const { kind, subject, atUs } of missed ? seen.recent().toReversed() : []) {
+    const message = subject as Sent<EventMessages>;
+    if (kind === 'deliver' && message.to === id && message.type === 'events')
+      for (const event of message.body.events) cameUs.set(nameOf(event), atUs);
+  }
+  return lastPayments(seen)
+    .filter(({ at }) => at <= (missed?.at ?? Infinity))
+    .map(({ at, event }) => {
+      const isLate =
+        (at === missed?.at && id === missed.model) ||
+        (cameUs.get(nameOf(event)) ?? 0) > (missed?.arrivedUs ?? Infinity);
+      return {
+        at,
+        event,
+        isApplied: !isLate && event.version <= (versions?.get(event.stream)?.version ?? 0),
+      };
+    });
 }

@@ -26,7 +26,7 @@ export function sayDaily({ rows }: Schedule['picture']): string {
 }
 
 export const CATCH_UP = {
-  none: ['No catch-up', 'a new leader drops overdue runs that nobody has begun'],
+  none: ['No catch-up', 'a new leader drops the runs that are long overdue'],
   latest: ['Catch-up of the latest', 'a new leader launches only the last overdue run of each job'],
   all: ['Catch-up', 'a new leader launches every overdue run'],
 } as const;
@@ -52,15 +52,14 @@ interface Bracket {
 }
 
 function bracketOver({ rows }: Schedule['picture'], [fate, what, isHarm]: (typeof TOLD)[number]): Bracket[] {
-  const found = rows.flatMap(({ job, cells }) =>
-    cells.flatMap((cell, column) => (cell?.fate === fate ? { job, column, runs: cell.runs } : [])),
+  const found = rows.flatMap(({ cells }) =>
+    cells.flatMap((cell, column) => (cell?.fate === fate ? { column, runs: cell.runs } : [])),
   );
   if (found.length === 0) return [];
   const columns = found.map(({ column }) => column);
-  const jobs = [...new Set(found.map(({ job }) => job))];
   // A cell of several runs has only the fate of its worst.
   const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
-  const more = fate === 'missed' && jobs.length <= 4 ? `: users got no ${jobs.join(', ')}` : '';
+  const more = fate === 'missed' ? ': their work is never done' : '';
   return [{ from: Math.min(...columns), to: Math.max(...columns), says: `${count} ${what}`, more, isHarm }];
 }
 

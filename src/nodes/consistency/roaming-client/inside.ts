@@ -63,15 +63,29 @@ function arrows(seen: Clients): Arrow[] {
   const shown = shownOf(seen);
   if (!shown) return [];
   const { client, first, then, isHarmed, waitedUs, had, got, noun } = shown;
-  const [reload, note] = waitedUs > 0 ? [`at least ${had}|reload`, `after ${lasting(waitedUs)}`] : ['reload'];
+  const [reload, note] =
+    waitedUs > 0
+      ? [`reload: at least ${had}|at least ${had}|reload`, `after ${lasting(waitedUs)}`]
+      : ['reload'];
   const before: Arrow =
     first.kind === 'write'
       ? { from: client, to: first.replica, text: `${noun} ${had}|${had}`, look: 'asks', order: 1 }
       : { from: first.replica, to: client, text: had, look: 'answers', order: 1 };
+  const copy: Arrow = {
+    from: first.replica,
+    to: then.replica,
+    text: `copy of ${had}`,
+    look: 'asks',
+    across: 0.6,
+    ...(isHarmed
+      ? { fate: 'on-its-way', note: 'was still on its way|on its way' }
+      : { note: waitedUs > 0 ? `came after ${lasting(waitedUs)}|came late` : 'came in time' }),
+  };
   return [
     before,
     { from: client, to: then.replica, text: reload, look: 'asks', order: 2 },
     { from: then.replica, to: client, text: got, look: isHarmed ? 'wrong' : 'answers', note, order: 3 },
+    ...(first.kind === 'write' && first.replica !== then.replica ? [copy] : []),
   ];
 }
 

@@ -2,7 +2,7 @@
 import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
-import { euros, lasting } from '../../serving/phrases';
+import { counted, euros, lasting } from '../../serving/phrases';
 import { accountSeen, balanceOf, type SeenAccount } from '../account-seen';
 
 function endOf({
@@ -43,18 +43,24 @@ function screen(seen: Watched): Screen {
   return { ...empty, items: [{ form: 'value', small, text }, ...items], verdict };
 }
 
+/** What the store has sent to a service that did not know the account. */
+function loadOf({ load, store, service, isSlow }: SeenAccount): Arrow[] {
+  if (!load) return [];
+  const events = counted(load.events.length, 'event');
+  const text = load.snapshot ? `the snapshot and ${events}|${events}` : `all ${events}|${events}`;
+  return [{ from: store, to: service, text, look: isSlow ? 'wrong' : 'answers', across: 0.35 }];
+}
+
 function arrows(seen: Watched): Arrow[] {
   const account = accountSeen(seen);
   if (account?.user !== seen.node.id || !('cents' in account.body)) return [];
-  const { user, service, body, answer, askedUs, isWrong, isSlow } = account;
+  const { user, service, body, answer, isWrong, isSlow } = account;
   const text = body.kind === 'deposit' ? `+${euros(body.cents)}` : euros(-body.cents);
   const sent: Arrow = { from: user, to: service, text, look: 'asks' };
-  if (!answer) return [sent];
-  const [look, note] = [
-    isWrong || isSlow ? 'wrong' : 'answers',
-    `after ${lasting(answer.atUs - askedUs)}`,
-  ] as const;
-  return [sent, { from: service, to: user, text: balanceOf(answer.balanceCents), look, note }];
+  if (!answer) return [sent, ...loadOf(account)];
+  const look = isWrong || isSlow ? 'wrong' : 'answers';
+  const answered: Arrow = { from: service, to: user, text: balanceOf(answer.balanceCents), look };
+  return [sent, isSlow ? { ...answered, note: 'after the replay' } : answered, ...loadOf(account)];
 }
 
 function follows(seen: Watched): string | undefined {

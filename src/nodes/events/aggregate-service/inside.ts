@@ -17,17 +17,14 @@ function wordsOf({
   answer,
   isSlow,
 }: SeenAccount): Omit<NonNullable<LogRow['note']>, 'from' | 'to'> {
-  if (!load) return { words: ['the sum is in memory: it adds only the new event', 'adds one event'] };
+  if (!load) return { words: ['the sum is in memory: only the new event is added', 'adds one event'] };
   if (snapshot?.hasVersion) {
     return {
-      words: ['it began at the snapshot, and replayed only the newer events', 'began at the snapshot'],
+      words: ['the replay began at the snapshot, and took only the newer events', 'began at the snapshot'],
     };
   }
   const replays = answer ? 'replayed' : 'replays';
-  const words = [
-    `its memory was empty, so it ${replays} every event from the first`,
-    `${replays} every event`,
-  ];
+  const words = [`the memory was empty, so a service ${replays} every event`, `${replays} every event`];
   return { words, stress: isSlow ? 'hurts' : 'calm' };
 }
 

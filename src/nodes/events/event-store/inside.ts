@@ -4,14 +4,14 @@ import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '.
 import { grouped } from '../../serving/phrases';
 import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount } from '../account-seen';
 import { AGGREGATE_SERVICE, EVENT_STORE, READ_MODEL } from '../kinds';
-import { amountOf, followedChange, lastPayments, PAYMENTS } from '../own-change';
+import { amountOf, followedChange, paymentsSeen, PAYMENTS } from '../own-change';
 
 const hasModels = ({ world }: Watched): boolean => world.nodes.some(({ kind }) => kind === READ_MODEL);
 
 function events(seen: Watched): LogRows | null {
   if (!hasModels(seen)) return null;
   const own = followedChange(seen)?.at;
-  const entries = lastPayments(seen).map(({ at, event }): LogEntry => {
+  const entries = paymentsSeen(seen).map(({ at, event }): LogEntry => {
     const isFollowed = at === own;
     return { at, text: amountOf(event), state: isFollowed ? 'fresh' : 'settled', isFollowed };
   });
@@ -31,12 +31,12 @@ function snapshotRow({ world }: Watched, snapshot: SeenAccount['snapshot']): Log
   const entries = [
     {
       at: 1,
-      text: `${sum}, ${snapshot.hasVersion ? `up to event ${grouped(snapshot.events)}` : 'without a version'}|${sum}|sum`,
+      text: `${sum}, ${snapshot.hasVersion ? `version ${grouped(snapshot.events)}` : 'without a version'}|${sum}|sum`,
       state: snapshot.hasVersion ? 'good' : 'harm',
     },
   ] as const;
   const note = snapshot.hasVersion
-    ? { words: ['the stored sum of the old events', 'their sum'] }
+    ? { words: [`the stored sum of events 1 to ${grouped(snapshot.events)}`, 'their sum'] }
     : ({
         words: ['it does not say which events it includes', 'no version'],
         stress: 'hurts',
@@ -59,7 +59,7 @@ function account(seen: Watched): LogRows | null {
 
 function head(seen: Watched) {
   return {
-    setting: hasModels(seen) ? 'has every change' : 'the events of your account, oldest first',
+    setting: hasModels(seen) ? 'has the changes of all users' : 'the events of your account, oldest first',
     said: NO_NUMBER,
   };
 }

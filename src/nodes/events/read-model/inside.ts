@@ -1,5 +1,4 @@
 /** The inside of a read model: which of the last payments of the store it has applied, and the reads that wait for one. */
-import { diskOf } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import { lasting } from '../../serving/phrases';
@@ -9,25 +8,29 @@ import {
   changesOf,
   followedChange,
   hasWaited,
-  lastPayments,
+  paymentsSeen,
   PAYMENTS,
   type OwnChange,
 } from '../own-change';
 
 function appliedRow(seen: Watched, own: OwnChange | undefined): LogRow {
-  const versions = diskOf(seen.node, READ_MODEL)?.model.entries;
-  const entries = lastPayments(seen).map(({ at, event }): LogEntry => {
+  const entries = paymentsSeen(seen, seen.node.id).map(({ at, event, isApplied }): LogEntry => {
     const isFollowed = at === own?.at;
-    const here = !isFollowed ? 'settled' : own.isMissing ? 'harm' : 'fresh';
-    const has = event.version <= (versions?.get(event.stream)?.version ?? 0);
-    return { at, text: amountOf(event), state: has ? here : 'due', isFollowed };
+    const state = isApplied
+      ? isFollowed
+        ? 'fresh'
+        : 'settled'
+      : isFollowed && own.isMissing
+        ? 'gap'
+        : 'due';
+    return { at, text: amountOf(event), state, isFollowed };
   });
   // After an old change the middle of the row is folded, and the fold has applied events too.
   const isFolded = entries.some(
     ({ at, isFollowed, state }) =>
       isFollowed && state !== 'due' && entries.some((one) => one.at >= at + PAYMENTS - 1),
   );
-  const words = ['it answered before your change was here', 'came too late'];
+  const words = [`at your read, ${own ? amountOf(own.event) : ''} was still in the bus`, 'not here yet'];
   const note = own?.isMissing
     ? ({ from: own.at, to: own.at, words, stress: 'hurts' } as const)
     : noteOver(isFolded ? entries.slice(-3) : entries, 'due', ['not here yet']);

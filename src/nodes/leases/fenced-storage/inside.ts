@@ -8,7 +8,7 @@ import type { LogEntry, LogList } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import type { StorageAnswer, StorageRequest } from '../messages';
-import { CASE_SEC, showsTokens } from '../timeline';
+import { CASE_SEC, holdersIn, showsTokens } from '../timeline';
 import type { FencedStorageState } from './state';
 
 type Storage = Watched<{ ignoresTokens: boolean }>;
@@ -138,7 +138,7 @@ function fenceOf({ params }: Storage, followed: Write | undefined): Pick<LogList
   if (followed?.fate !== 'refused' || typeof followed.token !== 'number')
     return { below: { text: 'Fence: it refuses old tokens|Fence', state: 'late' } };
   const { token, fence } = followed;
-  return { below: { text: `Fence at ${fence}: token ${token} is too old|Fence at ${fence}`, state: 'good' } };
+  return { below: { text: `Fence was at ${fence}: ${token} is too old|Fence at ${fence}`, state: 'good' } };
 }
 
 function writes(seen: Storage): LogList {
@@ -169,19 +169,25 @@ function head(seen: Storage): Pick<Inside, 'said'> {
   };
 }
 
+/** The height of a writer's lane in the card of all writers. Leaders have a strip below theirs. */
+function laneOf(writer: string, seen: Storage): number {
+  const ids = holdersIn(seen).map(({ id }) => id);
+  return ((ids.indexOf(writer) + 0.45) * (hasLeaders(seen) ? 0.8 : 0.95)) / Math.max(1, ids.length);
+}
+
 function arrowOf({ from, token, value = 0, fence, isOld, fate }: Write, seen: Storage): Arrow {
   const hasToken = typeof token === 'number' && showsTokens(seen);
   const sum = amount(value, seen);
   const text = hasToken
     ? `${from}: ${sum}, token ${token}|token ${token}|${token}`
     : `${from} writes ${sum}|${from} writes|${from}`;
-  const sent = { from, to: seen.node.id, text };
+  const sent = { from, to: seen.node.id, text, at: laneOf(from, seen) };
   if (fate === 'refused')
     return {
       ...sent,
       look: 'refused',
       fate: 'turned-back',
-      note: `the fence is at ${fence}|fence: ${fence}`,
+      note: `the fence was at ${fence}|fence: ${fence}`,
     };
   if (hasLeaders(seen))
     return isHolder(seen, from)

@@ -1,5 +1,6 @@
 /** The inside of a candidate: when it believes that it leads, and since when its renewals get no answer. */
 import { stateOf, US_PER_MS, type Message } from '../../../kernel/index';
+import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseNote } from '../../serving/insides/lease';
 import { NO_NUMBER } from '../../serving/insides/log';
@@ -9,7 +10,7 @@ import { LEASE_CANDIDATE } from '../kinds';
 import { beliefsOf, forEach, leaseOf } from '../timeline';
 import type { CandidateState } from './state';
 
-type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number }>;
+type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number; locks: string }>;
 
 const STALE = ['“I am still the leader”', '“I still lead”', '“I lead”'];
 
@@ -56,6 +57,25 @@ function leases(seen: Candidate): Lease {
   return all.others ? { ...all, vacancy: vacancyOf(seen, [all, ...all.others]) } : all;
 }
 
+/** The renewals that have long had no answer. */
+function arrows(seen: Candidate): Arrow[] {
+  return seen.members.flatMap((node): Arrow[] => {
+    if (!stateOf(node, LEASE_CANDIDATE) || !silenceOf({ ...seen, node })) return [];
+    const text = `${node.id} renews its lease|${node.id} renews`;
+    return [
+      {
+        from: node.id,
+        to: seen.params.locks,
+        text,
+        look: 'asks',
+        fate: 'lost',
+        note: 'no answer',
+        across: 0.56,
+      },
+    ];
+  });
+}
+
 export const inside = defineInside<CandidateState, Candidate['params']>({
   kind: LEASE_CANDIDATE,
   head: ({ params, members }) => ({
@@ -66,4 +86,5 @@ export const inside = defineInside<CandidateState, Candidate['params']>({
       : { is: 'on', says: ['Clock check: a leader steps down before its lease ends', 'Clock check'] },
   }),
   lasting: { lease: leases },
+  arrows,
 });

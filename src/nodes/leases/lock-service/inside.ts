@@ -39,7 +39,7 @@ function lease(seen: Watched): Lease {
 export const inside = defineInside<LockServiceState, unknown>({
   kind: LOCK_SERVICE,
   head: (seen) => ({
-    noun: nounOf(seen),
+    noun: nounOf(seen) === 'lock' ? 'lock server' : 'lease',
     setting: showsTokens(seen) ? 'who really holds it, and with which token' : 'who really holds the lease',
     said: NO_NUMBER,
   }),

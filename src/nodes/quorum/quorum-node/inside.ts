@@ -23,7 +23,7 @@ function heldIn(seen: Node, { write, read, isStale }: SeenRead): LogStep {
   const value = wordsFor(names, write.value);
   return [own, ...valuesReceived(seen)].includes(write.value)
     ? { text: `got ${value} later|${value}`, state: 'settled' }
-    : { text: `missed ${value}|missed`, state: 'due' };
+    : { text: `never got ${value}|missed ${value}|missed`, state: 'due' };
 }
 
 function loopsOf({ node, names }: Node, { read, write, isStale }: SeenRead): LogRow['loops'] {
@@ -78,7 +78,7 @@ function head({ params, node }: Node) {
   if (detectsSplits(node)) return { said: NO_NUMBER };
   const [[r, w], n] = [needsOf(params), String(params.replicas)];
   if (r !== w) return { setting: `a write needs ${w} of ${n} copies, a read ${r}`, said: NO_NUMBER };
-  return { setting: 'a replica', said: { value: `${r} of ${n}`, says: 'must answer' } };
+  return { setting: `a replica: ${r} of ${n} must answer`, said: NO_NUMBER };
 }
 
 export const inside = defineInside({

@@ -51,15 +51,12 @@ function arrows(seen: Clients): Arrow[] {
   const followed = followedRead(seen);
   if (!followed) return [];
   const [{ read, write, isStale }, user] = [followed, seen.node.id];
-  const legs = ({ type, value, server, replicas }: SeenRead['read'], order: number) =>
+  const legs = ({ type, value, replicas }: SeenRead['read'], order: number) =>
     replicas.map((replica) => ({
       replica,
       label: {
         text: `${type} ${wordsFor(seen.names, value)}|${type}`,
         order,
-        ...(replica !== server && {
-          note: `through ${replicas.includes(server) ? server : 'another server'}`,
-        }),
       },
     }));
   const written = (write?.client === user ? legs(write, 1) : []).map(({ replica, label }): Arrow => ({

@@ -1,11 +1,15 @@
 /** The inside of a region: its servers, and after a crash the writes that it had not copied. */
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
+import type { LogEntry, LogList } from '../../serving/insides/log';
 import { copiesOf } from '../copies-seen';
 import { REGION } from '../kinds';
 import type { RegionContext, RegionState } from './state';
 
 type Region = Seen<RegionState, RegionContext['params']>;
+
+/** Of more uncopied writes only the first and the last are listed. */
+const LISTED = 3;
 
 const leads = ({ state, node }: Region): boolean => state.durable.primary === node.id;
 
@@ -33,7 +37,7 @@ function servers(seen: Region): Crowd {
 }
 
 /** Confirmed writes that no other region has. They are lost once another region has taken over. */
-function stranded({ node, world, params }: Watched<RegionContext['params']>): Crowd | null {
+function stranded({ node, world, params }: Watched<RegionContext['params']>): LogList | null {
   const copies = node.up ? null : copiesOf(world, params.group);
   const own = copies?.all.find(({ id }) => id === node.id);
   if (!copies || !own) return null;
@@ -44,17 +48,13 @@ function stranded({ node, world, params }: Watched<RegionContext['params']>): Cr
   const count = own.disk.acknowledged - copied;
   if (count <= 0) return null;
   const writes = count === 1 ? 'write' : 'writes';
-  const part: CrowdPart = isReplaced
-    ? { state: 'harmed', count, says: [`${writes} lost: never copied`, `${writes} lost`, 'lost'] }
-    : { state: 'waits', count, says: [`${writes} stuck: not copied yet`, `${writes} stuck`, 'stuck'] };
-  return {
-    is: 'crowd',
-    noun: 'writes',
-    isSquare: true,
-    size: Math.max(count, params.servers),
-    form: 'spreads',
-    parts: [part],
-  };
+  const [state, end, stress] = isReplaced
+    ? (['harm', 'lost', 'hurts'] as const)
+    : (['waits', 'stuck', 'warns'] as const);
+  const places = count > LISTED ? [1, count] : Array.from({ length: count }, (_, i) => i + 1);
+  const entries = places.map((i): LogEntry => ({ at: copied + i, text: `write ${copied + i}`, end, state }));
+  const says = `${writes} ${isReplaced ? 'never copied' : 'not copied yet'}`;
+  return { is: 'log', form: 'list', entries, said: { value: count, says, stress } };
 }
 
 function roleOf(seen: Region): string {

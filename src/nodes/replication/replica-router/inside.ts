@@ -62,13 +62,16 @@ function screen(seen: Router): Screen {
 function copyingOf({ all, primary }: Copies, { copy, entry, waitedUs }: Saved, number: number): Arrow[] {
   const other = copy === primary ? all.find((one) => one !== copy && one.kept >= entry.index) : primary;
   if (!other) return [];
-  const sent = { from: copy.id, to: other.id, text: `copy of ${number}` };
-  if (entry.index > copy.kept) return [{ ...sent, look: 'wrong', fate: 'lost', note: 'it never came' }];
+  const sent = { from: copy.id, to: other.id, text: `copy of ${number}`, across: 0.3 };
+  if (entry.index > copy.kept)
+    return [
+      { ...sent, text: `the copy of ${number} never came|no copy`, look: 'wrong', fate: 'lost', across: 0.5 },
+    ];
   const confirmed: Arrow = { from: other.id, to: copy.id, text: `“I have ${number}”`, look: 'answers' };
   return waitedUs > 0
     ? [
         { ...sent, look: 'asks' },
-        { ...confirmed, look: 'repeat', note: `after ${lasting(waitedUs)}` },
+        { ...confirmed, look: 'repeat', across: 0.5, note: `after ${lasting(waitedUs)}` },
       ]
     : [{ ...sent, look: 'asks', note: 'after “saved”' }];
 }

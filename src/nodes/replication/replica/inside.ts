@@ -15,6 +15,8 @@ type Params = ReplicaContext['params'];
 /** So many of the newest entries are given, and so many on each side of the end of a log that stands still. */
 const WINDOW = { newest: 120, around: 12 };
 
+const WAITS = ['first copied, then “saved”', 'waits for a copy'];
+
 function shownOf(copy: Copy, { primary, former, fork }: Copies): Entry[] {
   const [last, end] = [lastIndex(primary.disk.store), (former ?? fork).kept];
   const from = Math.max(1, last - WINDOW.newest);
@@ -52,11 +54,7 @@ function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Co
     noteOver(entries, 'harm', ['users were told “saved”'], 'hurts') ??
     noteOver(entries, 'gap', ['never copied'], 'hurts') ??
     (hasAll ? { from: saved - 2, to: saved, words: ['has every write that was “saved”'] } : undefined) ??
-    noteOver(
-      entries,
-      'tentative',
-      own === primary ? ['first copied, then “saved”', 'waits for a copy'] : ['never confirmed'],
-    ) ??
+    noteOver(entries, 'tentative', own === primary ? WAITS : ['never confirmed']) ??
     noteOver(entries, 'fresh', ['“saved”, but not copied yet', 'not copied yet'], 'warns')
   );
 }
@@ -66,7 +64,7 @@ function saidOf(own: Copy, { primary, former }: Copies): LogRow['said'] {
   if (lost > 0) return { value: lost, says: 'lost', stress: 'hurts' };
   if (own === former) return { value: 0, says: 'lost' };
   if (own === primary) return { value: '', says: own.isUp ? 'takes the writes' : '' };
-  return behind > 0 ? { value: behind, says: 'behind' } : { value: '', says: 'up to date' };
+  return behind > 0 ? { value: behind, says: 'still to come' } : { value: '', says: 'up to date' };
 }
 
 function log(seen: Watched<Params>): LogRows | null {
@@ -80,7 +78,10 @@ function log(seen: Watched<Params>): LogRows | null {
   const end = (copies.former ?? copies.fork).kept;
   const tail = Array.from({ length: Math.min(4, tailOf(copies.fork)) }, (_, i) => end + 1 + i);
   const keep = copies.former || tail.length > 0 ? [...tail, end, end - 1, end - 2] : [];
-  const row = { entries, said: saidOf(own, copies), note: noteOf(entries, own, copies) };
+  const hasWaited = saved?.copy === own && own === copies.primary && !copies.former && saved.waitedUs > 0;
+  const note =
+    hasWaited && followed ? { from: followed, to: followed, words: WAITS } : noteOf(entries, own, copies);
+  const row = { entries, said: saidOf(own, copies), note };
   return { is: 'log', form: 'row', group: params.group, rows: [row], keep };
 }
 

@@ -67,9 +67,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
   },
   'multi-region': (broken, cured) => {
     expect([broken.fates, cured.fates]).toEqual([['lost'], []]);
-    expect(cured.of('crowd', 'east')[0].parts).toMatchObject([
-      { state: 'harmed', count: cured.count('lostWrites') },
-    ]);
+    const [lost] = cured.of('log', 'east');
+    expect(lost).toMatchObject({ said: { value: cured.count('lostWrites'), stress: 'hurts' } });
   },
   'distributed-lock': (broken, cured, price) => {
     expect(broken.arrows.at(-1)).toMatchObject({ from: 'c1', look: 'wrong' });
@@ -81,8 +80,10 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect(price.fates).toHaveLength(price.count('storage.fencedOff'));
   },
   'leader-lease': (broken, cured, price) => {
-    expect(broken.arrows.map(({ look }) => look).sort()).toEqual(['asks', 'wrong']);
-    expect(cured.arrows.map(({ look }) => look)).toEqual(['asks']);
+    const writes = ({ arrows }: Step) => arrows.flatMap(({ to, look }) => (to === 'storage' ? look : []));
+    expect(writes(broken).sort()).toEqual(['asks', 'wrong']);
+    expect(writes(cured)).toEqual(['asks']);
+    expect([broken.fates, cured.fates]).toEqual([['lost'], ['lost']]);
     const { fromUs = 0, untilUs = 0, says = [] } = price.of('lease', 'nodes')[0].vacancy ?? {};
     const countedMs = ['n1', 'n2', 'n3'].reduce((sum, id) => sum + price.count(`${id}.leaderlessMs`), 0);
     expect(parseFloat(says[0])).toBe(Math.round(countedMs / 100) / 10);
@@ -94,6 +95,13 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       'You see your change.',
       'You wait, and see nothing.',
     ]);
+    const followed = (card: string) =>
+      broken
+        .of('log', card)
+        .flatMap((log) => (log.form === 'row' ? log.rows[0].entries : log.entries))
+        .filter(({ isFollowed }) => isFollowed);
+    expect(followed('balances')).toMatchObject([{ state: 'gap', text: broken.phones[0].items[0].text }]);
+    expect(followed('bus')).toMatchObject([{ text: broken.phones[0].items[0].text }]);
     const [applied, reads] = cured.rows.slice(-2).map(({ entries }) => entries);
     for (const { at, state } of reads)
       expect(applied.find((one) => one.at === at)?.state === 'due').toBe(state === 'waits');

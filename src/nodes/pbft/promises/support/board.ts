@@ -66,7 +66,7 @@ function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFra
   if (brokenSeq > 0) return { text: `Honest replicas disagree: ${breachOf(all)}.`, tone: 'bad' };
   if (silent.length > 0 && members.length - silent.length < quorum)
     return {
-      text: `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} silent. Each round needs ${quorum} replicas. So does a view change, which replaces the primary.`,
+      text: `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} silent. Each round needs ${quorum} replicas. So does a change of the primary.`,
       tone: 'warn',
     };
   const rivals = shown.find((some) => some.length > 1);
@@ -75,7 +75,7 @@ function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFra
     const enough = `Only one got ${quorum} signatures.`;
     if (view === other.view)
       return {
-        text: `${primaryOf(members, view)} lied: it gave number ${seq} to two requests. ${enough}`,
+        text: `The lie fails: ${primaryOf(members, view)} gave number ${seq} to two requests. ${enough}`,
         tone: 'good',
       };
   }
@@ -115,6 +115,9 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
     members.map((id) => (confirmers.includes(id) || (needsLiar && hasLied(id)) ? 'p' : ' ')),
   ];
   const remark = rivals.length > 1 ? 'rival' : isRepeated ? 'proposed again' : '';
+  const told = members.filter((id) => phases.has(id) && id !== primaryOf(members, view));
+  const rivalry =
+    sameView.length > 0 && told.length > 0 && told.length < 3 ? `told to ${listed(told)}` : 'same number';
   return {
     name: String(seq),
     of: caseOf(request),
@@ -124,7 +127,7 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
     inFull: {
       name: `number ${seq}`,
       by: `given by ${primaryOf(members, view)}`,
-      ...(remark !== '' && { remark: rivals.length > 1 ? 'same number' : remark }),
+      ...(remark !== '' && { remark: rivals.length > 1 ? rivalry : remark }),
     },
     marks: [
       members.map((id) => (hasLied(id) ? 'l' : ' ')).join(''),
@@ -149,7 +152,7 @@ function edgeOf(
   const [signed, confirmed] = [`${signers.length} signed`, `${confirmers.length} confirmed`];
   const needs = `needs ${quorum}`;
   const stuck = ({ length }: readonly string[], did: string) =>
-    ({ text: 'stuck', detail: `${length} of ${quorum} ${did}`, tone: 'warn' }) as const;
+    ({ text: 'stuck', detail: `${length} ${did}, ${needs}`, tone: 'warn' }) as const;
   if (signers.length < quorum)
     return isStuck(signers)
       ? stuck(signers, 'signed')
