@@ -117,7 +117,7 @@ it('the picture of the election agrees with the servers after every event', () =
           'votes for itself': vote.leader === id,
           'its epoch is older': memory.currentEpoch < vote.currentEpoch,
           'its zxid is lower': isSameEpoch && lastZxid(memory) < vote.zxid,
-          'same log, higher id': isSameEpoch && lastZxid(memory) === vote.zxid && vote.leader > id,
+          'tie: higher id wins': isSameEpoch && lastZxid(memory) === vote.zxid && vote.leader > id,
         };
         if (role === 'looking' || why.includes('majority')) reasons.add(why);
         if (to.join() !== vote.leader || (role === 'looking' && !claims[why]))

@@ -59,6 +59,8 @@ function leases(seen: Candidate): Lease {
 
 /** The renewals that have long had no answer. */
 function arrows(seen: Candidate): Arrow[] {
+  // Each member is asked too, beside the card of all.
+  if (seen.members.length < 2) return [];
   return seen.members.flatMap((node): Arrow[] => {
     if (!stateOf(node, LEASE_CANDIDATE) || !silenceOf({ ...seen, node })) return [];
     const text = `${node.id} renews its lease|${node.id} renews`;

@@ -61,7 +61,7 @@ function reasonOf({ id, vote, firstVote }: Server): string {
   if (vote.leader === id) return 'votes for itself';
   if (!firstVote) return 'joins the majority';
   if (firstVote.currentEpoch !== vote.currentEpoch) return 'its epoch is older';
-  return firstVote.zxid === vote.zxid ? `a tie: ${vote.leader} is higher` : 'its zxid is lower';
+  return firstVote.zxid === vote.zxid ? 'tie: higher id wins' : 'its zxid is lower';
 }
 
 /** The votes for itself that a server knows of, with its own. */
