@@ -42,9 +42,10 @@ export interface LaneSpec extends ChartSpec {
 export interface LabRows {
   /**
    * Whose time the first row shows, where that is not every request of the clients in the picture. The nodes are
-   * clients, whose requests that are aside then do not count, or report their waits to the observer.
+   * clients, whose requests that are aside then do not count, or report their waits to the observer. With `min`, a second is
+   * written as a minute, as on the clock of the lab's picture.
    */
-  waits?: { title: string; of: readonly string[] };
+  waits?: { title: string; of: readonly string[]; unit?: 'min' };
   /** The name of the hit ratio, and the lookups that it is a share of. */
   hits?: { title: string; over?: string };
   /**

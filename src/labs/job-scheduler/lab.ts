@@ -138,7 +138,7 @@ export const lab: Lab = {
     },
     {
       id: 'delay',
-      title: 'Delay (1 s is 1 min)',
+      title: 'Delay of runs',
       unit: 'min',
       help: 'Minutes of the schedule from the due time to the effect. From one minute on, a run is late.',
       series: [
@@ -154,7 +154,7 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'launches', of: 'schedulers', stat: 'rate' }],
     },
   ],
-  waits: { title: 'Delay of runs', of: ['results'] },
+  waits: { title: 'Delay of runs', of: ['results'], unit: 'min' },
   figure: false,
   views: ['schedule', 'role-timeline', 'space-time', 'capacity'],
   opening: {

@@ -79,4 +79,5 @@ it('a lane has a round top, and a flat line stays below it', () => {
     topOf(timeLane({ id: '', lines: [line('p50', ...values.flatMap((value, i) => [i, value]))] }));
   expect([top(10, 130), top(90, 95), top(0, 0), top(5, 2100)]).toEqual([150, 200, 0, 3000]);
   expect(inLargerUnit(13_400, 'ms')).toEqual({ value: 13.4, unit: 's' });
+  expect(inLargerUnit(700, 'min')).toEqual({ value: 0.7, unit: 'min' });
 });

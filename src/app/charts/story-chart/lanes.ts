@@ -34,8 +34,8 @@ export const MOST_LANES = 3;
 /** The lanes of a lab. Its throughput stands above them, in the columns. */
 export function lanesOf(lab: Rows, caches: readonly string[]): LaneSpec[] {
   const [hits, own] = [hitRatioOf(lab, caches), figureOf(lab)];
-  const { title = RESPONSE_TIME.title, of } = lab.waits ?? {};
-  const lanes = [{ ...RESPONSE_TIME, title, waits: { of } }, hits, own?.title !== hits?.title && own];
+  const { title = RESPONSE_TIME.title, unit = RESPONSE_TIME.unit, of } = lab.waits ?? {};
+  const lanes = [{ ...RESPONSE_TIME, title, unit, waits: { of } }, hits, own?.title !== hits?.title && own];
   return lanes.filter((lane) => !!lane);
 }
 
@@ -117,10 +117,10 @@ export interface Lane {
 }
 
 /** A lane of the response time: its second line is the edge. */
-export function timeLane({ lines }: ChartData): Lane {
+export function timeLane({ lines }: ChartData, unit = 'ms'): Lane {
   const line = pointsOf(lines.slice(0, 1));
   const edge = pointsOf(lines.slice(1, 2));
-  return { line, edge, top: highest([...line, ...edge]), steps: false, unit: 'ms' };
+  return { line, edge, top: highest([...line, ...edge]), steps: false, unit };
 }
 
 const FAILED_OVER_US = 400_000;
@@ -191,15 +191,16 @@ export function roundTop(wanted: number): number {
   return Number((step * power).toPrecision(2));
 }
 
-/** From a second on, milliseconds are written as seconds. */
+/** From a second on, milliseconds are written as seconds. A lane in minutes has a thousand to the minute. */
 export function inLargerUnit(value: number, unit: string): { value: number; unit: string } {
+  if (unit === 'min') return { value: value / 1000, unit };
   return unit === 'ms' && value >= 1000 ? { value: value / 1000, unit: 's' } : { value, unit };
 }
 
 /** A time in milliseconds as it is read out. */
-export function timeWords(ms: number): { value: string; unit: string } {
-  const { value, unit } = inLargerUnit(ms, 'ms');
-  return { value: formatNumber(unit === 's' ? Number(value.toPrecision(2)) : Math.round(value)), unit };
+export function timeWords(ms: number, ofLane: string): { value: string; unit: string } {
+  const { value, unit } = inLargerUnit(ms, ofLane);
+  return { value: formatNumber(unit !== 'ms' ? Number(value.toPrecision(2)) : Math.round(value)), unit };
 }
 
 /** The last value of a line until a time; null when there was none. */

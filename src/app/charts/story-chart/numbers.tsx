@@ -80,6 +80,8 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
   const ofBeat = isInBeat ? numberAt(staged, staged.now, recovery ? 'figure' : 'total', playheadUs) : NaN;
   const inView = now.reduce((sum, { down }) => sum + down, 0);
   const total = !isCounted ? inView : Number.isNaN(ofBeat) ? harm.total : ofBeat;
+  // Before a trouble the slowest is that of the last seconds, and the chart may show a slower one earlier.
+  const isLately = isOwn && counted?.stat === 'max' && harm.sinceUs > playheadUs;
   const says = recovery ?? (counted && (isOwn || harm.own === null) ? counted.says : 'failed');
   return (
     <div
@@ -91,7 +93,14 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
       aria-label="Harm"
     >
       <b>{total < 1e6 ? written(total) : formatNumber(total)}</b>{' '}
-      <span>{afterNumber(written(total), says)}</span>
+      <span>
+        {afterNumber(written(total), says)}
+        {isLately && (
+          <span className={styles.unit} data-long>
+            , lately
+          </span>
+        )}
+      </span>
     </div>
   );
 }
@@ -141,7 +150,7 @@ function TimeNumbers({
   // While no wait ends there is no median, but those who wait have a time.
   const points = laneAt(lane.line, atUs / 1e6) ? lane.line : lane.edge;
   const point = laneAt(points, atUs / 1e6);
-  const { value, unit } = timeWords(point?.value ?? 0);
+  const { value, unit } = timeWords(point?.value ?? 0, lane.unit);
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>

@@ -184,7 +184,7 @@ function paintScale(
   ink: Ink,
 ): void {
   const { value, unit } = inLargerUnit(lane.top, lane.unit);
-  const text = `${formatNumber(value)} ${unit.length > 2 ? '' : unit}`.trim();
+  const text = `${formatNumber(value)} ${unit.length > 2 && unit !== 'min' ? '' : unit}`.trim();
   to.font = `450 12px ${ink.sans}`;
   const left = width - to.measureText(text).width;
   to.fillStyle = ink.line;

@@ -183,7 +183,7 @@ function shownLanes(shot: StoryShot, { future, ghostSpan, isOwn }: LaneNeeds): P
       if (spec && i > 0) return figureLane(spec, data);
       // Where the slow answers are the harm, the row has only the median: two measures of the slow end would differ.
       const isHarm = isOwn && subject.isAboutTime;
-      return timeLane(isHarm ? { ...data, lines: data.lines.slice(0, 1) } : data);
+      return timeLane(isHarm ? { ...data, lines: data.lines.slice(0, 1) } : data, spec?.unit);
     });
     return [...lanes, failedLane(barsOf(of, isOwn, subject), of.columns.columnUs)];
   };

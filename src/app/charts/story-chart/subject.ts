@@ -70,10 +70,12 @@ export function subjectOf(
   if (!beat || !staged)
     return { ...rows, isCost: false, longestUs: 0, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
+  const { before } = namesOf(beats, beat);
   const ghost = {
     ask: { beats, index: staged.index, press: staged.press },
     counted: other,
-    name: other && other.says !== counted?.says ? other.says : namesOf(beats, beat).before,
+    // Without a harm to count, the outline is that of the answers.
+    name: !other ? `answers ${before}` : other.says !== counted?.says ? other.says : before,
   };
   return {
     ...rows,
