@@ -5,7 +5,7 @@ const split: Opening = {
   cards: ['log', 'tallies', 'display'],
   columns: [1, 1, 1],
   opened: [
-    { id: 'log', asOne: true, shows: ['vote-tally:partitions'], wide: 0.55, apart: 140 },
+    { id: 'log', asOne: true, shows: ['vote-tally:partitions'], wide: 0.6, apart: 140 },
     { id: 'tallies', apart: 100 },
     { id: 'display', wide: 0.42, isSpare: true },
   ],

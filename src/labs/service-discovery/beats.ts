@@ -6,7 +6,7 @@ export const beats: CureBeats = {
     is: 'The registry lists the servers that send it heartbeats. The balancer calls them.',
     try: 'Crash s2. How long does it stay listed?',
   },
-  broken: { 'healthy-stay-listed': 'A healthy server was dropped from the list' },
+  broken: { 'healthy-stay-listed': 'Healthy servers were dropped from the list' },
   break: {
     button: 'Crash s2',
     inputs: ['0s crash s2'],

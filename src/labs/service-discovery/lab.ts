@@ -143,8 +143,8 @@ export const lab: Lab = {
     cards: ['users', 'balancer', 'instances', 'registry'],
     columns: [1, 1, 1, 1],
     opened: [
-      { id: 'balancer', apart: 60, isSpare: true },
-      { id: 'registry', wide: 1.8, hasLanes: true },
+      { id: 'balancer', isSpare: true },
+      { id: 'registry', wide: 1.9, hasLanes: true },
     ],
   },
   views: ['beliefs', 'space-time'],

@@ -16,7 +16,7 @@ const queued: Opening = {
     { id: 'async', wide: 0.7, apart: 170 },
     { id: 'desk', high: 0.7, wide: 1.15 },
     { id: 'queue', shows: ['waiting'] },
-    { id: 'worker', shows: ['load'], wide: 0.7, isSpare: true },
+    { id: 'worker', shows: ['load'], wide: 0.85, isSpare: true },
   ],
 };
 

@@ -80,7 +80,7 @@ function servers(seen: Balancer): Shares {
 
 function head({ params, state: { fleet } }: Balancer): Pick<Inside, 'setting' | 'said'> {
   if (fleet.panic) return { setting: 'panic: uses all servers', said: NO_NUMBER };
-  if (fleet.lookup) return { setting: 'uses the list', said: NO_NUMBER };
+  if (fleet.lookup) return { setting: '', said: NO_NUMBER };
   if (fleet.ready) return { setting: 'load balancer', said: NO_NUMBER };
   const title = balancerParams.strategy.options.find(({ value }) => value === params.strategy)?.title;
   return { said: { value: title ?? '', says: '' } };

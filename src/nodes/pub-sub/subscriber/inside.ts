@@ -42,7 +42,7 @@ function copies(seen: Subscriber): LogRows {
     is: 'log',
     form: 'row',
     group: params.broker,
-    rows: [{ name: 'received', entries: entries.filter(({ state }) => node.up || state !== 'due'), note }],
+    rows: [{ name: 'received', entries: entries.filter(({ state }) => state !== 'due'), note }],
     keep,
     ...(isLate && { until: note.to + 1 }),
     most: COLUMNS,

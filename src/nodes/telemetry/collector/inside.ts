@@ -98,7 +98,7 @@ function stored(seen: Collector): Vessel {
     ...pileOf(name, recent(metric), (id) => ({ id, text: '', look: 'asks' })),
     note: remark(
       'calm',
-      hasErrors && seen.params.samplesTail ? 'the newest are still in memory' : `in the last ${RECENT_SEC} s`,
+      hasErrors && seen.params.samplesTail ? 'kept so far' : `in the last ${RECENT_SEC} s`,
     ),
   };
 }
