@@ -61,7 +61,8 @@ describe('the insides of the labs about traffic', () => {
 
   it('pile up the errors without a trace, and show the trace of an error with tail sampling', async () => {
     const { all, count } = await cardAt('observability', 'break', 'collector', 6);
-    expect(all('vessel')[1].level).toBe(count('front.untracedErrors', 6));
+    const front = await cardAt('observability', 'break', 'front', 6, ['sampling']);
+    expect(front.all('vessel')[0].level).toBe(count('front.untracedErrors', 6));
     expect(all('attempts')[0]).toHaveProperty('missing');
     const cured = await cardAt('observability', 'cure', 'collector', 6);
     expect(cured.all('attempts')[0]).toMatchObject({
@@ -70,12 +71,12 @@ describe('the insides of the labs about traffic', () => {
   });
 
   it.each([
-    ['break', 'sync', 'failed'],
-    ['cure', 'async', 'accepted'],
-    ['price', 'async', 'accepted, then declined'],
-  ] as const)('tell a customer in the %s what became of an order', async (beat, id, small) => {
+    ['break', 'sync', ['Order sent', 'Order failed']],
+    ['cure', 'async', ['Order sent', 'Order accepted']],
+    ['price', 'async', ['Order sent', 'Order accepted', 'Order declined']],
+  ] as const)('tell a customer in the %s what became of an order', async (beat, id, texts) => {
     const { all } = await cardAt('sync-vs-async', beat, id, 7);
-    expect(all('screen')[0].items).toMatchObject([{ small }]);
+    expect(all('screen')[0].items).toMatchObject(texts.map((text) => ({ text })));
   });
 
   it('blame only the slow leaf for a late answer', async () => {
