@@ -78,7 +78,7 @@ function head({ params, node }: Node) {
   if (detectsSplits(node)) return { said: NO_NUMBER };
   const [[r, w], n] = [needsOf(params), String(params.replicas)];
   if (r !== w) return { setting: `a write needs ${w} of ${n} copies, a read ${r}`, said: NO_NUMBER };
-  return { setting: `a replica: ${r} of ${n} must answer`, said: NO_NUMBER };
+  return { setting: `${r} of ${n} must answer`, said: NO_NUMBER };
 }
 
 export const inside = defineInside({
