@@ -27,7 +27,7 @@ const LEAST = { width: 220, inChain: 156, height: 38, besideName: 90 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
 const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64], none: [6, 20] } as const;
 const ARC = { width: 40, from: 1000 };
-const PHONE = { share: 400, least: 104, most: 220, gap: 30, tiles: 6 };
+const PHONE = { share: 400, least: 104, most: 220, gap: 30, apart: 48, tiles: 6 };
 /** On a phone, more opened cards than this are lower and closer. */
 const MANY = { cards: 4, height: 68, gap: 14 };
 
@@ -192,7 +192,10 @@ export function openedRows(slots: Slots, room: Room): OpenedFit {
   const shares = sum(slots.lanes.flat().map((slot) => openedIn(slot)?.high ?? 0));
   const closed = slots.lanes.filter((lane) => !lane.some(openedIn)).length;
   const isMany = slots.lanes.flat().filter(openedIn).length > MANY.cards;
-  const gap = isMany ? MANY.gap : PHONE.gap;
+  // Between two cards that want room, the messages keep clear of the pill of a fault.
+  const isApart =
+    slots.lanes.length === 2 && closed === 0 && slots.lanes.flat().some((slot) => openedIn(slot)?.apart);
+  const gap = isMany ? MANY.gap : isApart ? PHONE.apart : PHONE.gap;
   const free = PHONE.share - closed * HEIGHTS.name - (slots.lanes.length - 1) * gap;
   const heightOf = (share: number): number =>
     Math.max(isMany ? MANY.height * share : PHONE.least, Math.min(PHONE.most, (free * share) / shares));
