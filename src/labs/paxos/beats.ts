@@ -55,7 +55,7 @@ export const beats: ProtocolBeats = {
       trouble: 'split; two votes choose a value',
       during: 'The network is split. A vote now needs two servers, and a new leader asks the other three.',
       outcome:
-        'Two servers chose a value. A new leader asked the other three, heard nothing, and chose another. {#total slot has|slots have} two values.',
+        'Two servers chose a value. A new leader asked the other three, heard nothing, and chose another. {#total slot|slots} got two values.',
     },
   },
 };

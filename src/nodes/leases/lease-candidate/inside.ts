@@ -63,7 +63,7 @@ function arrows(seen: Candidate): Arrow[] {
   if (seen.members.length < 2) return [];
   return seen.members.flatMap((node): Arrow[] => {
     if (!stateOf(node, LEASE_CANDIDATE) || !silenceOf({ ...seen, node })) return [];
-    const text = `${node.id} renews its lease|${node.id} renews`;
+    const text = `${node.id} tries to renew|${node.id} renews`;
     return [
       {
         from: node.id,

@@ -64,7 +64,9 @@ function saidOf(own: Copy, { primary, former }: Copies): LogRow['said'] {
   if (lost > 0) return { value: lost, says: 'lost', stress: 'hurts' };
   if (own === former) return { value: 0, says: 'lost' };
   if (own === primary) return { value: '', says: own.isUp ? 'takes the writes' : '' };
-  return behind > 0 ? { value: behind, says: 'still to come' } : { value: '', says: 'up to date' };
+  // After a failover a second count would be taken for that of the lost writes.
+  if (former && behind > 0) return { value: '', says: own.isUp ? 'catches up' : '' };
+  return behind > 0 ? { value: behind, says: 'behind' } : { value: '', says: 'up to date' };
 }
 
 function log(seen: Watched<Params>): LogRows | null {
