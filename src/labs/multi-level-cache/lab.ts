@@ -146,6 +146,11 @@ export const lab: Lab = {
     { target: 'apps.agesAnew', title: 'Apps restart the age', section: 'Break a rule' },
     { target: 'disk.serviceTimeMs', range: [1, 2000], section: 'Disk', title: 'Read time' },
   ],
+  // A read is counted where it ends: at a level or at the disk. The clients count it later, when its answer is back.
+  hits: {
+    title: 'Hit ratio',
+    over: '{browser.hits,cdn.hits,proxy.hits,app*.hits,shared*.hits,buffer.hits,disk.reads}',
+  },
   charts: [
     {
       id: 'answered',

@@ -62,13 +62,11 @@ function copies(seen: Level): Slots {
 }
 
 function funnel(seen: Level): Slots | null {
-  const { params, rate, shows, world, node } = seen;
+  const { params, rate, shows } = seen;
   if (shows.length === 0) return null;
   const [reach, hits] = [rate('requests.arrived'), rate('hits')];
-  const above = world.nodes.filter(
-    (one) => one.kind === CACHE_LEVEL && seen.named(String(one.params.next)).includes(node),
-  );
-  const isQuiet = above.length > 0 && above.every((one) => !one.params.on);
+  // A level that is off passes everything on. Its rate would repeat the next one, measured a moment earlier.
+  const isQuiet = !params.on;
   const percent = Math.round(100 * Math.min(1, hits / Math.max(1, reach)));
   const slot: Slot = params.on ? { id: 'share', title: `answers ${percent} % of them`, state: 'held' } : OFF;
   return {
