@@ -94,12 +94,13 @@ function stored(seen: Collector): Vessel {
   if (recent('untracedErrors') > 0) return untracedPile(recent('untracedErrors'));
   const hasErrors = recent('errorsKept') + untracedCount(seen) > 0;
   const [name, metric] = hasErrors ? ['errors with a trace', 'errorsKept'] : ['traces stored', 'kept'];
+  const undecided = [...seen.state.undecided.values()].filter((spans) =>
+    spans.some(({ parentId, error }) => parentId === '' && error !== ''),
+  ).length;
+  const soFar = undecided > 0 ? `${undecided} more in memory` : 'kept so far';
   return {
     ...pileOf(name, recent(metric), (id) => ({ id, text: '', look: 'asks' })),
-    note: remark(
-      'calm',
-      hasErrors && seen.params.samplesTail ? 'kept so far' : `in the last ${RECENT_SEC} s`,
-    ),
+    note: remark('calm', hasErrors && seen.params.samplesTail ? soFar : `in the last ${RECENT_SEC} s`),
   };
 }
 

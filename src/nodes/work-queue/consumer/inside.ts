@@ -58,14 +58,16 @@ function unfinished(seen: Watched<Params>): Slots | null {
   const held = [...leases.values()].filter(({ holders }) => holders.includes(node.id));
   const kept = held.map(({ entry }) => entry.message.id).filter((id) => !again.has(id));
   const gone = [...own].filter((id) => lost.includes(id));
-  const finished = doneTwice(seen).filter((id) => again.has(id)).length;
+  // A job that was finished just before the crash is sent again too, but would not have been lost.
+  const finished = doneTwice(seen).filter((id) => again.has(id));
+  const open = [...again, ...kept].filter((id) => !finished.includes(id));
   const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
   const owed: List =
     again.size > 0
       ? {
           title: 'It never said “done”',
-          ...(finished > 0 && { note: `${finished} finished just before` }),
-          pieces: piecesOf([...again, ...kept], 'repeat'),
+          ...(finished.length > 0 && { note: `${open.length} unfinished, ${finished.length} finished` }),
+          pieces: [...piecesOf(open, 'repeat'), ...piecesOf(finished, 'asks')],
         }
       : {
           title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',

@@ -57,6 +57,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect((broken.all('c1')[0] as Named<'slots'>).lists?.[0].pieces).toHaveLength(
       broken.count('queue.losses'),
     );
+    const owed = (cured.all('c1')[0] as Named<'slots'>).lists?.[0].pieces ?? [];
+    expect(owed.filter(({ look }) => look === 'repeat')).toHaveLength(broken.count('queue.losses'));
     expect(broken.between('queue', 'c')).toEqual(['jobs']);
     expect(cured.between('queue', 'c')).toEqual(['jobs', 'sent again', 'sent again']);
     expect(price.between('c1', 'queue')).toEqual(['“done” is lost: lost']);
@@ -126,6 +128,10 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       0,
     ]);
     expect(cured.pile('collector', -1).level).toBeGreaterThan(3 * broken.pile('collector', -1).level);
+    const kept = cured.pile('collector', -1);
+    expect(kept.level + (parseInt(kept.note?.words[0] ?? '') || 0)).toBe(
+      broken.pile('front').level + broken.pile('collector', -1).level,
+    );
     expect(price.pile('collector').level).toBe(price.gauge('collector.undecided'));
   },
 };
