@@ -24,6 +24,8 @@ type Write = StorageRequest & {
   fence: number;
   /** The other writer whose write it has replaced unseen. */
   victim?: string;
+  /** It adds to the value that its own writer wrote. */
+  isOnOwn: boolean;
   /** A request with a higher token came before it. */
   isOld: boolean;
   fate: 'saved' | 'lost' | 'overwrites' | 'refused';
@@ -67,6 +69,7 @@ function writesOf({ node, recent }: Storage): Write[] {
       highest,
       fence,
       victim,
+      isOnOwn: all.slice(-LISTED).some((old) => old.version === basedOn && old.from === to),
       isOld,
       fate,
     });
@@ -98,7 +101,7 @@ function isHolder({ world }: Storage, writer: string): boolean {
 }
 
 function entryOf(
-  { at, from, token, value = 0, basedOn = null, fate, victim }: Write,
+  { at, from, token, value = 0, basedOn = null, fate, victim, isOnOwn }: Write,
   isFollowed: boolean,
   seen: Storage,
 ): LogEntry {
@@ -110,7 +113,7 @@ function entryOf(
     text:
       basedOn === null
         ? short
-        : `${from}: ${amount(value - 1, seen)} + ${seen.names.words?.step ?? '1'} → ${amount(value, seen)}|${short}`,
+        : `${from}: ${isMutual && isOnOwn ? 'its own ' : ''}${amount(value - 1, seen)} + ${seen.names.words?.step ?? '1'} → ${amount(value, seen)}|${short}`,
     end: isMutual ? `overwrites ${victim}` : ENDS[fate],
     token: showsTokens(seen) ? (token ?? undefined) : undefined,
     state: isMutual ? (isHolder(seen, from) ? 'late' : 'harm') : STATES[fate],

@@ -5,7 +5,7 @@ import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseNote } from '../../serving/insides/lease';
 import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
-import { lasting } from '../../serving/phrases';
+import { grouped, lasting } from '../../serving/phrases';
 import { LEASE_CANDIDATE } from '../kinds';
 import { beliefsOf, forEach, leaseOf } from '../timeline';
 import type { CandidateState } from './state';
@@ -48,8 +48,14 @@ function vacancyOf({ nowUs, secondUs, count }: Candidate, rows: readonly Lease[]
   if (ends.length === 0) return undefined;
   const fromUs = Math.max(...ends);
   const untilUs = Math.min(nowUs, ...spans.map((one) => one.fromUs).filter((us) => us > fromUs));
-  const time = lasting(count('leaderlessMs', nowUs - fromUs + secondUs) * US_PER_MS);
-  return { fromUs, untilUs, says: [`${time} without a leader`, `${time}: no leader`, time] };
+  const ms = count('leaderlessMs', nowUs - fromUs + secondUs);
+  // The line and the chart count milliseconds. Only a narrow band has to round to seconds.
+  const time = `${grouped(Math.round(ms))} ms`;
+  return {
+    fromUs,
+    untilUs,
+    says: [`${time} without a leader`, `${time}: no leader`, time, lasting(ms * US_PER_MS)],
+  };
 }
 
 function leases(seen: Candidate): Lease {

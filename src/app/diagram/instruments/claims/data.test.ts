@@ -86,7 +86,7 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
     expect([broken.fates, cured.fates]).toEqual([['lost'], ['lost']]);
     const { fromUs = 0, untilUs = 0, says = [] } = price.of('lease', 'nodes')[0].vacancy ?? {};
     const countedMs = ['n1', 'n2', 'n3'].reduce((sum, id) => sum + price.count(`${id}.leaderlessMs`), 0);
-    expect(parseFloat(says[0])).toBe(Math.round(countedMs / 100) / 10);
+    expect(says[0]).toBe(`${Math.round(countedMs).toLocaleString('en-US')} ms without a leader`);
     expect(untilUs - fromUs).toBeGreaterThanOrEqual(countedMs * 1000 - 1000);
   },
   cqrs: (broken, cured, price) => {
