@@ -42,7 +42,7 @@ export const beats: CureBeats = {
       during:
         'The pressure ends at the door: a full {reader} refuses. Refused: {#total.before without backpressure}, {#total with it}.',
       outcome:
-        'The price: {reader} fills up, and says no to {clients}. Items refused: {#total.before without backpressure}, {#total with it}.',
+        'The price: a full {reader} refuses items, so they fail for {clients}. Refused: {#total.before without backpressure}, {#total with it}.',
     },
   },
 };

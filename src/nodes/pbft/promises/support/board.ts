@@ -158,10 +158,11 @@ function edgeOf(
       ? stuck(signers, 'signed')
       : { text: signed, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
   const isBroken = proposal.seq === brokenSeq;
+  const passed = signers.some((id) => silent.includes(id)) ? 'signed before silence' : 'passed both rounds';
   if ([...phases.values()].includes('committed'))
     return isBroken
       ? { text: 'committed', detail: 'and so is its rival', tone: 'bad' }
-      : { text: 'committed', detail: 'passed both rounds', tone: 'good' };
+      : { text: 'committed', detail: passed, tone: 'good' };
   const tone = isBroken ? 'bad' : 'calm';
   if (isStuck(confirmers) && !isBroken) return stuck(confirmers, 'confirmed');
   if (confirmers.length === 0) return { text: signed, detail: `now ${quorum} must confirm`, tone };
