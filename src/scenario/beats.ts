@@ -98,8 +98,8 @@ interface Opened {
 /** A pattern that cures something. */
 export interface CureBeats extends Opened {
   break: Pressed & Trouble;
-  /** The opening and the trouble that older links to the steps have. */
-  formerly?: Trouble & { opening: KnobValues };
+  /** The opening and the trouble that older links to the steps have, and the inputs of their price. */
+  formerly?: Trouble & { opening: KnobValues; price?: Pick<Trouble, 'inputs'> };
   /** `atLeast`: the smallest harm that shows the trouble, where that is not three. */
   harm: Figure & { atLeast?: number };
   /** Other knobs, or the figure of a rival that stands beside the harmed system. */
@@ -175,8 +175,8 @@ export function beatsOf(beats: Beats): Beat[] {
 /** The beats as older links have them; null where they are the same. */
 export function formerBeats(beats: Beats): Beats | null {
   if (!('harm' in beats) || !beats.formerly) return null;
-  const { opening, ...trouble } = beats.formerly;
-  return { ...beats, opening, break: { ...beats.break, ...trouble } };
+  const { opening, price, ...trouble } = beats.formerly;
+  return { ...beats, opening, break: { ...beats.break, ...trouble }, price: { ...beats.price, ...price } };
 }
 
 function pressed({ button, words }: Pressed): Pressed {

@@ -9,6 +9,15 @@ export const beats: CureBeats = {
     'writer.memoryMb': 5,
     'clients.arrivals': 'even',
   },
+  formerly: {
+    opening: {
+      'reader.policy': 'unbounded',
+      'inner.policy': 'unbounded',
+      'reader.bound': 36,
+      'inner.bound': 12,
+    },
+    inputs: ['0s slow writer 10'],
+  },
   invitation: {
     is: 'Items pass through reader, parser and writer. Each takes all that comes, without a limit.',
     try: 'Slow the writer. Where do the items go?',

@@ -10,6 +10,11 @@ const facing = (last: string) => ({
 
 export const beats: CureBeats = {
   opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 3 },
+  formerly: {
+    opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 2 },
+    inputs: ['0s set clients.writeRatio 0.05'],
+    price: { inputs: ['0s set clients.writeRatio 0.05', '0s cut bus->app2'] },
+  },
   picture: facing('db'),
   invitation: {
     is: 'Three servers keep their own copies of the prices in db.',

@@ -14,7 +14,7 @@ function endOf({
 }: SeenAccount): [ScreenItem[], Screen['verdict']] {
   const balance = { form: 'value', small: 'Your balance' } as const;
   if (!answer)
-    return [[{ ...balance, text: 'Nothing yet', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
+    return [[{ ...balance, text: 'No answer', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
   const shown = { ...balance, text: balanceOf(answer.balanceCents) };
   if (isWrong)
     return [

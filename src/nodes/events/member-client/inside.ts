@@ -10,7 +10,7 @@ function readOf({ answer, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['
   const item = { form: 'value', small: 'Your balance shows' } as const;
   if (!answer)
     return [
-      { ...item, text: 'Nothing yet', end: `for ${lasting(tookUs)} now`, state: 'waits' },
+      { ...item, text: 'No answer', end: `for ${lasting(tookUs)} now`, state: 'waits' },
       { text: 'You wait, and see nothing.', stress: 'warns' },
     ];
   const text = euros(Number(answer.value));
