@@ -82,7 +82,7 @@ export const NodeCard = memo(function NodeCard({
   const fault = useLab((state) => (own ? faultOn(state, id) : ''));
   const marks = useMarks(id, data.members, own);
   const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
-  const trouble = useBeatTrouble(own ? [id, ...data.members] : NONE);
+  const trouble = useBeatTrouble(own ? [id, ...data.members] : NONE, apartIn(data));
   // In a lab, a router or witness is a machine. Only those from the palette stand for something else.
   const role = useLab(({ spec }) => {
     const node = spec?.scenario.nodes.find((one) => one.id === id);
@@ -157,6 +157,10 @@ export const NodeCard = memo(function NodeCard({
     </>
   );
 });
+
+function apartIn({ level, members }: CardNode['data']): readonly string[] {
+  return level === 'opened' ? members : NONE;
+}
 
 /** Where it has no room it is left out: the chart names the trouble too. */
 function TroubleTag({ id, words, picture }: { id: string; words: string; picture: Picture }) {

@@ -11,15 +11,20 @@ export function useBeatAbout(): readonly string[] {
   });
 }
 
-/** The trouble of the beat on screen in a few words, once it has hit one of these nodes and nothing else; or empty. */
-export function useBeatTrouble(ids: readonly string[]): string {
+/**
+ * The trouble of the beat on screen in a few words, once it has hit one of these nodes and nothing else; or empty.
+ * @param apart members that the card draws apart. A tag on its edge could stand at the wrong one, so all must be hit.
+ */
+export function useBeatTrouble(ids: readonly string[], apart: readonly string[]): string {
   return useLab((state) => {
     const [beats, staged] = [beatsFor(state), beatOn(state)];
     if (!beats || !staged || state.position.us < staged.now.atUs) return '';
     // A trouble that acts later than its input is drawn where it acts.
     if (beats.chart?.acts && staged.index < 2) return '';
     const { inputs } = staged.now;
-    const isHit = inputs.length > 0 && inputs.every(({ target }) => ids.includes(target.split('.')[0] ?? ''));
+    const hit = inputs.map(({ target }) => target.split('.')[0] ?? '');
+    const isHit = hit.length > 0 && hit.every((id) => ids.includes(id));
+    if (hit.every((id) => apart.includes(id)) && apart.some((id) => !hit.includes(id))) return '';
     // A knob of the clients changes what all of them do, and hits none.
     if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.faces[id]?.tally)) return '';
     const isOver = inputs.every(({ untilUs }) => untilUs !== null && untilUs <= state.position.us);
