@@ -82,7 +82,7 @@ function depthOf(value: number, { level, heights }: Picture): number {
   return heights.axis + 1 + share * (heights.bottom - heights.axis - 12);
 }
 
-/** A level as an area in the colour of its number: grey before the trouble, and in a cure. */
+/** A level as an area in the colour of its number: grey before the trouble. In a cure it is amber if it rose from 0, else grey. */
 export function paintLevel(
   to: CanvasRenderingContext2D,
   points: readonly LanePoint[],
@@ -100,7 +100,8 @@ export function paintLevel(
   to.save();
   to.clip(path);
   to.globalAlpha = 0.9 * alpha;
-  to.fillStyle = subject.beat === 'cure' ? ink.ink2 : harmInk(picture, ink);
+  const isUsual = level.now.some(({ sec, value }) => value > 0 && sec * 1e6 < sinceUs - axis.columnUs);
+  to.fillStyle = subject.beat === 'cure' ? (isUsual ? ink.ink2 : ink.warn) : harmInk(picture, ink);
   to.fillRect(x, heights.axis, width - x, heights.all);
   to.restore();
   to.globalAlpha = 1;
@@ -169,7 +170,7 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   if (name.split(' ').some((word) => to.measureText(word).width > room)) return;
   let y = heights.axis + 19;
   const inset = room > 110 ? 24 : 0;
-  if (inset > 0) {
+  if (inset > 0 && ghostPath(picture)) {
     to.strokeStyle = ink.ink2;
     to.setLineDash(DASHES);
     to.strokeRect(x + 0.5, y - 11.5, 16, 12);
@@ -187,7 +188,7 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
     const after = inset + to.measureText(number).width + 4;
     to.font = font;
     // What is counted follows the number, as far as the rows of the harm hold it.
-    const [first = '', ...rest] = rowsOf(to, says, room - after);
+    const [first = '', ...rest] = rowsOf(to, says && `${says},`, room - after);
     const longer = rowsOf(to, [...rest, name].join(' '), room - inset);
     if (y + ROW * longer.length <= heights.bottom && to.measureText(first).width <= room - after) {
       to.fillText(first, x + after, y);

@@ -47,7 +47,7 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   paintTimes(to, picture, ink);
 }
 
-/** The ghost lies behind the run on screen. Within a price it dims the part that the other run has too. */
+/** The ghost lies behind the run on screen. A price would hide it, so there its outline is drawn on top. */
 function paintRuns(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
   const { axis, width, heights, now, ahead, level, playheadUs, subject } = picture;
   const ghost = ghostPath(picture);
@@ -60,24 +60,30 @@ function paintRuns(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): vo
     draw();
     to.restore();
   };
-  const paintGhost = (colour: string, alpha: number): void => {
+  const paintGhost = (isOnTop: boolean): void => {
     if (!ghost) return;
     until(Math.max(playheadUs, subject.staged?.toldUs ?? 0), () => {
-      to.fillStyle = colour;
-      to.globalAlpha = alpha;
-      to.fill(ghost);
-      to.globalAlpha = 1;
+      if (isOnTop) {
+        to.strokeStyle = ink.ground;
+        to.lineWidth = 3;
+        to.stroke(ghost);
+      } else {
+        to.fillStyle = ink.ink3;
+        to.globalAlpha = 0.18;
+        to.fill(ghost);
+        to.globalAlpha = 1;
+      }
       dashed(to, ghost, ink.ink);
     });
   };
-  paintGhost(ink.ink3, 0.18);
+  paintGhost(false);
   until(playheadUs, () => {
     paintColumns(to, now, picture, ink, 1);
     paintColumns(to, ahead, picture, ink, FAINT);
     paintLevel(to, level?.now ?? [], picture, ink, 1);
     paintLevel(to, level?.ahead ?? [], picture, ink, FAINT);
   });
-  if (subject.beat === 'price') paintGhost(ink.ground, 0.55);
+  if (subject.beat === 'price') paintGhost(true);
 }
 
 function dashed(to: CanvasRenderingContext2D, path: Path2D, colour: string): void {
