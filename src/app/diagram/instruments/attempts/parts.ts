@@ -116,6 +116,19 @@ function hedgeMarks({ lanes, fromUs }: Row, { xOf, left, lane }: Scale, bottom: 
   ];
 }
 
+/** The moment at which the answer reaches the user, which is one trip over the network after the last bar. */
+function answerMarks(row: Row, { xOf, lane }: Scale, limitX: number): Mark[] {
+  if (row.hasFailed || row.untilUs === undefined || lane < 15) return [];
+  const x = xOf(row.untilUs - row.fromUs);
+  // The words of a bar may stand behind it.
+  const free = row.lanes.flatMap(({ bars }, i) => (bars.some(({ says }) => says) ? [] : HEADING + i * lane));
+  const words = ['the answer reaches the user', 'answered'];
+  return free.flatMap((y, i) => [
+    box({ x: x - 1, y, width: 2, height: lane }, 0, { fill: 'acc' }),
+    ...(i === 0 ? fitted(words, { x: x + 8, y: y + lane / 2 }, limitX - x - 14, { ink: 'acc' }) : []),
+  ]);
+}
+
 function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
   const bottom = HEADING + row.lanes.length * scale.lane;
   const x = scale.xOf(limitUs ?? 0);
@@ -129,7 +142,9 @@ function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
   const stress = row.hasFailed ? 'hurts' : 'calm';
   return [
     ...noteMarks({ words: headingOf(row, limitUs !== undefined), stress }, { x: 0, y: 10 }, scale.width),
-    ...(limitUs === undefined ? [] : [limit, ...hedgeMarks(row, scale, bottom)]),
+    ...(limitUs === undefined
+      ? []
+      : [limit, ...hedgeMarks(row, scale, bottom), ...answerMarks(row, scale, x)]),
     ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING + (i + 0.5) * scale.lane)),
   ];
 }
