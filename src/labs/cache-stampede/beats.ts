@@ -14,7 +14,7 @@ export const beats: CureBeats = {
     'db.serviceTimeMs': 1000,
   },
   invitation: {
-    is: 'Readers ask three apps for the page “home”. The cache has a copy, so db is idle.',
+    is: 'Readers ask for the page “home”. The cache has a copy, so db is idle.',
     try: 'Let that copy expire.',
   },
   broken: { 'one-load-at-a-time': 'One page was loaded several times at once' },

@@ -20,10 +20,10 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): Inside {
     most: 3,
     isSpread: true,
     entries: [
-      { at: 1, text: '1. Call the services|1. Call', state: 'settled' },
+      { at: 1, text: '1. Make each call|1. Call', state: 'settled' },
       down
         ? { at: 2, text: `2. Wait for ${down.id}, in vain|2. Wait in vain`, state: 'waits' }
-        : { at: 2, text: '2. Wait for their answers|2. Wait', state: 'settled' },
+        : { at: 2, text: '2. Wait for the answer|2. Wait', state: 'settled' },
       failed(2 * secondUs) > 0
         ? { at: 3, text: '3. Answer “failed”', state: 'harm' }
         : { at: 3, text: '3. Answer “done”', state: 'settled' },
@@ -43,7 +43,7 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): Inside {
     noun: 'shop',
     setting: 'calls while the customer waits',
     said: NO_NUMBER,
-    strip: { is: 'off', says: ['No queue: nothing keeps an order for later', 'No queue'] },
+    strip: { is: 'off', says: ['No queue: a failed order is lost', 'No queue'] },
     instruments: [lost, steps],
   };
 }
