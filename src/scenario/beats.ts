@@ -120,8 +120,8 @@ export interface CureBeats extends Opened {
     pitfall?: KnobValues;
     /** The cure does nothing against the second trouble. */
     isLimit?: true;
-    /** The price is a wrong result or an outage, and not a wait, a refusal or more work. */
-    isHarm?: true;
+    /** Whether the price is a wrong result or an outage, and not a wait, a refusal or more work. Default: see `isCost`. */
+    isHarm?: boolean;
     /** What differs in the chart from the figure. */
     chart?: Partial<Counted>;
     /** The last row of the chart, where the price is about another node than the lab's figure. */
@@ -207,11 +207,12 @@ function priceChart({
   return { opposite, answered, beside, acts, ...price.chart };
 }
 
-/** Tells whether the figure of a step is a cost, which is amber. Failures are harm in every step. */
+/** Tells whether the figure of a step is a cost, which is amber. Failures, pitfalls and limits are harm, unless the lab says otherwise. */
 export function isCost(beats: Beats, id: Beat['id']): boolean {
   if (id !== 'price' || !('harm' in beats)) return false;
   const { pitfall, isLimit, isHarm, figure } = beats.price;
-  return !pitfall && !isLimit && !isHarm && !/failed|errors/.test(figure.metric);
+  if (isHarm !== undefined) return !isHarm;
+  return !pitfall && !isLimit && !/failed|errors/.test(figure.metric);
 }
 
 function ofCure({ opening = {}, break: trouble, harm, cure, price }: CureBeats): Beat[] {

@@ -11,7 +11,7 @@ function ofClients(store: string, says: string, metric: string): Counted {
 }
 
 const harm = ofClients('ap', 'old prices shown', 'outdatedReads');
-const failed = ofClients('ap', 'requests failed', '{failed,unknown}');
+const refused = ofClients('ap', 'requests refused', '{failed,unknown}');
 
 export const beats: CureBeats = {
   opening: { 'clients.keys': 1, 'clients.writeRatio': 0.12 },
@@ -50,17 +50,18 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: false,
     button: 'Lose one more copy',
     inputs: [SPLIT, '0s crash cp3', '0s crash ap3'],
-    figure: failed,
-    rival: ofClients('cp', failed.says, '{failed,unknown}'),
+    figure: refused,
+    rival: ofClients('cp', refused.says, '{failed,unknown}'),
     words: {
       picture: pictureOf('cp'),
       trouble: 'split, and a crash',
       during:
-        '{cp3} is down too, so no side has a majority. Requests failed: {#total.before with AP}, {#total with CP}.',
+        '{cp3} is down too, so no side has a majority. Requests refused: {#total.before with AP}, {#total with CP}.',
       outcome:
-        'The price: without a majority, nobody is served. Requests failed: {#total.before with AP}, {#total with CP}.',
+        'The price: without a majority, nobody is served. Requests refused: {#total.before with AP}, {#total with CP}.',
     },
   },
 };

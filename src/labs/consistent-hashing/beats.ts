@@ -35,6 +35,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: false,
     button: 'Give each node only one part',
     inputs: ['0s join node-5'],
     pitfall: { 'router.virtualNodes': 1 },

@@ -35,7 +35,6 @@ export const beats: CureBeats = {
     },
   },
   price: {
-    isHarm: true,
     button: 'Crash the lease store',
     inputs: ['0s crash store'],
     figure: { says: 'ms without a leader', metric: 'n*.leaderlessMs', stat: 'count' },

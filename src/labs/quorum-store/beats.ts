@@ -44,14 +44,15 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    isHarm: false,
     button: 'What does it cost?',
-    figure: { says: 'requests failed', metric: 'c*.{failed,unknown}', stat: 'count' },
+    figure: { says: 'requests refused', metric: 'c*.{failed,unknown}', stat: 'count' },
     words: {
       picture: { opening: openingOf(['refusal']) },
       during:
-        'With too few copies, a server cannot answer. Requests failed: {#total.before with one of three}, {#total with two of three}.',
+        'With too few copies, a server cannot answer. Requests refused: {#total.before with one of three}, {#total with two of three}.',
       outcome:
-        'The price: the side with one copy cannot answer. Requests failed: {#total.before with one of three}, {#total with two of three}.',
+        'The price: the side with one copy cannot answer. Requests refused: {#total.before with one of three}, {#total with two of three}.',
     },
   },
 };
