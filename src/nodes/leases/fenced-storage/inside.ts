@@ -113,7 +113,7 @@ function entryOf(
     text:
       basedOn === null
         ? short
-        : `${from}: ${isMutual && isOnOwn ? 'its own ' : ''}${amount(value - 1, seen)} + ${seen.names.words?.step ?? '1'} → ${amount(value, seen)}|${short}`,
+        : `${from}: ${isMutual && isOnOwn ? 'own ' : ''}${amount(value - 1, seen)} + ${seen.names.words?.step ?? '1'} → ${amount(value, seen)}|${short}`,
     end: isMutual ? `overwrites ${victim}` : ENDS[fate],
     token: showsTokens(seen) ? (token ?? undefined) : undefined,
     state: isMutual ? (isHolder(seen, from) ? 'late' : 'harm') : STATES[fate],
