@@ -35,7 +35,7 @@ export interface ChartSeries {
 /** A row of the story chart. */
 export interface LaneSpec extends ChartSpec {
   /** The row shows waits in place of its series: of these nodes and groups, or else of the clients in the picture. */
-  waits?: { of?: readonly string[] };
+  waits?: { of?: readonly string[]; medianUs?: number };
 }
 
 /** What a lab says of the rows of its story chart. */
@@ -46,6 +46,8 @@ export interface LabRows {
    * written as a minute, as on the clock of the lab's picture.
    */
   waits?: { title: string; of: readonly string[]; unit?: 'min' };
+  /** The median covers at least this time, where a mix of quick and slow answers makes a prompt one jump. */
+  medianUs?: number;
   /** The name of the hit ratio, and the lookups that it is a share of. */
   hits?: { title: string; over?: string };
   /**

@@ -49,9 +49,9 @@ function laneOf({ model, sim, playheadUs }: Session, ask: StoryAsk, spec: LaneSp
   const { metrics } = sim.world;
   const toUs = Math.min(ask.toUs, playheadUs);
   if (!spec.waits) return chartData(model, metrics, spec, ask.fromUs, toUs, ask.stepUs);
-  const { of } = spec.waits;
+  const { of, medianUs } = spec.waits;
   const nodes = (of ?? ask.clients)?.flatMap((name) => model.groups.get(name) ?? []) ?? clientsIn(metrics);
-  const lines = waitLines(metrics, playheadUs, { ...ask, toUs, nodes, without: of && 'aside' });
+  const lines = waitLines(metrics, playheadUs, { ...ask, toUs, nodes, medianUs, without: of && 'aside' });
   return {
     id: spec.id,
     lines: lines.map((points) => ({ label: '', colour: '', points: Float64Array.from(points), samples: -1 })),

@@ -62,6 +62,7 @@ export const lab: Lab = {
     { target: 'shards.serviceTimeMs', range: [1, 100], section: 'Load' },
   ],
   mainKnobs: ['key-value.multiGet', 'key-value.transactions', 'relational.transactions', 'document.ordersBy'],
+  medianUs: 2_000_000,
   charts: [
     {
       id: 'friends',

@@ -17,6 +17,8 @@ export interface WaitsAsk {
   stepUs: number;
   /** Indices of the nodes whose waits count. */
   nodes: readonly number[];
+  /** The shortest time that a median covers. */
+  medianUs?: number;
   /** Leaves out the requests that their source has marked, or all but the good answers. */
   without?: 'aside' | 'unanswered';
 }
@@ -54,7 +56,7 @@ function silentIn(windows: readonly FastWindow[], counts: readonly number[]): bo
  * timeout.
  */
 export function waitLines(m: Metrics, nowUs: number, ask: WaitsAsk): [median: number[], longest: number[]] {
-  const { fromUs, toUs, stepUs, nodes, without } = ask;
+  const { fromUs, toUs, stepUs, nodes, without, medianUs = COVERS.shortestUs } = ask;
   const isLeftOut = ({ isAside, ended }: Wait): boolean =>
     without === 'aside' ? isAside : without === 'unanswered' && ended !== ENDED.answered;
   const own = (waits: readonly number[]): Wait[] =>
@@ -85,14 +87,14 @@ export function waitLines(m: Metrics, nowUs: number, ask: WaitsAsk): [median: nu
     for (let k = i; k >= 0; k--) {
       const coveredUs = us - windows[k].toUs;
       const isEnough = lately.length >= COVERS.waits || (lately.length > 0 && coveredUs >= COVERS.longestUs);
-      if (coveredUs >= Math.max(COVERS.shortestUs, stepUs) && (isEnough || coveredUs >= STEADY_US)) break;
+      if (coveredUs >= Math.max(medianUs, stepUs) && (isEnough || coveredUs >= STEADY_US)) break;
       hasFailed ||= lately.length === 0 && all[k].length > 0 && counts[k] === 0;
       lately.push(...counted[k]);
     }
     // A pause between two batches is no standstill: somebody must wait or fail.
     const hasStopped = (waitsUs > 0 || hasFailed) && steadySums(windows, i, counts).count === 0;
     const median = hasStopped || silent[i] ? NaN : medianOf(lately);
-    let mostUs = Math.max(waitsUs, lately.at(-1) ?? 0);
+    let mostUs = Math.max(waitsUs, (ask.medianUs ? median : lately.at(-1)) || 0);
     for (let k = i; k >= 0 && us - windows[k].toUs < US_PER_S; k--) mostUs = Math.max(mostUs, ...counted[k]);
     const longest = Number.isNaN(median) ? waitsUs || NaN : mostUs;
     lines[0].push(us / US_PER_S, median / US_PER_MS);

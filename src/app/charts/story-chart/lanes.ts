@@ -35,7 +35,11 @@ export const MOST_LANES = 3;
 export function lanesOf(lab: Rows, caches: readonly string[]): LaneSpec[] {
   const [hits, own] = [hitRatioOf(lab, caches), figureOf(lab)];
   const { title = RESPONSE_TIME.title, unit = RESPONSE_TIME.unit, of } = lab.waits ?? {};
-  const lanes = [{ ...RESPONSE_TIME, title, unit, waits: { of } }, hits, own?.title !== hits?.title && own];
+  const lanes = [
+    { ...RESPONSE_TIME, title, unit, waits: { of, medianUs: lab.medianUs } },
+    hits,
+    own?.title !== hits?.title && own,
+  ];
   return lanes.filter((lane) => !!lane);
 }
 
