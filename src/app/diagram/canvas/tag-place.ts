@@ -20,9 +20,9 @@ function boxesAlong(curve: Curve): Box[] {
   });
 }
 
-/** @returns its box from the corner of the card; null when every place would cover something */
+/** @returns its box from the corner of the card; null when every place would cover something or be cut off */
 export function placeTag(
-  { cards, lines, headings = [], width: room }: Pick<Picture, 'cards' | 'lines' | 'headings' | 'width'>,
+  { cards, lines, headings = [], width: room, height }: Omit<Picture, 'frames' | 'ways' | 'pans'>,
   id: string,
   words: string,
 ): Box | null {
@@ -40,6 +40,7 @@ export function placeTag(
         return { x, y: card.y + top, width, height: HEIGHT };
       }),
     )
+    .filter(({ y }) => y >= 0 && y + HEIGHT <= height)
     .find((one) => !taken.some((other) => touch(one, other)));
   return place ? { ...place, x: place.x - card.x, y: place.y - card.y } : null;
 }
