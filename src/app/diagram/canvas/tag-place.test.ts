@@ -7,7 +7,7 @@ function card(id: string, y: number): Card {
 }
 
 const placeAmong = (cards: Card[], lines: Line[] = []) =>
-  placeTag({ cards: [card('b', 200), ...cards], lines, width: 400 }, 'b', 'b crashes');
+  placeTag({ cards: [card('b', 200), ...cards], lines, width: 400, height: 600 }, 'b', 'b crashes');
 
 it('stands on the middle of the upper edge', () => {
   const { x = 0, y, width = 0 } = placeAmong([]) ?? {};
