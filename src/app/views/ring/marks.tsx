@@ -1,10 +1,10 @@
 import { Check, X } from 'lucide-react';
 import type { ReplicatedLog } from '../../../nodes/serving/shown';
-import type { Box, Point } from '../../diagram/canvas/geometry';
+import { touch, type Box, type Point } from '../../diagram/canvas/geometry';
 import { Drawing } from '../../diagram/inside/drawing';
 import { arrowMarks } from '../../diagram/instruments/arrows';
-import { group, ORIGIN } from '../../diagram/instruments/marks';
-import { pieceMarks } from '../../diagram/instruments/signs';
+import { around, group, ORIGIN } from '../../diagram/instruments/marks';
+import { pieceMarks, pieceWidth } from '../../diagram/instruments/signs';
 import { openClips } from '../../state/run/open-clips';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../cluster/epochs';
@@ -65,7 +65,7 @@ export function Overtaking({ clash: { id, skipped }, stage }: { clash: NodeClash
 const LABELLED = { servers: 5, nodeR: 42 };
 
 /** From each leader to the followers that it reaches: the newest entry that they have from it, or that of a clash. */
-export function Copies({ stage: { centres, nodeR } }: { stage: Stage }) {
+export function Copies({ stage: { centres, nodeR, apart } }: { stage: Stage }) {
   const logs = usePictures<ReplicatedLog>('replicated-log', { from: null, count: 1 }) ?? [];
   const sides = [...(useSides([...centres.keys()])?.values() ?? [])];
   const clashes = useClashes();
@@ -79,13 +79,18 @@ export function Copies({ stage: { centres, nodeR } }: { stage: Stage }) {
       if (!sender || !receiver || !entry || entry.epoch !== picture?.epoch || isParted) return [];
       const { from, to } = chord(sender, receiver, nodeR);
       // The client of a leader stands near it, so a long link has its label further away.
-      const share = Math.hypot(to.x - from.x, to.y - from.y) > 5 * nodeR ? 0.62 : 0.5;
-      const middle = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
+      const wished = Math.hypot(to.x - from.x, to.y - from.y) > 5 * nodeR ? 0.62 : 0.5;
       const write = clashes.find((one) => one.id === id)?.told?.write ?? entry.short;
       const text = write === 'no-op' ? 'I lead' : `copy ${write}`;
+      const label = { text, look: 'answers' } as const;
+      const isFree = (place: Point): boolean =>
+        ![...(apart?.values() ?? [])].some((card) => touch(card, around(place, pieceWidth(label, 22), 22)));
+      const middle = [wished, 0.4, 0.3, 0.72]
+        .map((share) => ({ x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) }))
+        .find(isFree);
       return group(`${id} ${follower.id}`, ORIGIN, [
         ...arrowMarks(from, to, { text: '', look: 'asks' }, 0),
-        group('label', middle, pieceMarks({ text, look: 'answers' }, 22)),
+        ...(middle ? [group('label', middle, pieceMarks(label, 22))] : []),
       ]);
     }),
   );
