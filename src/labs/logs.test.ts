@@ -47,10 +47,8 @@ it('the ledger lists both charges of the followed order, and has the number of a
   const [broken, cured] = [await after('idempotency', 0), await after('idempotency', 1)];
   const log = broken.first('ledger');
   if (log?.is !== 'log' || log.form !== 'list') throw new Error('The ledger shows no list.');
-  expect(log.entries.filter(({ isFollowed }) => isFollowed).map(({ state }) => state)).toEqual([
-    'fresh',
-    'harm',
-  ]);
+  expect([log.above?.state, log.below?.state]).toEqual(['fresh', 'harm']);
+  expect(log.below?.text).toContain(`${log.above?.text ?? ''} again`);
   expect(log.said?.value).toBe(broken.count('ledger.chargedAgain'));
   expect(cured.entries('ledger', 'harm')).toBe(0);
 });

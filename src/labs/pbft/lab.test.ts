@@ -168,7 +168,7 @@ describe('the first break', () => {
     const { frame, rows } = boardOf(session);
     const [won, lost] = rows.slice(-2);
     expect(frame?.note).toBe('A request counts when 3 of the 4 replicas sign it, and then confirm it.');
-    expect(frame?.verdict?.text).toMatch(/^r1 lied: .* Only one got 3 signatures\.$/);
+    expect(frame?.verdict?.text).toMatch(/^The lie fails: r1 gave .* Only one got 3 signatures\.$/);
     expect(won).toMatchObject({
       marks: ['l   ', 'ccc '],
       values: [{ colour: 1 }],
