@@ -125,7 +125,7 @@ test('each step tells what it did, and only a step outlines the next node', asyn
 test('with reduced motion, lost messages are still marked', async ({ browser, baseURL }) => {
   const page = await browser.newPage({ baseURL, reducedMotion: 'reduce' });
   await openAt(page, 'load-balancing', 2, [1_000_000, 'cut', 'clients->lb']);
-  const layer = page.getByRole('region', { name: 'Topology' }).locator('canvas');
+  const layer = page.getByRole('region', { name: 'Topology' }).locator('canvas').first();
   const hasVermillion = () =>
     layer.evaluate((canvas: HTMLCanvasElement) => {
       const data = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data ?? [];

@@ -81,13 +81,12 @@ test('cards explain themselves, and show what the button will hit and who broke 
   await node(page, 'db').hover();
   await expect(page.getByRole('tooltip')).toContainText('Its number:');
   await openReleased(page, 'cache-stampede');
-  const marked = (mark: string) => page.locator(`.react-flow__node > [class*="${mark}"]`);
-  await expect(marked('aimed')).toHaveText(/^cache/);
+  const marked = (mark: string) => page.locator(`.react-flow__node:has(> [class*="${mark}"])`);
+  await expect(marked('aimed')).toHaveAttribute('data-id', 'cache');
   await expect(marked('blamed')).toHaveCount(0);
   await line(page).getByRole('button', { name: 'Crash cache' }).click();
   await page.getByRole('button', { name: /^Promise broken/ }).hover();
-  for (const name of [/^apps/, /^db/])
-    await expect(marked('blamed').filter({ hasText: name }).first()).toBeVisible();
+  for (const id of ['apps', 'db']) await expect(marked('blamed').and(node(page, id))).toBeVisible();
   await line(page).getByRole('button', { name: 'Undo' }).click();
   await expect(marked('blamed')).toHaveCount(0);
 });
