@@ -40,7 +40,7 @@ export function paintSlowest(to: CanvasRenderingContext2D, picture: Picture, ink
   const { lanes, axis, width, heights, playheadUs } = picture;
   const lane = lanes.at(0)?.now;
   const [median, most] = [lane?.line, lane?.edge].map((points) => laneAt(points ?? [], playheadUs / 1e6));
-  if (!lane || !median || !most || picture.ahead.length > 0) return;
+  if (!lane || !median || !most) return;
   const { value, unit } = timeWords(most.value, lane.unit);
   const x = pixelOf(axis, width, Math.max(playheadUs, picture.subject.staged?.toldUs ?? 0)) + GAP;
   to.font = `450 12px ${ink.sans}`;
