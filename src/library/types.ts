@@ -55,6 +55,8 @@ export interface ScenarioNode {
   /** Its entry in the builder's palette, and a note on its card. */
   part?: string;
   note?: string;
+  /** The parameters whose values are guesses, and `count` for the size of its group. It changes no run. */
+  guessed?: readonly string[];
 }
 
 export interface ScenarioLink {

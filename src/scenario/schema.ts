@@ -47,6 +47,10 @@ export const nodeForm = v.strictObject({
   program: v.optional(idText),
   part: v.optional(idText),
   note: v.optional(v.pipe(v.string('must be a text'), v.maxLength(200, 'must have at most 200 characters'))),
+  /** The parameters whose values are guesses, and `count` for the size of its group. It changes no run. */
+  guessed: v.optional(
+    v.pipe(v.array(idText, 'must be a list of names'), v.maxLength(200, 'must hold at most 200 names')),
+  ),
   ...serviceTables,
 });
 

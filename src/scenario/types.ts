@@ -31,7 +31,12 @@ export interface ScenarioNode extends ServiceTables {
   /** Its entry in the builder's palette, and a note on its card. Neither changes a run. */
   part?: string;
   note?: string;
+  /** The parameters whose values are guesses, and `count` for the size of its group. It changes no run. */
+  guessed?: readonly string[];
 }
+
+/** Among the guesses of a node, the size of its group. No kind has a parameter of this name. */
+export const COUNT = 'count';
 
 /** A link between two nodes: one path in each direction, with equal properties, unless it is one-way. */
 export interface ScenarioLink {

@@ -12,6 +12,7 @@ const EXAMPLES = new Map([
   ['nodes', '[{ "id": "api", "kind": "service" }]'],
   ['id', '"api"'],
   ['kind', '"service"'],
+  ['guessed', '["serviceTimeMs", "workers"]'],
   ['between', '["clients", "api"]'],
 ]);
 

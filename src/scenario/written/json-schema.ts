@@ -18,6 +18,7 @@ const HELP: Readonly<Partial<Record<string, string>>> = {
   present: 'False for a member that joins later.',
   at: 'The place of its card. Only the order counts.',
   params: 'The parameters of its kind, with its references to other nodes.',
+  guessed: 'The parameters whose values are guesses, and count. A report halves and doubles them.',
   between: 'Two nodes or groups.',
   latencyMs: 'The mean delay of one way.',
 };

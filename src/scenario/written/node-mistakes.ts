@@ -4,7 +4,7 @@ import { combinationProblem, defaultParams, heldValue, namesIn, paramProblem } f
 import type { Catalogue } from '../catalogue';
 import { NEEDS } from '../needs';
 import { tableMistakes } from '../table-checks';
-import type { ScenarioNode } from '../types';
+import { COUNT, type ScenarioNode } from '../types';
 import { writtenNode, type WrittenNode } from './form';
 import { FOR_FIELDS, FOR_KINDS, FOR_PARAMS, meant, rightName } from './meant';
 import type { Entry } from './members';
@@ -42,6 +42,7 @@ export function nodeMistakes(
   return [
     ...(kind.kind === written.kind ? [] : [misnamed]),
     ...paramMistakes(kind, written, namesOf(nodes)),
+    ...guessMistakes(kind, written),
     ...new Map(inTables.map((one) => [one.says, one])).values(),
   ];
 }
@@ -78,6 +79,19 @@ function paramMistakes(
   });
   const clash = combinationProblem(kind.params, values);
   return clash === null ? found : [...found, { says: `In ${id}: ${clash}`, path: ['params'] }];
+}
+
+function guessMistakes({ kind, params }: AnyNodeKind, { id, guessed = [] }: WrittenNode): Mistake[] {
+  const known = [...Object.keys(params), COUNT];
+  return guessed.flatMap((name, index) =>
+    known.includes(name)
+      ? []
+      : {
+          says: `The node ${id} has a guess ${name}, which a ${kind} does not know.`,
+          path: ['guessed', index],
+          right: () => rightName(name, known, { ...FOR_PARAMS, [COUNT]: FOR_FIELDS.count }),
+        },
+  );
 }
 
 function rightParam({ params }: AnyNodeKind, name: string): string {

@@ -5,6 +5,7 @@ import { labEntries, loadLab } from '../../labs/index';
 import { buildModel } from '../build';
 import { lacksOf } from '../lacks';
 import { builtIn, loadParts } from '../parts';
+import { labRevision } from '../revision';
 import type { Scenario } from '../types';
 import { readWithKinds } from './file';
 import { scenarioSchema } from './json-schema';
@@ -47,6 +48,22 @@ describe('a short file', () => {
       's3-2,s3,west',
       's3-3,s3,east',
     ]);
+  });
+
+  it('gives its guesses to each member, and they change neither model nor revision', () => {
+    const guessed = ['workers', 'count'];
+    const [plain, marked] = [api, { ...api, guessed }].map((node) => read({ nodes: [clients, node] }));
+    expect(marked.nodes.map((node) => node.guessed)).toEqual([undefined, guessed, guessed]);
+    expect(JSON.stringify(plain)).not.toContain('guessed');
+    expect(buildModel(builtIn, marked).nodes).toEqual(buildModel(builtIn, plain).nodes);
+    const [one, other] = [plain, marked].map((scenario) => labRevision({ scenario, invariants: [] }));
+    expect(one).toBe(other);
+  });
+
+  it('names a guess that is no parameter', () => {
+    expect(refusal({ nodes: [clients, { ...api, guessed: ['workers', 'latency'] }] })).toBe(
+      'The node api has a guess latency, which a service does not know (nodes.1.guessed.1). Did you mean serviceTimeMs?',
+    );
   });
 
   it('links groups, and a link to a member comes before that of its group', () => {
