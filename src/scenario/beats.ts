@@ -6,6 +6,14 @@ import type { Invitation, Lab } from './types';
 /** The real seconds after which the window of a figure ends by default. */
 export const WATCHED_SEC = 8;
 
+/** A lab opens this far into its run, so that there is something to see at once. */
+export const OPENS_AT_SEC = 10;
+
+/** The lab's own press, with which a beat is the same each time. */
+export function ownPress({ scenario, opensAtSec = OPENS_AT_SEC }: Lab): { seed: number; atSec: number } {
+  return { seed: scenario.seed, atSec: opensAtSec + 1 };
+}
+
 /** A measure in a window that counts from the press. `broken` names a promise, and is 1 when it breaks after the press. */
 export interface Figure extends Measure<'count' | 'max' | 'last' | 'mean' | 'p95' | 'broken'> {
   /** What is counted, as it stands behind the number: `requests failed`. */

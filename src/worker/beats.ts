@@ -1,7 +1,7 @@
 /** Requests about the beats of a lab. Loaded at the first press. */
 import type { FromWorker, RequestMessage, StagedBeat, Story } from '../protocol/messages';
 import { LOOK_EVERY_US } from '../run/beats/play';
-import { runsOf, stageBeat } from '../run/beats/stage';
+import { runsOf, stageBeat, type BeatAsk } from '../run/beats/stage';
 import { Session } from '../run/session';
 import { storyOf } from './glances';
 import type { ShownRun } from './shown-run';
@@ -29,7 +29,12 @@ export function answerBeat(
     }
     return storyOf(other, message.story);
   }
-  const { session: ghost, atUs, numbers } = runsOf(session, message, alive)('before');
-  ghost.advance(atUs + numbers.figure.length * LOOK_EVERY_US + SETTLES_US);
-  return storyOf(ghost, message.story);
+  return storyOf(ghostOf(session, message, alive), message.story);
+}
+
+/** The run with which a beat is compared, at its end. */
+export function ghostOf(shown: Session, ask: BeatAsk, alive: () => void): Session {
+  const { session, atUs, numbers } = runsOf(shown, ask, alive)('before');
+  session.advance(atUs + numbers.figure.length * LOOK_EVERY_US + SETTLES_US);
+  return session;
 }

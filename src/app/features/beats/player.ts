@@ -1,12 +1,12 @@
 /** Plays a beat: the worker makes it ready, the playhead runs back to the press, and the run goes on from there. */
 import type { StagedBeat } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
-import { beatsOf, formerBeats } from '../../../scenario/beats';
+import { beatsOf, formerBeats, ownPress } from '../../../scenario/beats';
 import type { Lab } from '../../../scenario/types';
 import { prefersStillness } from '../../diagram/canvas/stillness';
 import { controller } from '../../state/run/controller';
 import { remember } from '../../state/run/history';
-import { OPENS_AT_SEC, type RunStart } from '../../state/run/place';
+import type { RunStart } from '../../state/run/place';
 import { select, useLab, type RunPlace } from '../../state/run/store';
 import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, useBeats } from '../../state/beats/store';
 
@@ -56,10 +56,6 @@ export async function openBeat(index: number, plays: boolean): Promise<boolean> 
   if (!staged) return false;
   const start = startWith(lab, staged, plays ? startOf(staged) : staged.toldUs);
   return controller.openInstead(`“${beatsOf(beats)[index]?.button ?? ''}”`, { ...start, playing: plays });
-}
-
-function ownPress({ scenario, opensAtSec = OPENS_AT_SEC }: Lab): StagedBeat['press'] {
-  return { seed: scenario.seed, atSec: opensAtSec + 1 };
 }
 
 /** The first press is at the playhead, and the later ones go back to it. */

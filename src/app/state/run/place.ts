@@ -1,6 +1,7 @@
 /** The position of a run, and the parts of the page that stay when another run replaces it. */
 import type { Frame, InputLog, Position, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog } from '../../../run/history/log';
+import { OPENS_AT_SEC } from '../../../scenario/beats';
 import type { Lab } from '../../../scenario/types';
 import { goingOn } from './same-run';
 import { notify, useLab, type LabState, type RunPlace } from './store';
@@ -25,9 +26,6 @@ function positionOf(frame: Frame) {
   const { position, headUs, realSpeed, detail } = frame;
   return { position, headUs, realSpeed, detail };
 }
-
-/** A lab opens this far into its run, so that there is something to see at once. */
-export const OPENS_AT_SEC = 10;
 
 /** The run with which a lab opens: as its data say, with some seconds already in the past. */
 export function startOf(
