@@ -81,12 +81,14 @@ export function play(
 }
 
 /** Begins at the last checkpoint of another run before a time and before its first input. */
-function takePast(session: Session, { model, kept, branch }: Session, us: number): void {
+export function takePast(session: Session, { model, kept, branch }: Session, us: number): void {
   // Inputs can add links to a model.
   if (model.links.length !== session.model.links.length) return;
   const { world, nowUs } = checkpointAtTime(kept, Math.min(us, ...branch.inputs.map(({ atUs }) => atUs - 1)));
   session.sim.restore(copyWorld(world));
   session.advance(nowUs);
+  // The chart replays up to the press, from the last checkpoint.
+  session.remember();
 }
 
 function waitForLeader(session: Session): void {
