@@ -16,6 +16,8 @@ interface Band {
 
 /** In pixels: the width of a letter, the height of a row, and how far a label may reach beyond the plot. */
 export const SMALL_LABELS = { letter: 5.8, row: 12, overhang: 0 };
+export const LARGE_LABELS = { letter: 6.8, row: 14, overhang: 40 };
+export const LABEL_ROWS = 3;
 const LABEL_GAP = 6;
 const LEAST_WIDTH = 2;
 /** A label is left out when there is space for fewer letters. */
@@ -74,4 +76,12 @@ export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
   return clips.filter(
     (clip) => !isMoment(clip) || clip.input.action === 'set' || !ended.has(clip.input.atUs),
   );
+}
+
+/** Only the clips that have a name, by the id of their input, each with that name. */
+export function namedClips(clips: readonly Clip[], names: ReadonlyMap<string, string>): Clip[] {
+  return clips.flatMap((clip) => {
+    const words = names.get(clip.input.id);
+    return words === undefined ? [] : { ...clip, words };
+  });
 }

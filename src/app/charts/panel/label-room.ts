@@ -1,10 +1,7 @@
 /** The names of the faults stand in rows above the first chart. */
-import { layoutBands, SMALL_LABELS } from '../bands';
+import { LABEL_ROWS, LARGE_LABELS, layoutBands, SMALL_LABELS } from '../bands';
 import type { ChartShot } from './shot';
 import { useNamedClips, useScript } from './view';
-
-export const LABEL_ROWS = 3;
-const LARGE_LABELS = { letter: 6.8, row: 14, overhang: 40 };
 
 /** The names of a prepared run are set in larger type. */
 export function useLabelSizes(): typeof SMALL_LABELS {

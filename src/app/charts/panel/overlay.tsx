@@ -1,12 +1,12 @@
 /** The elements over and under the lines of a chart: faults, events, the playhead, the cursor and the selection. */
 import { usePlotArea, useYAxisScale, ZIndexLayer } from 'recharts';
 import { NONE, useLab } from '../../state/run/store';
-import { layoutBands } from '../bands';
+import { LABEL_ROWS, layoutBands } from '../bands';
 import { thinMarks } from '../slider/range';
 import { pixelOf } from '../time-axis';
 import { usePlayhead } from '../use-playhead';
 import styles from './charts.module.css';
-import { LABEL_ROWS, useLabelSizes } from './label-room';
+import { useLabelSizes } from './label-room';
 import { clampTo } from './ranges';
 import { valueAt, type ChartShot, type ShownLine } from './shot';
 import { useChartView, useNamedClips, useScript } from './view';

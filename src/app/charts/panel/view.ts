@@ -1,5 +1,6 @@
 /** The time range and cursor of the charts, shared by all of them. */
 import { create } from 'zustand';
+import { namedClips } from '../bands';
 import type { Clip, Opened } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { usePrefs } from '../../state/storage/prefs';
@@ -30,12 +31,7 @@ export const useScript = create<{ range: Range | null; names: ReadonlyMap<string
 export function useNamedClips(): readonly Clip[] {
   const clips = useLab((state) => state.clips);
   const names = useScript((script) => script.names);
-  return names
-    ? clips.flatMap((clip) => {
-        const words = names.get(clip.input.id);
-        return words === undefined ? [] : { ...clip, words };
-      })
-    : clips;
+  return names ? namedClips(clips, names) : clips;
 }
 
 /** The latest shot of each chart. */

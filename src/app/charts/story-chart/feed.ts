@@ -1,11 +1,11 @@
 /** What the story chart requests from the worker. */
 import type { Story, StoryAsk } from '../../../protocol/messages';
-import { askFor } from '../time-axis';
 import { playheadDependencies, startFeed, whereAbouts, type FedChart } from '../feed';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
-import { axisAround, axisFor, fittedAxis, pointUsOf, steppingAxis, wholeAxis, type Axis } from './axis';
+import { beatAxis, clientsAmong, ghostAsk, storyAsk } from './ask';
+import { axisFor, fittedAxis, steppingAxis, wholeAxis, type Axis } from './axis';
 import { broughtAxis } from './brought';
 import { askedPerSec } from './columns';
 import { nextShot, useStoryChart } from './shot';
@@ -16,22 +16,15 @@ import type { Subject } from './subject';
  * @returns a function that ends the requests
  */
 export function feedStory(subject: Subject): () => void {
-  const { lanes, counted, staged } = subject;
   const ghostOf = ghostFeed(subject);
   const request: FedChart['request'] = async () => {
-    const { log, position } = useLab.getState();
+    const { log, position, opened } = useLab.getState();
     const axis = wantedAxis(subject);
-    const { columnUs } = axis;
-    const clients = shownClients();
-    const question = {
-      ...askFor(axis),
-      stepUs: pointUsOf(axis),
-      columnUs,
-      lanes,
-      clients,
-      counted,
-      sinceUs: staged?.now.atUs,
-    };
+    const question = storyAsk(
+      axis,
+      subject,
+      clientsAmong(opened?.nodes ?? [], useShownCards.getState().cards),
+    );
     const [story, ghost] = await Promise.all([controller.look('story', question), ghostOf(question)]);
     if (!story) return null;
     const fresh = { axis, subject, story, ghost, atUs: position.us };
@@ -46,17 +39,15 @@ export function feedStory(subject: Subject): () => void {
 }
 
 /** Gives the story of the other run of a beat or a mend. It is whole, so it is asked for only when the axis changes. */
-function ghostFeed({ ghost, staged, unmended }: Subject): (ask: StoryAsk) => Promise<Story | null> {
+function ghostFeed(subject: Subject): (ask: StoryAsk) => Promise<Story | null> {
+  const { ghost, staged, unmended } = subject;
   let known: { key: string; story: Story | null } | null = null;
   return async (ask) => {
     const other = ghost?.ask ?? unmended;
     if (!other || ask.fromUs > (staged?.endUs ?? unmended?.toUs ?? -1)) return null;
     const key = JSON.stringify(ask);
     if (known?.key !== key || !known.story) {
-      // The system without a mend lacks some parts of the lanes.
-      const story = ghost
-        ? { ...ask, counted: ghost.counted, foundUs: staged?.toldUs }
-        : { ...ask, lanes: [] };
+      const story = ghostAsk(ask, subject);
       known = { key, story: await controller.look('ghost', { ...other, story }) };
     }
     return known.story;
@@ -73,15 +64,6 @@ function dependenciesOf(subject: Subject): readonly unknown[] | null {
   return [...playheadDependencies(), speed, step === null, width, focus, brought, columnUs, cards];
 }
 
-/** The clients in the picture, when it is limited to some: chart and cards count the same. */
-function shownClients(): string[] | null {
-  const { cards } = useShownCards.getState();
-  const clients = (useLab.getState().opened?.nodes ?? []).filter(
-    ({ id, group, isSource }) => isSource && (cards?.includes(id) || cards?.includes(group)),
-  );
-  return clients.length > 0 ? clients.map(({ id }) => id) : null;
-}
-
 /** The axis of the chart at the playhead, for a link. There is none where the page chooses it from the moment alone. */
 export function shownAxis(): Axis | undefined {
   const { shot, isWhole, focus } = useStoryChart.getState();
@@ -89,18 +71,17 @@ export function shownAxis(): Axis | undefined {
   return shot && !isWhole && !focus && !isStepping ? wantedAxis(shot.subject) : undefined;
 }
 
-function wantedAxis({ staged, longestUs }: Subject): Axis {
+function wantedAxis(subject: Subject): Axis {
   const { shot, width, isWhole, focus } = useStoryChart.getState();
   const where = whereAbouts();
   if (focus) return fittedAxis(focus.untilUs, { ...where, width });
-  if (isWhole && !staged) return wholeAxis(where.playheadUs);
+  if (isWhole && !subject.staged) return wholeAxis(where.playheadUs);
   if (!isWhole && useLab.getState().step !== null) return steppingAxis(where.playheadUs);
   const brought = isWhole ? null : broughtAxis(where.playheadUs);
   if (brought) return brought;
-  const window = staged && { fromUs: staged.now.atUs, toUs: staged.now.atUs + longestUs };
   const perSec = shot ? askedPerSec(shot.story.columns) : null;
   return (
-    (window && axisAround(window, { ...where, width })) ??
+    beatAxis(subject, { ...where, width }) ??
     axisFor({ ...where, width, speed: useLab.getState().speed, perSec }, shot?.axis ?? null)
   );
 }

@@ -1,5 +1,6 @@
 /** Draws the small words in the chart that name a moment or a sort of squares. */
 import type { Palette } from '../../../ui/colours';
+import type { PathPen } from '../../../ui/pen';
 import { pixelOf } from '../time-axis';
 import { laneAt, timeWords } from './lanes';
 import { laneBox, SLIM } from './layout';
@@ -8,7 +9,7 @@ import type { Picture } from './picture';
 const GAP = 8;
 
 /** A line at each moment at which the trouble has acted. */
-export function paintActs(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+export function paintActs(to: PathPen, picture: Picture, ink: Palette): void {
   const { acts, axis, width, heights, playheadUs } = picture;
   const head = pixelOf(axis, width, playheadUs);
   to.font = `650 12px ${ink.sans}`;
@@ -23,7 +24,7 @@ export function paintActs(to: CanvasRenderingContext2D, picture: Picture, ink: P
 }
 
 /** A step without a fault has no band that shows where its count begins. */
-export function paintCountStart(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+export function paintCountStart(to: PathPen, picture: Picture, ink: Palette): void {
   const { subject, level, axis, width, heights, sinceUs, playheadUs } = picture;
   if (level || subject.staged?.now.inputs.length !== 0 || sinceUs > playheadUs) return;
   const [x, text] = [Math.round(pixelOf(axis, width, sinceUs)), 'counted from here'];
@@ -36,7 +37,7 @@ export function paintCountStart(to: CanvasRenderingContext2D, picture: Picture, 
 }
 
 /** The value of the band of the response time, right of its end. */
-export function paintSlowest(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+export function paintSlowest(to: PathPen, picture: Picture, ink: Palette): void {
   const { lanes, axis, width, heights, playheadUs } = picture;
   const lane = lanes.at(0)?.now;
   const [median, most] = [lane?.line, lane?.edge].map((points) => laneAt(points ?? [], playheadUs / 1e6));
@@ -54,7 +55,7 @@ export function paintSlowest(to: CanvasRenderingContext2D, picture: Picture, ink
 const ROW = 14;
 
 /** While somebody steps: the newest changes of the nodes, each at its time and in a row of its own. */
-export function paintMarks(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+export function paintMarks(to: PathPen, picture: Picture, ink: Palette): void {
   const { marks = [], axis, width, heights, playheadUs, now } = picture;
   if (heights === SLIM || now.some(({ down }) => down > 0)) return;
   const rows = Math.floor((heights.bottom - heights.axis - 2) / ROW);
@@ -76,7 +77,7 @@ export function paintMarks(to: CanvasRenderingContext2D, picture: Picture, ink: 
 const LONG_US = 700_000;
 
 /** Beside the newest columns: the words for the grey outlines and for the amber squares. */
-export function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+export function paintKey(to: PathPen, picture: Picture, ink: Palette): void {
   const { axis, width, now, ahead, heights, endUs, beside } = picture;
   if (ahead.length > 0) return;
   const isWaiting = now.some(

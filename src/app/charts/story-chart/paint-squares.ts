@@ -2,6 +2,7 @@
 import { numberAt, written } from '../../state/beats/line';
 import type { Palette } from '../../../ui/colours';
 import { afterNumber } from '../../../ui/format';
+import type { PathPen } from '../../../ui/pen';
 import { pixelOf } from '../time-axis';
 import type { LanePoint } from './lanes';
 import { squares } from './layout';
@@ -21,7 +22,7 @@ function harmInk({ sinceUs, subject }: Picture, ink: Palette): string {
 }
 
 export function paintColumns(
-  to: CanvasRenderingContext2D,
+  to: PathPen,
   bars: readonly Bar[],
   picture: Picture,
   ink: Palette,
@@ -84,7 +85,7 @@ function depthOf(value: number, { level, heights }: Picture): number {
 
 /** A level as an area in the colour of its number: grey before the trouble. In a cure it is amber if it rose from 0, else grey. */
 export function paintLevel(
-  to: CanvasRenderingContext2D,
+  to: PathPen,
   points: readonly LanePoint[],
   picture: Picture,
   ink: Palette,
@@ -142,7 +143,7 @@ export function ghostPath(picture: Picture): Path2D | null {
 }
 
 /** The total and the setting of the other run, right of its end. */
-export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
+export function paintGhostName(to: PathPen, picture: Picture, ink: Palette): void {
   const { ghost, subject, axis, width, heights, endUs, shownUs } = picture;
   const last = ghost.at(-1);
   const { staged } = subject;
@@ -199,7 +200,7 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   for (const [i, row] of rows.entries()) to.fillText(row, x + inset, y + i * ROW);
 }
 
-function rowsOf(to: CanvasRenderingContext2D, text: string, room: number): string[] {
+function rowsOf(to: PathPen, text: string, room: number): string[] {
   return text.split(' ').reduce<string[]>((rows, word) => {
     const longer = `${rows.at(-1) ?? ''} ${word}`;
     return rows.length > 0 && to.measureText(longer).width <= room

@@ -1,7 +1,8 @@
-/** Draws the chart on its canvas. */
+/** Draws the chart on its canvas, or into a picture file. */
 import { readPalette, type Palette } from '../../../ui/colours';
 import { formatNumber } from '../../../ui/format';
 import { bandsFor, layoutBands } from '../bands';
+import type { PathPen } from '../../../ui/pen';
 import { formatTimeTick, pixelOf, timeTicks } from '../time-axis';
 import { FAILED, inLargerUnit, topOf, type Lane, type LanePoint } from './lanes';
 import { paintActs, paintCountStart, paintKey, paintMarks, paintSlowest } from './paint-notes';
@@ -23,10 +24,9 @@ export function readInk(): Ink {
 const LABEL_GAP = 10;
 const LETTER = 6.2;
 
-export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+export function paint(to: PathPen, picture: Picture, ink: Ink): void {
   const { width, heights, lanes } = picture;
   const boxes = lanes.map((_, i) => laneBox(i, lanes.length, heights));
-  to.clearRect(0, 0, width, heights.all);
   (picture.acts.length > 0 ? paintActs : paintFaults)(to, picture, ink);
   paintLines(to, [heights.axis, ...boxes.map(({ foot }) => foot)], width, ink);
   paintRuns(to, picture, ink);
@@ -48,15 +48,13 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
 }
 
 /** The ghost lies behind the run on screen. A price would hide it, so there its outline is drawn on top. */
-function paintRuns(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+function paintRuns(to: PathPen, picture: Picture, ink: Ink): void {
   const { axis, width, heights, now, ahead, level, playheadUs, subject } = picture;
   const ghost = ghostPath(picture);
   // The last column is only begun.
   const until = (us: number, draw: () => void): void => {
     to.save();
-    to.beginPath();
-    to.rect(0, 0, ahead.length > 0 ? width : pixelOf(axis, width, us), heights.all);
-    to.clip();
+    clipTo(to, 0, ahead.length > 0 ? width : pixelOf(axis, width, us), heights.all);
     draw();
     to.restore();
   };
@@ -86,7 +84,13 @@ function paintRuns(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): vo
   if (subject.beat === 'price') paintGhost(true);
 }
 
-function dashed(to: CanvasRenderingContext2D, path: Path2D, colour: string): void {
+function clipTo(to: PathPen, top: number, width: number, height: number): void {
+  const area = new Path2D();
+  area.rect(0, top, width, height);
+  to.clip(area);
+}
+
+function dashed(to: PathPen, path: Path2D, colour: string): void {
   to.strokeStyle = colour;
   to.lineWidth = 1.25;
   to.setLineDash(DASHES);
@@ -94,13 +98,13 @@ function dashed(to: CanvasRenderingContext2D, path: Path2D, colour: string): voi
   to.setLineDash([]);
 }
 
-function paintLines(to: CanvasRenderingContext2D, at: readonly number[], width: number, ink: Ink): void {
+function paintLines(to: PathPen, at: readonly number[], width: number, ink: Ink): void {
   to.fillStyle = ink.line;
   for (const y of at) to.fillRect(0, Math.round(y), width, 1);
 }
 
 /** A band for each fault, with its name above the columns. */
-function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+function paintFaults(to: PathPen, picture: Picture, ink: Ink): void {
   const { clips, told, axis, width, headUs, heights, subject } = picture;
   // The newest one is called as the line calls it. In a slim chart that must fit on one side of its band.
   const fits = (words: string): boolean => heights !== SLIM || words.length * LETTER < 0.4 * width;
@@ -149,7 +153,7 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
 }
 
 /** The first answer of the system to the newest fault: a tick below the axis with its words, where there is room. */
-function paintAnswer(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+function paintAnswer(to: PathPen, picture: Picture, ink: Ink): void {
   const { told, axis, width, heights, ghost } = picture;
   if (!told?.answer || ghost.length > 0 || picture.subject.beat || heights === SLIM) return;
   const { atUs, text } = told.answer;
@@ -183,7 +187,7 @@ function placeIn({ foot, rise }: Box, top: number, { axis, width }: Picture) {
 
 /** A dotted line at the end of a scale, with its value at the right where the playhead leaves room. */
 function paintScale(
-  to: CanvasRenderingContext2D,
+  to: PathPen,
   lane: Pick<Lane, 'top' | 'unit'>,
   y: number,
   { axis, width, playheadUs }: Picture,
@@ -199,20 +203,11 @@ function paintScale(
   if (pixelOf(axis, width, playheadUs) < left - 3) to.fillText(text, left, y + 5);
 }
 
-function paintLane(
-  to: CanvasRenderingContext2D,
-  lane: Lane,
-  box: Box,
-  picture: Picture,
-  colour: string,
-  alpha: number,
-): void {
+function paintLane(to: PathPen, lane: Lane, box: Box, picture: Picture, colour: string, alpha: number): void {
   const { foot, rise } = box;
   const place = placeIn(box, lane.top, picture);
   to.save();
-  to.beginPath();
-  to.rect(0, foot - rise - 1, picture.width, rise + 2);
-  to.clip();
+  clipTo(to, foot - rise - 1, picture.width, rise + 2);
   to.strokeStyle = to.fillStyle = colour;
   if (lane.edge.length > 0) {
     to.globalAlpha = 0.2 * alpha;
@@ -260,7 +255,7 @@ function linePath(
 }
 
 /** @returns the pixels that its words take */
-function paintFlag(to: CanvasRenderingContext2D, { axis, width, heights, flag }: Picture, ink: Ink) {
+function paintFlag(to: PathPen, { axis, width, heights, flag }: Picture, ink: Ink) {
   if (!flag) return null;
   const x = pixelOf(axis, width, flag.atUs);
   to.font = `650 12px ${ink.sans}`;
@@ -272,7 +267,7 @@ function paintFlag(to: CanvasRenderingContext2D, { axis, width, heights, flag }:
   return { left, right: left + wide };
 }
 
-function paintTimes(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+function paintTimes(to: PathPen, picture: Picture, ink: Ink): void {
   const { axis, width, heights } = picture;
   const taken = paintFlag(to, picture, ink);
   to.fillStyle = ink.ink3;

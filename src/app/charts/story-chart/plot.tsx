@@ -59,6 +59,7 @@ function draw(canvas: HTMLCanvasElement | null, picture: Picture, ink: Ink): voi
   const [wide, tall] = [Math.round(picture.width * ratio), Math.round(picture.heights.all * ratio)];
   if (canvas.width !== wide || canvas.height !== tall) Object.assign(canvas, { width: wide, height: tall });
   to.setTransform(ratio, 0, 0, ratio, 0, 0);
+  to.clearRect(0, 0, picture.width, picture.heights.all);
   paint(to, picture, ink);
 }
 

@@ -33,8 +33,8 @@ export class SvgPen implements Pen {
   font = '12px sans-serif';
   textAlign: CanvasTextAlign = 'start';
   textBaseline: CanvasTextBaseline = 'alphabetic';
-  private readonly parts: string[] = [];
-  private path: string[] = [];
+  protected readonly parts: string[] = [];
+  protected path: string[] = [];
   private dash: number[] = [];
   private readonly measure: ((font: string, text: string) => number) | null;
 
