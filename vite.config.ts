@@ -327,6 +327,8 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
   test: {
     include: testFiles(),
     environment: 'node',
+    // Other style sheets are empty in tests. Pictures of stories take their colours from this one.
+    css: { include: [/tokens\.css\?raw$/] },
     // All cores: by itself it leaves one of them idle.
     maxWorkers: '100%',
     // Files share the modules of their worker: loading every kind anew for each takes longer than most tests.

@@ -1,7 +1,7 @@
 /** Runs modules of the project during its build. They are bundled first: one by one they load five times slower. */
 import { createHash } from 'node:crypto';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { build, type Rolldown } from 'vite';
 
 const CACHE = join(import.meta.dirname, '../../node_modules/.cache/faultline-build');
@@ -11,9 +11,9 @@ export const cachePath = (text: string, ending: string): string =>
   join(CACHE, `${createHash('sha1').update(text).digest('hex')}.${ending}`);
 
 /** Another build may read the file at the same time, so it appears whole or not at all. */
-export function writeWhole(path: string, text: string): void {
-  mkdirSync(CACHE, { recursive: true });
-  writeFileSync(`${path}.${process.pid}`, text);
+export function writeWhole(path: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(`${path}.${process.pid}`, content);
   renameSync(`${path}.${process.pid}`, path);
 }
 

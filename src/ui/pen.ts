@@ -16,11 +16,11 @@ export type Pen = Pick<
   | 'bezierCurveTo'
   | 'arc'
   | 'rect'
-  | 'fill'
   | 'fillRect'
   | 'setLineDash'
   | 'fillText'
 > & {
+  fill: () => void;
   stroke: () => void;
   measureText: (text: string) => Pick<TextMetrics, 'width'>;
 };

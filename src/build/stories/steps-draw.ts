@@ -1,0 +1,80 @@
+/** Draws the steps of one lab or outage, and its preview. */
+import { labEntries } from '../../labs/index';
+import { outageCards } from '../../labs/outages/cards';
+import { OUTAGE_LAB } from '../../scenario/types';
+import { drawRun } from './steps-picture';
+import type { Illustrated, StepPicture, StoryStep } from './steps-types';
+import { storyChart } from './steps-chart';
+import { lineChart } from './steps-lines';
+import { previewOf } from './steps-preview';
+import { runsOfSteps, type StepRun } from './steps-runs';
+import { themedSvg, type Drawing } from './steps-svg';
+
+/** The least width of a file, and the padding of its chart. */
+const ROOMS = { wide: { width: 912, padding: 16 }, phone: { width: 359, padding: 8 } };
+const GAP = 10;
+
+/** The preview shows the break of a lab, and the stop at which an outage does not recover. */
+function cardOf(id: string): { title: string; question: string; step: number } {
+  const outage = outageCards.find((one) => OUTAGE_LAB + one.id === id);
+  if (outage) return { title: outage.title, question: outage.summary, step: 2 };
+  const lab = labEntries.find((one) => one.id === id);
+  if (!lab) throw new Error(`src/labs/${id} has no card.ts.`);
+  return { title: lab.title, question: lab.question, step: 1 };
+}
+
+export async function illustrate(id: string): Promise<Illustrated> {
+  const { title, question, step } = cardOf(id);
+  const steps: StoryStep[] = [];
+  const pictures: Drawing[] = [];
+  for await (const run of runsOfSteps(id)) {
+    const picture = await drawRun(run.lab, run.session, 'wide');
+    const wide = withChart(run, picture, 'wide');
+    const phone = withChart(run, await drawRun(run.lab, run.session, 'phone'), 'phone');
+    const fileOf = (one: Drawing): StepPicture => ({
+      svg: themedSvg(one, `${title}: ${run.title}`),
+      width: one.width,
+      height: one.height,
+    });
+    steps.push({
+      title: run.title,
+      says: run.says,
+      href: run.href,
+      alt: wide.alt,
+      wide: fileOf(wide),
+      phone: fileOf(phone),
+    });
+    if (pictures.length <= step) pictures.push(picture);
+  }
+  return { steps, preview: await previewOf(title, question, pictures[pictures.length - 1]) };
+}
+
+/** The picture above its chart. The file has its own ground, so it can be read where a browser gives it the other theme. */
+function withChart(run: StepRun, picture: Drawing, room: keyof typeof ROOMS): Drawing {
+  const { padding } = ROOMS[room];
+  const width = Math.max(ROOMS[room].width, Math.ceil(picture.width));
+  const chart =
+    'guide' in run.of
+      ? lineChart(run, run.of.guide, run.of.index, width - 2 * padding)
+      : storyChart(run, run.of.beats, run.of.staged, width - 2 * padding, room === 'phone');
+  const top = Math.ceil(picture.height) + 2 * GAP;
+  const height = top + (chart ? Math.ceil(chart.height) + 2 * GAP : 0);
+  return {
+    width,
+    height,
+    alt: chart ? `${picture.alt} ${chart.alt}` : picture.alt,
+    draw(pen, tokens) {
+      pen.fillStyle = tokens('ground');
+      pen.fillRect(0, 0, width, height);
+      pen.at({ x: (width - picture.width) / 2, y: GAP }, () => {
+        picture.draw(pen, tokens);
+      });
+      if (!chart) return;
+      pen.fillStyle = tokens('panel');
+      pen.fillRect(0, top, width, height - top);
+      pen.at({ x: padding, y: top + GAP }, () => {
+        chart.draw(pen, tokens);
+      });
+    },
+  };
+}

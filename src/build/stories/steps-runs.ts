@@ -1,0 +1,143 @@
+/** The steps of a lab or an outage as runs, each with the sentence that the page says there and a link to it. */
+import { withKeyNames } from '../../app/features/narration/key-names';
+import { beatLine } from '../../app/state/beats/line';
+import type { Input } from '../../kernel/input';
+import { US_PER_S } from '../../kernel/time';
+import { loadBeats } from '../../labs/beats';
+import { loadGuide } from '../../labs/guides';
+import { labEntries, loadLab } from '../../labs/index';
+import { takePast } from '../../run/beats/play';
+import { runsOf, stageBeat, type StagedBeat } from '../../run/beats/stage';
+import { holds } from '../../run/grading/facts';
+import { createLog } from '../../run/history/log';
+import { textOf } from '../../run/narration/parts';
+import { Session, type RunSpec } from '../../run/session';
+import { beatsOf, ownPress, type Beats } from '../../scenario/beats';
+import type { KnobValues } from '../../scenario/build';
+import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
+import type { Moment } from '../../scenario/moment';
+import { addressOf, shortMoment } from '../../scenario/moment-link';
+import { pack } from '../../scenario/pack';
+import { builtIn, loadParts } from '../../scenario/parts';
+import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
+import { OUTAGE_LAB, type Lab } from '../../scenario/types';
+
+export interface StepRun {
+  title: string;
+  says: string;
+  href: string;
+  /** The lab with the picture of this step. */
+  lab: Lab;
+  /** The run at the moment of the step. */
+  session: Session;
+  of: { beats: Beats | null; staged: StagedBeat | null } | { guide: Guide; index: number };
+}
+
+/** The steps come one by one: a run can be large, and only the last few runs of beats are cached. */
+export async function* runsOfSteps(id: string): AsyncGenerator<StepRun> {
+  const lab = await loadLab(id);
+  if (!lab) throw new Error(`There is no lab called ${id}.`);
+  await loadParts(lab.scenario, lab.invariants);
+  const guide = id.startsWith(OUTAGE_LAB) ? await loadGuide(id, 'tour') : null;
+  yield* guide ? runsOfStops(id, lab, guide) : runsOfBeats(id, lab, await loadBeats(id));
+}
+
+/** The calm system stands at the press, so that a reader who goes on from its link gets the numbers of the story. */
+export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): AsyncGenerator<StepRun> {
+  const { scenario, invariants } = lab;
+  const press = ownPress(lab);
+  const pressUs = Math.round(press.atSec * US_PER_S);
+  const setup = { scenario, invariants, seed: press.seed };
+  const opening = beats?.picture?.opening ?? lab.opening;
+  const pasts = new Map<string, Session>();
+  /** All runs with the same knobs share the time before the press. */
+  const pastWith = (knobs: KnobValues): Session => {
+    const key = JSON.stringify(knobs);
+    const past = pasts.get(key) ?? runTo({ ...setup, knobs }, [], pressUs);
+    if (!pasts.has(key)) past.remember();
+    pasts.set(key, past);
+    return past;
+  };
+  const calm = pastWith(beats?.opening ?? {});
+  const invitation = beats ? beats.invitation : lab.invitation;
+  yield {
+    title: 'Before the trouble',
+    says: invitation
+      ? `${invitation.is} ${invitation.try}`
+      : (labEntries.find((one) => one.id === id)?.summary ?? ''),
+    href: await linkTo(id, calm, beats ? { beat: 0 } : {}),
+    lab: { ...lab, opening },
+    session: calm,
+    of: { beats, staged: null },
+  };
+  if (!beats) return;
+  for (const [index, beat] of beatsOf(beats).entries()) {
+    const [ask, past] = [{ beats, index, press }, pastWith(beat.now.knobs)];
+    runsOf(pastWith(beat.before.knobs), ask, () => undefined)('before');
+    const staged = stageBeat(past, ask, () => undefined);
+    const line = beatLine(beats, staged, staged.toldUs);
+    if (!staged.held || !line)
+      throw new Error(
+        `The run does not bear out the step “${beat.button}” of src/labs/${id}/beats.ts, with seed ${press.seed} and the press at ${press.atSec} s.`,
+      );
+    const session = runTo(past.spec, staged.now.inputs, staged.toldUs, past);
+    yield {
+      title: beat.button,
+      says: withKeyNames(textOf(line.parts), lab.names?.keys),
+      href: await linkTo(id, session, { beat: index + 1, pressUs }),
+      lab: { ...lab, opening: beat.words?.picture?.opening ?? opening },
+      session,
+      of: { beats, staged },
+    };
+  }
+}
+
+/** A link cannot name a stop of a guide, so it opens the run at the moment of the stop. */
+export async function* runsOfStops(id: string, lab: Lab, guide: Guide): AsyncGenerator<StepRun> {
+  for (const [index, stop] of guide.stops.entries()) {
+    const { inputs, ...setup } = stopSetup(lab, guide, index);
+    const session = runTo(setup, inputs, stopUs(stop));
+    if (!(stop.shows ?? []).every((fact) => holds(session, fact)))
+      throw new Error(`The run does not bear out stop ${index + 1} of src/labs/${id}/guide.ts.`);
+    yield {
+      title: stop.clock ?? '',
+      says: stop.caption,
+      href: await linkTo(id, session),
+      lab: { ...lab, opening: stop.look?.picture ?? lab.opening },
+      session,
+      of: { guide, index },
+    };
+  }
+}
+
+/** @param past a run with the same start, which is not computed again */
+function runTo(setup: Omit<RunSpec, 'log'>, inputs: readonly Input[], us: number, past?: Session): Session {
+  const session = new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
+  if (past) takePast(session, past, us);
+  session.advance(us);
+  return session;
+}
+
+async function linkTo(
+  id: string,
+  { spec, log, sim, playheadUs }: Session,
+  beat: Pick<Moment, 'beat' | 'pressUs'> = {},
+): Promise<string> {
+  const moment: Moment = {
+    lab: id,
+    scenario: null,
+    engine: ENGINE_REVISION,
+    revision: labRevision(spec),
+    knobs: spec.knobs,
+    seed: spec.seed,
+    log,
+    us: playheadUs,
+    events: sim.world.events,
+    selection: null,
+    views: [],
+    speed: spec.scenario.pace,
+    hash: sim.hashHex(),
+    ...beat,
+  };
+  return addressOf('', id, await pack(shortMoment(moment)));
+}

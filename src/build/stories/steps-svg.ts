@@ -1,0 +1,164 @@
+/** SVG files of drawings: a pen for what the story chart needs of a canvas, and colours that follow the reader's theme. */
+import type { Box } from '../../app/diagram/canvas/geometry';
+import type { Tokens } from '../../app/diagram/instruments/paint';
+import { SvgPen } from '../../app/features/export/svg-pen';
+import type { PathPen } from '../../ui/pen';
+import css from '../../ui/theme/tokens.css?raw';
+
+export interface Drawing {
+  width: number;
+  height: number;
+  alt: string;
+  draw: (pen: GroupPen, tokens: Tokens) => void;
+}
+
+/** A polyfill of `Path2D`, which Node lacks. */
+class SvgPath extends SvgPen {
+  get commands(): string[] {
+    return this.path;
+  }
+}
+
+Object.assign(globalThis, { Path2D: SvgPath });
+
+export class GroupPen extends SvgPen implements PathPen {
+  lineJoin: CanvasLineJoin = 'miter';
+  private readonly saved: { state: object; groups: number }[] = [];
+  private groups = 0;
+  private clips = 0;
+
+  override fill(path?: Path2D): void {
+    if (this.take(path)) super.fill();
+  }
+
+  override stroke(path?: Path2D): void {
+    if (!this.take(path)) return;
+    this.save();
+    if (this.lineJoin !== 'miter') this.open(`stroke-linejoin="${this.lineJoin}"`);
+    super.stroke();
+    this.restore();
+  }
+
+  strokeRect(x: number, y: number, width: number, height: number): void {
+    this.beginPath();
+    this.rect(x, y, width, height);
+    this.stroke();
+  }
+
+  clip(path?: Path2D): void {
+    this.take(path);
+    const id = `c${this.clips++}`;
+    this.parts.push(`<clipPath id="${id}"><path d="${this.path.join('')}"/></clipPath>`);
+    this.open(`clip-path="url(#${id})"`);
+  }
+
+  save(): void {
+    const {
+      fillStyle,
+      strokeStyle,
+      lineWidth,
+      lineCap,
+      lineJoin,
+      globalAlpha,
+      font,
+      textAlign,
+      textBaseline,
+    } = this;
+    const state = {
+      fillStyle,
+      strokeStyle,
+      lineWidth,
+      lineCap,
+      lineJoin,
+      globalAlpha,
+      font,
+      textAlign,
+      textBaseline,
+    };
+    this.saved.push({ state, groups: this.groups });
+  }
+
+  restore(): void {
+    const { state = {}, groups = this.groups } = this.saved.pop() ?? {};
+    Object.assign(this, state);
+    for (; this.groups > groups; this.groups--) this.parts.push('</g>');
+  }
+
+  /** Draws with the origin at a point, larger or smaller by a factor. */
+  at({ x, y }: Pick<Box, 'x' | 'y'>, draw: () => void, scale = 1): void {
+    this.save();
+    this.open(
+      `transform="translate(${Math.round(x)} ${Math.round(y)})${scale === 1 ? '' : ` scale(${scale.toFixed(3)})`}"`,
+    );
+    draw();
+    this.restore();
+  }
+
+  /** Draws as on a canvas of its own, which cuts off what lies outside. */
+  within(frame: Box, draw: () => void): void {
+    this.at(frame, () => {
+      this.beginPath();
+      this.rect(0, 0, frame.width, frame.height);
+      this.clip();
+      draw();
+    });
+  }
+
+  private open(attributes: string): void {
+    this.parts.push(`<g ${attributes}>`);
+    this.groups++;
+  }
+
+  /** Makes a path the current one. @returns whether there is anything to draw */
+  private take(path?: unknown): boolean {
+    if (path instanceof SvgPath) this.path = [...path.commands];
+    return this.path.length > 0;
+  }
+}
+
+/** The dark theme comes first in the style sheet, and the light one second. */
+export function tokenOf(name: string, theme: 'dark' | 'light'): string {
+  const values = [...css.matchAll(new RegExp(`--${name}: (.*);`, 'g'))].map(([, value]) => value);
+  if (values.length === 0) throw new Error(`The theme has no token ${name}.`);
+  return values[theme === 'dark' ? 0 : values.length - 1];
+}
+
+/** A file whose colours follow `prefers-color-scheme`. */
+export function themedSvg({ width, height, draw }: Drawing, title: string): string {
+  const used = new Set<string>();
+  const pen = new GroupPen();
+  draw(pen, (name) => {
+    used.add(name);
+    return `var(--${name})`;
+  });
+  const { body, rules } = withClasses(pen.file({ x: 0, y: 0, width, height }, title));
+  const theme = (one: 'dark' | 'light'): string =>
+    `:root{${[...used].map((name) => `--${name}:${tokenOf(name, one)}`).join(';')}}`;
+  const style = `${theme('dark')}@media(prefers-color-scheme:light){${theme('light')}}text{font-variant-numeric:tabular-nums}${rules}`;
+  return body.replace('</title>', () => `</title><style>${style}</style>`);
+}
+
+const STYLE = / ((?:fill|stroke|font|text-anchor)[a-z-]*)="([^"]*)"/g;
+const RECT = /<rect x="([^"]*)" y="([^"]*)" width="([^"]*)" height="([^"]*)"( class="\w+")\/>/g;
+
+/** Moves the presentation attributes into classes, and joins runs of like rectangles: less than half the bytes. */
+function withClasses(svg: string): { body: string; rules: string } {
+  const names = new Map<string, string>();
+  const body = svg
+    .replace(/<(?:path|rect|text) [^>]*?(?=\/?>)/g, (tag) => {
+      const rule = [...tag.matchAll(STYLE)]
+        .map(([, name, value]) => `${name}:${value}${name === 'font-size' ? 'px' : ''}`)
+        .join(';');
+      if (rule === '') return tag;
+      const name = names.get(rule) ?? `k${names.size.toString(36)}`;
+      names.set(rule, name);
+      return `${tag.replace(STYLE, '')} class="${name}"`;
+    })
+    .replace(/<rect [^>]*( class="\w+")\/>(?:\n<rect [^>]*\1\/>)+/g, (run, name: string) => {
+      const rects = [...run.matchAll(RECT)].map(
+        ([, x, y, wide, high]) => `M${x} ${y}h${wide}v${high}h-${wide}Z`,
+      );
+      return `<path d="${rects.join('')}"${name}/>`;
+    });
+  return { body, rules: [...names].map(([rule, name]) => `.${name}{${rule}}`).join('') };
+}

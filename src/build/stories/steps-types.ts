@@ -1,0 +1,25 @@
+export interface StepPicture {
+  /** It follows the reader's theme by itself. */
+  svg: string;
+  width: number;
+  height: number;
+}
+
+export interface StoryStep {
+  /** The words on the button of a beat; for a stop of an outage its clock. */
+  title: string;
+  /** The sentence that the page says at that moment, with the numbers of this run. */
+  says: string;
+  /** A fragment that opens that moment in the playground: `#/retries/m/…`. */
+  href: string;
+  alt: string;
+  wide: StepPicture;
+  phone: StepPicture;
+}
+
+export interface Illustrated {
+  /** The calm system and each beat of a lab, or each stop of an outage. */
+  steps: readonly StoryStep[];
+  /** A PNG of 1200 × 630. */
+  preview: Uint8Array;
+}

@@ -1,0 +1,127 @@
+/** The steps of the story pages. `FAULTLINE_LONG` takes all labs and outages, and not only a few. */
+import { describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
+import { loadBeats } from '../../labs/beats';
+import { loadGuide } from '../../labs/guides';
+import { labEntries, loadLab } from '../../labs/index';
+import { outageCards } from '../../labs/outages/cards';
+import { readLink } from '../../app/features/share/read-link';
+import { codeOf } from '../../app/features/share/link';
+import { Session } from '../../run/session';
+import type { CureBeats } from '../../scenario/beats';
+import type { Guide } from '../../scenario/guide';
+import { builtIn, loadParts } from '../../scenario/parts';
+import { labRevision } from '../../scenario/revision';
+import { OUTAGE_LAB, type Lab } from '../../scenario/types';
+import { bundleSteps, keysOf } from './steps-code';
+import { illustrate } from './steps-draw';
+import { runsOfBeats, runsOfSteps, runsOfStops, type StepRun } from './steps-runs';
+
+const ALL = [...labEntries.map(({ id }) => id), ...outageCards.map(({ id }) => OUTAGE_LAB + id)];
+/** A cure, a protocol with roles, and an outage. */
+const IDS = isLong ? ALL : ['retries', 'raft', 'outages/slack-2021'];
+const UNFILLED = /[{}]|\$\w|NaN|undefined|Infinity/;
+
+async function labOf(id: string): Promise<Lab> {
+  const lab = await loadLab(id);
+  if (!lab) throw new Error(`There is no lab ${id}.`);
+  await loadParts(lab.scenario, lab.invariants);
+  return lab;
+}
+
+async function all(runs: AsyncIterable<StepRun>): Promise<StepRun[]> {
+  const found: StepRun[] = [];
+  for await (const run of runs) found.push(run);
+  return found;
+}
+
+it.each(IDS)('each step of %s has a whole sentence, and a link to the run that is drawn', async (id) => {
+  const lab = await labOf(id);
+  const runs = await all(runsOfSteps(id));
+  expect(runs).toHaveLength(id.startsWith(OUTAGE_LAB) ? 5 : 4);
+  for (const { title, says, href, session: drawn } of runs) {
+    expect(`${title} ${says}`).toMatch(/^\S.* .*[.?!”]$/);
+    expect(`${title} ${says}`).not.toMatch(UNFILLED);
+    const read = await readLink(id, codeOf(href, id) ?? '');
+    if (!read.ok) throw new Error(read.problem);
+    const { knobs, seed, log, events, us, hash, revision } = read.value;
+    const opened = new Session(builtIn, { ...drawn.spec, knobs, seed, log }, { clockMs: () => 0 });
+    opened.returnTo(events, us);
+    expect([revision, us, hash]).toEqual([labRevision(lab), drawn.playheadUs, drawn.sim.hashHex()]);
+    expect([opened.playheadUs, opened.sim.hashHex()]).toEqual([us, hash]);
+  }
+});
+
+it.each(IDS)('%s has pictures for both themes, and a preview of 1200 × 630', async (id) => {
+  const { steps, preview } = await illustrate(id);
+  for (const { alt, wide, phone } of steps) {
+    expect(alt).not.toMatch(/NaN|undefined/);
+    for (const { svg, width, height } of [wide, phone]) {
+      expect(svg).toContain(`viewBox="0 0 ${width} ${height}"`);
+      expect(svg).toMatch(/--ground:#0a0e15.*prefers-color-scheme:light.*--ground:#f6f4ee/);
+      expect(svg).not.toMatch(/NaN|undefined|Infinity/);
+      expect(svg.split('<g ').length).toBe(svg.split('</g>').length);
+    }
+  }
+  const png = Buffer.from(preview);
+  expect([png.toString('latin1', 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([
+    'PNG',
+    1200,
+    630,
+  ]);
+});
+
+describe('the build stops', () => {
+  it('at a beat that its run does not bear out', async () => {
+    const beats = (await loadBeats('retries')) as CureBeats;
+    const idle = { ...beats, cure: { ...beats.cure, knobs: {} } };
+    await expect(all(runsOfBeats('retries', await labOf('retries'), idle))).rejects.toThrow(
+      'The run does not bear out the step “Give retries a budget” of src/labs/retries/beats.ts',
+    );
+  });
+
+  it('at a stop whose facts are not true', async () => {
+    const id = 'outages/slack-2021';
+    const guide = (await loadGuide(id, 'tour')) as Guide;
+    const stops = [{ ...guide.stops[0], shows: [{ node: 'web1', up: false }] }];
+    await expect(all(runsOfStops(id, await labOf(id), { ...guide, stops }))).rejects.toThrow(
+      `The run does not bear out stop 1 of src/labs/${id}/guide.ts.`,
+    );
+  });
+});
+
+describe('the key in the cache', async () => {
+  const { graph } = await bundleSteps();
+  const keys = keysOf(graph);
+  const changedBy = (name: string): string[] => {
+    const module = graph.get(name);
+    if (!module) throw new Error(`No picture depends on ${name}.`);
+    const edited = keysOf(new Map([...graph, [name, { ...module, code: `${module.code};` }]]));
+    return [...keys.keys()].filter((id) => edited.get(id) !== keys.get(id));
+  };
+
+  it('is another for each lab and outage', () => {
+    expect([...keys.keys()].sort()).toEqual(ALL.toSorted());
+    expect(new Set(keys.values()).size).toBe(ALL.length);
+  });
+
+  it('changes only for the lab that has changed', () => {
+    expect(changedBy('labs/raft/beats.ts')).toEqual(['raft']);
+    expect(changedBy('labs/raft/lab.ts')).toEqual(['raft']);
+    expect(changedBy('labs/outages/slack-2021/guide.ts')).toEqual(['outages/slack-2021']);
+  });
+
+  it.each([
+    'nodes/serving/service/index.ts',
+    'kernel/simulation.ts',
+    'app/diagram/instruments/paint.ts',
+    'app/charts/story-chart/paint.ts',
+    'ui/theme/tokens.css?raw',
+  ])('changes for all with %s', (name) => {
+    expect(changedBy(name)).toHaveLength(ALL.length);
+  });
+
+  it('covers the colours themselves', () => {
+    expect(graph.get('ui/theme/tokens.css?raw')?.code).toContain('--ground: #');
+  });
+});
