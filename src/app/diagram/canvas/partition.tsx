@@ -8,12 +8,9 @@ import { notify, useLab } from '../../state/run/store';
 import { useAimed } from './aimed';
 import styles from './canvas.module.css';
 import { sideOfLine, type Box, type Point } from './geometry';
+import { cutOf, middleOf } from './partition-line';
 import { withHidden } from './partition-sides';
 import { disarmPartition, offerPicture, usePartitionTool } from './partition-tool';
-
-function middleOf(box: Box): Point {
-  return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
 
 /**
  * Lets the user draw a line that splits the nodes. The line may cross the whole canvas or only run between the nodes.
@@ -123,40 +120,6 @@ export function PartitionVeils({ boxes, isNamed }: Omit<VeilProps, 'target'>) {
   );
 }
 
-const MARGIN = 6;
-const LINE_REACH = 420;
-const LEAST_GAP = 40;
-
-/** The line between the sides of a partition, and the areas to tint; null unless both sides are in the picture. */
-function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
-  const sides = target.split('|').map((side) =>
-    side
-      .split(',')
-      .map((id) => boxes.get(id.trim()))
-      .filter((box) => box !== undefined),
-  );
-  const [a, b] = sides;
-  if (!a || !b || a.length === 0 || b.length === 0) return null;
-  const all = boundsOf([...a, ...b]);
-  const [one, other] = [boundsOf(a), boundsOf(b)];
-  const [upper, lower] = one.y < other.y ? [one, other] : [other, one];
-  const fewer = a.length < b.length ? a : b;
-  const [left, right] = one.x < other.x ? [one, other] : [other, one];
-  if (upper.y + upper.height > lower.y && left.x + left.width < right.x) {
-    const x = (left.x + left.width + right.x) / 2;
-    return { line: { x1: x, y1: all.y, x2: x, y2: all.y + all.height }, tinted: [], isLevel: false };
-  }
-  if (upper.y + upper.height > lower.y)
-    return {
-      line: dividing(a.map(middleOf), b.map(middleOf)),
-      tinted: fewer.map((box) => boundsOf([box])),
-      isLevel: false,
-    };
-  const y = (upper.y + upper.height + lower.y) / 2;
-  const line = { x1: all.x, y1: y, x2: all.x + all.width, y2: y };
-  return { line, tinted: [{ ...all, height: y - all.y }], isLevel: true };
-}
-
 interface VeilProps {
   target: string;
   boxes: ReadonlyMap<string, Box>;
@@ -210,40 +173,4 @@ function Veil({ target, boxes, isNamed }: VeilProps) {
       />
     </>
   );
-}
-
-function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; height: number } {
-  const left = Math.min(...side.map((box) => box.x)) - MARGIN;
-  const top = Math.min(...side.map((box) => box.y)) - MARGIN;
-  const right = Math.max(...side.map((box) => box.x + box.width)) + MARGIN;
-  const bottom = Math.max(...side.map((box) => box.y + box.height)) + MARGIN;
-  return { x: left, y: top, width: right - left, height: bottom - top };
-}
-
-/**
- * A line between two groups, in the middle of the widest gap between them.
- */
-function dividing(
-  a: readonly Point[],
-  b: readonly Point[],
-): { x1: number; y1: number; x2: number; y2: number } {
-  const mean = (points: readonly Point[]): Point => ({
-    x: points.reduce((sum, point) => sum + point.x, 0) / points.length,
-    y: points.reduce((sum, point) => sum + point.y, 0) / points.length,
-  });
-  const from = mean([...a, ...b]);
-  const gapAt = (angle: number): number => {
-    const reach = ({ x, y }: Point): number => x * Math.cos(angle) + y * Math.sin(angle);
-    return Math.min(...b.map(reach)) - Math.max(...a.map(reach));
-  };
-  const angles = Array.from({ length: 180 }, (_, i) => (i * Math.PI) / 90);
-  const best = angles.reduce((one, other) => (gapAt(other) > gapAt(one) ? other : one));
-  const [ux, uy] = [Math.cos(best), Math.sin(best)];
-  const along = ({ x, y }: Point): number => (x - from.x) * ux + (y - from.y) * uy;
-  const half = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
-  const middle = { x: from.x + half * ux, y: from.y + half * uy };
-  // Where no straight line parts the sides, it would put nodes on the wrong one. The tint and the cut links remain.
-  const reach = gapAt(best) > LEAST_GAP ? LINE_REACH : 0;
-  const [dx, dy] = [-uy * reach, ux * reach];
-  return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
 }
