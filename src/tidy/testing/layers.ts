@@ -78,6 +78,21 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   tidy: [],
   // Plugins of the build.
   build: ['nodes/index', 'labs/index', 'types:builder', 'scenario/story', 'types:scenario'],
+  // The pictures of the stories are drawn from runs, by the pure drawing code of the page.
+  'build/stories': [
+    'run',
+    'labs',
+    'scenario',
+    'kernel',
+    'worker/frame',
+    'worker/insides',
+    'worker/opened',
+    'app/diagram/instruments/*',
+    'app/diagram/layout/first',
+    'app/features/export/still',
+    'app/features/export/svg-pen',
+    'types:ui',
+  ],
   // The service worker.
   offline: [],
   ui: ['types:protocol', 'types:scenario/typed'],

@@ -6,7 +6,7 @@ import { GlyphMark } from '../../../ui/glyph';
 import { cardFace } from '../canvas/group-face';
 import { useReplaced } from '../canvas/replaced';
 import type { Picture } from '../layout/types';
-import { cardOf, hasArrows, sayArrow } from '../instruments/arrows';
+import { replacedLinks, sayArrow } from '../instruments/arrows';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
 import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
@@ -111,17 +111,7 @@ export function Wires({ cards, scene, room }: WiresProps) {
   const isFlow = useLab(({ detail }) => detail === 'flow');
   const hasLetter = useLab(({ step }) => Boolean(step?.next?.letter));
   const followed = isFlow || hasLetter ? [] : arrows;
-  // A member that is absent has no card, but its links are drawn with those of its group.
-  const shownAs = (id: string): string =>
-    cardOf(room.cards, id) ? id : (nodes?.find((one) => one.id === id)?.group ?? id);
-  const lost = followed.filter(({ fate, isCut }) => fate === 'lost' && !isCut);
-  const replaced = JSON.stringify(
-    (links ?? []).flatMap(({ from, to }, link) => {
-      const isAmong = (some: typeof arrows): boolean =>
-        hasArrows(some, room.cards, shownAs(from), shownAs(to));
-      return isAmong(followed) ? [[link, isAmong(lost)]] : [];
-    }),
-  );
+  const replaced = JSON.stringify(replacedLinks(followed, room.cards, nodes ?? [], links ?? []));
   useEffect(() => {
     useReplaced.setState({ links: new Map(JSON.parse(replaced) as [number, boolean][]) });
     return () => {

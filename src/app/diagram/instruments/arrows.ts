@@ -1,5 +1,5 @@
 /** Draws the messages of the followed case as labelled arrows, each in a row of its own. Pure. */
-import type { Arrow, ShownInsides } from '../../../protocol/messages';
+import type { Arrow, Opened, ShownInsides } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
 import type { Card } from '../layout/types';
@@ -194,6 +194,23 @@ export function hasArrows(
   return arrows.some((arrow) => {
     const [a, b] = [cardOf(cards, arrow.from), cardOf(cards, arrow.to)];
     return a && b && a !== b && ends.includes(a) && ends.includes(b) && areNeighbours(a, b, cards);
+  });
+}
+
+/** The indices of the links that arrows stand for. With each: one of its arrows shows a loss. */
+export function replacedLinks(
+  arrows: readonly Arrow[],
+  cards: readonly Card[],
+  nodes: Opened['nodes'],
+  links: Opened['links'],
+): [number, boolean][] {
+  // A member that is absent has no card, but its links are drawn with those of its group.
+  const shownAs = (id: string): string =>
+    cardOf(cards, id) ? id : (nodes.find((one) => one.id === id)?.group ?? id);
+  const lost = arrows.filter(({ fate, isCut }) => fate === 'lost' && !isCut);
+  return links.flatMap(({ from, to }, link): [number, boolean][] => {
+    const isAmong = (some: readonly Arrow[]): boolean => hasArrows(some, cards, shownAs(from), shownAs(to));
+    return isAmong(arrows) ? [[link, isAmong(lost)]] : [];
   });
 }
 

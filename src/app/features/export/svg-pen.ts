@@ -121,9 +121,10 @@ export class SvgPen implements Pen {
   }
 
   measureText(text: string): { width: number } {
-    const width =
-      this.measure?.(this.font, text) ?? widthOf(text, { size: fontOf(this.font).size, isBold: true });
-    return { width };
+    const { size, weight } = fontOf(this.font);
+    return {
+      width: this.measure?.(this.font, text) ?? widthOf(text, { size, isBold: Number(weight) > 500 }),
+    };
   }
 
   private paint(name: 'fill' | 'stroke', style: string | CanvasGradient | CanvasPattern): string {

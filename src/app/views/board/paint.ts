@@ -1,12 +1,16 @@
 /** Draws the marks of a board on a canvas. */
 import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/shown';
+import type { Pen as PlainPen } from '../../../ui/pen';
 import type { Box } from '../../diagram/canvas/geometry';
 import { epochToken } from '../cluster/epochs';
 import { pillIn, runsOf, standsOut, stretchesOf, type Layout, type Table } from './layout';
 
-type Pen = CanvasRenderingContext2D;
+type Pen = PlainPen &
+  Pick<CanvasRenderingContext2D, 'clearRect' | 'quadraticCurveTo'> & {
+    roundRect: (x: number, y: number, width: number, height: number, radius: number) => void;
+  };
 
-/** The colour of a CSS variable. */
+/** The value of a CSS variable. */
 export type Ink = (token: string) => string;
 
 /** Reads colours of the present theme, each once. */
@@ -147,8 +151,8 @@ function isStretched({ shape, tone }: BoardLook, { isDense }: Layout): boolean {
   return isDense && shape === 'block' && tone !== undefined;
 }
 
-function write(pen: Pen, wordings: string, x: number, y: number, size: number, room: number): void {
-  pen.font = `650 ${size}px ${getComputedStyle(pen.canvas).fontFamily}`;
+function write(pen: Pen, ink: Ink, wordings: string, x: number, y: number, size: number, room: number): void {
+  pen.font = `650 ${size}px ${ink('--sans')}`;
   pen.textAlign = 'center';
   pen.textBaseline = 'middle';
   const all = wordings.split('|');
@@ -173,7 +177,7 @@ function paintPill(pen: Pen, ink: Ink, look: BoardLook | undefined, colour: numb
   else pen.stroke();
   pen.setLineDash([]);
   if (isFilled) pen.fillStyle = ink('--on-acc');
-  if (look?.word) write(pen, look.word, x, y, width < 104 || height < 24 ? 12 : 16, width - 8);
+  if (look?.word) write(pen, ink, look.word, x, y, width < 104 || height < 24 ? 12 : 16, width - 8);
 }
 
 /** The places of the counts of a round, and of the line behind those that it needs. */
@@ -207,7 +211,8 @@ function paintRounds(pen: Pen, ink: Ink, { frame, rows }: Table, place: number, 
     }
     pen.fillStyle = pen.strokeStyle = ink('--ink');
     line(pen, 2, lineX, y - pitch / 2, 0, pitch);
-    if (place + lane === 0) write(pen, `${needs} needed`, lineX, top - 14, cellW < 110 ? 12 : 15, Infinity);
+    if (place + lane === 0)
+      write(pen, ink, `${needs} needed`, lineX, top - 14, cellW < 110 ? 12 : 15, Infinity);
   });
 }
 

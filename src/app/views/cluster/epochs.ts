@@ -2,12 +2,18 @@
  * Colours of terms, ballots and epochs. There are eight, the same in every lab, and the ninth term has the first
  * colour again.
  */
+import type { Ink } from '../../../ui/colours';
 
 const COLOURS = 8;
 
-/** The CSS variable for the colour of a term. Term 0, before the first election, has the colour of secondary text. */
+/** The colour of a term. Term 0, before the first election, has the colour of secondary text. */
+export function epochInk(epoch: number): Ink {
+  return epoch < 1 ? 'ink3' : (`r${((epoch - 1) % COLOURS) + 1}` as Ink);
+}
+
+/** The CSS variable for that colour. */
 export function epochToken(epoch: number): string {
-  return epoch < 1 ? '--ink3' : `--r${((epoch - 1) % COLOURS) + 1}`;
+  return `--${epochInk(epoch)}`;
 }
 
 /** The colour of a term as a CSS value. */

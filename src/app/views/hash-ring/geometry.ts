@@ -20,7 +20,7 @@ export interface Place {
 }
 
 /** The angle of a position, clockwise from the top, in radians. */
-function angleOf(position: number): number {
+export function angleOf(position: number): number {
   return (2 * Math.PI * position) / ALL;
 }
 

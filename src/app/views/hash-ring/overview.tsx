@@ -6,7 +6,7 @@ import { Aside } from '../frame';
 import { showBeside } from '../../state/open-views';
 import { arcsOf, INNER, keyPlaces, OUTER, placeAt } from './geometry';
 import styles from './overview.module.css';
-import { movedFrom, ownerOf, sayFormula, spotOf, type Spot } from './picture';
+import { movedFrom, ownerOf, sayFormula, sayScheme, spotOf, type Spot } from './picture';
 import { Arcs, type Looks } from './ring';
 
 interface Props {
@@ -19,14 +19,7 @@ export function Overview({ picture, looks, router }: Props & { router: string })
   const spot = spotOf(picture, useOutOfReach(router));
   const isOff = !picture.points && spot.tone !== 'bad';
   return (
-    <Aside
-      label="Hash ring"
-      title={
-        picture.points
-          ? 'A ring: each key belongs to the owner of its part'
-          : 'No ring: a formula picks the owner'
-      }
-    >
+    <Aside label="Hash ring" title={sayScheme(picture)}>
       <div className={styles.ring} style={{ color: `var(--${isOff ? 'you' : spot.tone})` }}>
         <svg viewBox="-234 -234 468 468" aria-hidden="true">
           {picture.points ? (

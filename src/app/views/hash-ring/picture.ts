@@ -64,6 +64,10 @@ export function lookOf(place: number): NodeLook {
   return { colour: `var(--r${(place % COLOURS) + 1})`, second: place >= COLOURS };
 }
 
+export function sayScheme({ points }: RingPicture): string {
+  return points ? 'A ring: each key belongs to the owner of its part' : 'No ring: a formula picks the owner';
+}
+
 /** A hash that is small enough to do the sum. */
 const EXAMPLE = 26;
 

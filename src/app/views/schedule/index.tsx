@@ -1,24 +1,10 @@
 import type { CSSProperties } from 'react';
-import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
+import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
 import { counted } from '../../../scenario/wording';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
-import { bracketsOf, CATCH_UP, leadSpans, sayDaily } from './words';
-
-/** `word` stands in the cell, and `sign` in one that is too narrow for it. */
-const FATES: Readonly<Record<Fate, { says: string; word?: string; sign?: string }>> = {
-  ahead: { says: 'due', word: 'due' },
-  waits: { says: 'due', word: 'due' },
-  onTime: { says: 'ran on time', word: 'ran', sign: '✓' },
-  overdue: { says: 'overdue', word: 'waits', sign: '…' },
-  late: { says: 'ran late', word: 'late' },
-  skipped: { says: 'skipped by rule', word: 'skipped', sign: '–' },
-  replaced: { says: 'replaced by rule', word: 'replaced', sign: '›' },
-  missed: { says: 'missed', word: 'missed', sign: '×' },
-  lost: { says: 'lost, and nobody knows', word: 'lost', sign: '?' },
-  double: { says: 'ran twice', word: 'twice', sign: '2' },
-};
+import { bracketsOf, CATCH_UP, FATES, leadSpans, sayDaily } from './words';
 
 /** The schedule board: a row for each job, a column for each minute, and above them who led. */
 export function View() {

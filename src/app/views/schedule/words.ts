@@ -2,6 +2,20 @@
 import type { Fate, Schedule } from '../../../nodes/scheduling/shown';
 import { counted } from '../../../scenario/wording';
 
+/** `word` stands in the cell, and `sign` in one that is too narrow for it. */
+export const FATES: Readonly<Record<Fate, { says: string; word?: string; sign?: string }>> = {
+  ahead: { says: 'due', word: 'due' },
+  waits: { says: 'due', word: 'due' },
+  onTime: { says: 'ran on time', word: 'ran', sign: '✓' },
+  overdue: { says: 'overdue', word: 'waits', sign: '…' },
+  late: { says: 'ran late', word: 'late' },
+  skipped: { says: 'skipped by rule', word: 'skipped', sign: '–' },
+  replaced: { says: 'replaced by rule', word: 'replaced', sign: '›' },
+  missed: { says: 'missed', word: 'missed', sign: '×' },
+  lost: { says: 'lost, and nobody knows', word: 'lost', sign: '?' },
+  double: { says: 'ran twice', word: 'twice', sign: '2' },
+};
+
 /** The minutes up to now, joined where the same scheduler led. */
 export function leadSpans({ minutes, now }: Schedule['picture']): { leader: string; length: number }[] {
   const spans: { leader: string; length: number }[] = [];

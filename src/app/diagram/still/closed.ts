@@ -1,0 +1,158 @@
+/** Draws a closed card with the words that the page gives it. Pure. */
+import type { Glyph, ShownFace } from '../../../protocol/messages';
+import { afterNumber, formatNumber } from '../../../ui/format';
+import { widthOf } from '../../../ui/text-width';
+import { manyOverdue, readingOf } from '../canvas/card-words';
+import type { Point } from '../canvas/geometry';
+import { text, type Ink, type Mark, type Text, type Type } from '../instruments/marks';
+import { broken, fitted } from '../instruments/type';
+import type { Card } from '../layout/types';
+import { stateWords } from './condition';
+import { GLYPH_SIZE, glyphMarks } from './glyphs';
+
+export interface Closed extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
+  face: ShownFace;
+  glyph: Glyph;
+  /** The user's fault on the node that its face does not show, in words; empty for none. */
+  fault: string;
+  nowUs: number;
+}
+
+const NAME: Type = { size: 15, ink: 'ink', isBold: true };
+const SMALL: Type = { size: 12 };
+const PAD = 13;
+const GAP = 8;
+/** A lower card has its number beside its name. */
+const LOW = 64;
+
+interface Figure {
+  value: string;
+  unit: string;
+  ink: Ink;
+}
+
+/** The numbers of a card. One with room for only one shows the first. */
+export function figuresOf({ face, nowUs }: Pick<Closed, 'face' | 'nowUs'>): Figure[] {
+  const { life, sinceUs, tally, headline } = face;
+  if (life === 'down') {
+    const seconds = (nowUs - sinceUs) / 1e6;
+    return [{ value: `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`, unit: 'down', ink: 'ink2' }];
+  }
+  if (!tally) {
+    const value = readingOf(headline.value, headline.unit);
+    return [{ value, unit: afterNumber(value, headline.unit), ink: 'ink' }];
+  }
+  const harms = [
+    [tally.givenUp, 'failed', 'bad'],
+    [manyOverdue(face), 'overdue', 'warn'],
+  ] as const;
+  return [...harms.filter(([count]) => count > 0), [tally.answered, 'answered', 'ink'] as const].map(
+    ([count, unit, ink]) => ({ value: formatNumber(count), unit, ink }),
+  );
+}
+
+/** The name, with its glyph where that has room. @param align of both together */
+function nameMarks({ id, glyph, face }: Closed, at: Point, room: number, align: 'start' | 'middle'): Mark[] {
+  const width = widthOf(id, NAME) + GLYPH_SIZE + 6;
+  if (width > room) return [text(id, at, { ...NAME, align })];
+  const x = at.x - (align === 'middle' ? width / 2 : 0);
+  const marks = glyphMarks(glyph, { x: x + GLYPH_SIZE / 2, y: at.y }, face.life === 'down' ? 'ink3' : 'acc');
+  return [...marks, text(id, { x: x + GLYPH_SIZE + 6, y: at.y }, NAME)];
+}
+
+/** A number in the largest of some sizes that fits. */
+function numberMarks(
+  { value, ink }: Figure,
+  at: Point,
+  room: number,
+  most: number,
+  align: Type['align'],
+): Text[] {
+  return [most, 15, 12]
+    .flatMap((size) => fitted([value], at, room, { size, ink, isBold: true, align }))
+    .slice(0, 1);
+}
+
+/** All below one another. A unit is never left out, because a number says nothing without it. */
+function stacked(card: Closed): Mark[] {
+  const { width, height, level } = card;
+  const [at, room] = [{ x: width / 2, y: 0 }, width - 6];
+  const [wordings, type] = stateWords(card.face, card.fault);
+  const [figure] = level === 'name' ? [] : figuresOf(card);
+  const isTold =
+    type.isBold === true || card.face.leads !== undefined || wordings[0]?.startsWith('×') === true;
+  const state = isTold ? fitted(wordings, at, room, { ...type, align: 'middle' }) : [];
+  const units = figure?.unit ? broken(figure.unit, room, SMALL) : [];
+  const fits =
+    units.every((one) => widthOf(one, SMALL) <= room) && 42 + 14 * (state.length + units.length) <= height;
+  const lines = [
+    ...state,
+    ...(figure && fits ? numberMarks(figure, at, room, 22, 'middle') : []),
+    ...(fits ? units.map((one) => text(one, at, { ...SMALL, align: 'middle' })) : []),
+  ];
+  const needs = lines.reduce((sum, { size = 0 }) => sum + size, 15);
+  const gap = Math.min(6, (height - needs) / (lines.length + 2));
+  let y = (height - needs - gap * lines.length) / 2 + 15;
+  return [
+    ...nameMarks(card, { ...at, y: y - 7.5 }, width - 16, 'middle'),
+    ...lines.map((one) => {
+      y += gap + (one.size ?? 0);
+      return { ...one, y: y - (one.size ?? 0) / 2 };
+    }),
+  ];
+}
+
+/** Name and state at the left, the number and its unit at the right. */
+function inLine(card: Closed): Mark[] {
+  const { id, width, height } = card;
+  const pad = card.level === 'grid' ? GAP : PAD;
+  const [room, right, y] = [width - 2 * pad - GAP, width - pad, height / 2];
+  const [wordings, type] = stateWords(card.face, card.fault);
+  const [figure] = figuresOf(card);
+  const free = room - widthOf(id, NAME);
+  const unit = fitted([figure?.unit ?? ''], { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
+  const below = { x: pad, y: y + 11 };
+  const beside = fitted(wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), type);
+  // A fault matters more than a number.
+  const state = beside.length === 0 && type.isBold ? fitted(wordings, below, room, type) : beside;
+  const hasNumber = figure && state.length === beside.length && (unit.length > 0 || figure.unit === '');
+  const number = hasNumber ? numberMarks(figure, { x: right, y: y - 7 }, free, 20, 'end') : [];
+  const taken = number[0] ? widthOf(number[0].text, number[0]) : 0;
+  const isAlone = state.length === 0 && room - widthOf(unit[0]?.text ?? '', SMALL) >= widthOf(id, NAME) + 22;
+  const name = nameMarks(card, { x: pad, y: isAlone ? y : y - 7 }, room - taken, 'start');
+  return [...name, ...state, ...number, ...(number.length > 0 ? unit : [])];
+}
+
+/** Name and state above, and below them as many numbers as fit. */
+function inRows(card: Closed): Mark[] {
+  const { id, width, height } = card;
+  const [wordings, type] = stateWords(card.face, card.fault);
+  const [room, top, y] = [width - 2 * PAD, height / 2 - 17, height / 2 + 14];
+  const state = fitted(wordings, { x: width - PAD, y: top }, room - widthOf(id, NAME) - 30, {
+    ...type,
+    align: 'end',
+  });
+  if (state.length === 0 && type.isBold) return stacked(card);
+  const marks = [...nameMarks(card, { x: PAD, y: top }, room, 'start'), ...state];
+  let x = PAD;
+  for (const figure of figuresOf(card)) {
+    const [number] = numberMarks(
+      figure,
+      { x, y },
+      width - PAD - x - widthOf(figure.unit, SMALL) - 5,
+      26,
+      'start',
+    );
+    if (!number) return x === PAD ? stacked(card) : marks;
+    x += widthOf(number.text, number) + 5;
+    marks.push(number, text(figure.unit, { x, y: y + ((number.size ?? 0) - 12) * 0.35 }, SMALL));
+    x += widthOf(figure.unit, SMALL) + 14;
+  }
+  return marks;
+}
+
+/** @returns marks from the corner of the card, without its body */
+export function drawClosed(card: Closed): Mark[] {
+  if (card.level === 'tile' || card.level === 'name') return stacked(card);
+  return card.height < LOW ? inLine(card) : inRows(card);
+}

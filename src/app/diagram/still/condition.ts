@@ -1,0 +1,64 @@
+/** The condition of a node as marks: the body of its card, and the colour of its state. */
+import type { ShownFace, Tone } from '../../../protocol/messages';
+import { manyOverdue, stateOf } from '../canvas/card-words';
+import type { Box, Point } from '../canvas/geometry';
+import { box, type Ink, type Mark, type Paint, type Type } from '../instruments/marks';
+import { fitted } from '../instruments/type';
+import { through } from './part';
+
+const HATCH = { pitch: 12, paint: { stroke: 'line', thick: 2 } } as const;
+export const WALL: Paint = { stroke: 'you', thick: 3 };
+export const SPLIT = 'network is split';
+const DOWN: Paint = { stroke: 'you', dash: [6, 5] };
+
+/** Slanted lines in a box with round corners. */
+function hatch({ x, y, width, height }: Box, radius: number): Mark[] {
+  const isIn = (px: number, py: number): boolean => {
+    const [dx, dy] = [Math.abs(px - width / 2) - width / 2, Math.abs(py - height / 2) - height / 2];
+    return Math.hypot(Math.max(0, dx + radius), Math.max(0, dy + radius)) <= radius - 2;
+  };
+  return Array.from({ length: Math.floor((width + height) / HATCH.pitch) }, (_, i) => {
+    const sum = (i + 0.5) * HATCH.pitch;
+    const xs = Array.from({ length: Math.ceil(width) }, (__, px) => px).filter((px) => isIn(px, sum - px));
+    const [first = 0, last = 0] = [xs[0], xs.at(-1)];
+    return first < last ? through([x + first, y + sum - first, x + last, y + sum - last], HATCH.paint) : [];
+  }).flat();
+}
+
+function borderOf(face: ShownFace): Paint {
+  if (face.isolated) return DOWN;
+  if (face.paused || face.slow > 1) return { stroke: 'you', thick: 2 };
+  if (face.isBlamed) return { stroke: 'bad', thick: 2 };
+  if (manyOverdue(face) > 0) return { stroke: 'warn' };
+  return face.leads ? { stroke: 'acc', thick: 2 } : {};
+}
+
+/** @param usual the paint of a node to which nothing has happened */
+export function bodyMarks(place: Box, radius: number, face: ShownFace, usual: Paint): Mark[] {
+  if (face.life === 'down') return [box(place, radius, { fill: 'panel', ...DOWN }), ...hatch(place, radius)];
+  const border = borderOf(face);
+  return [box(place, radius, border.stroke ? { fill: usual.fill, ...border } : usual)];
+}
+
+const TONES: Readonly<Partial<Record<Tone, Ink>>> = { warn: 'warn', bad: 'bad', chosen: 'you' };
+
+/** The wordings of the state of a node from the longest to the shortest, and their type. */
+export function stateWords(face: ShownFace, fault = ''): [wordings: string[], type: Type] {
+  const [words, tone] = stateOf(face, fault);
+  const ink = face.life === 'down' ? 'you' : (TONES[tone] ?? (face.leads ? 'ink' : undefined));
+  const shortest = face.life === 'down' ? ['down'] : [];
+  return [[words, words.replace(/ · .*/, ''), ...shortest], { size: 12, ink, isBold: ink !== undefined }];
+}
+
+/** The name of a node above its column, and below it its state. */
+export function headMarks(face: ShownFace, { x, y }: Point, room: number): Mark[] {
+  const [wordings, type] = stateWords(face);
+  return [
+    ...[15, 12]
+      .flatMap((size) =>
+        fitted([face.id], { x, y }, room, { size, ink: 'ink', isBold: true, align: 'middle' }),
+      )
+      .slice(0, 1),
+    ...fitted(wordings, { x, y: y + 16 }, room, { ...type, align: 'middle' }),
+  ];
+}

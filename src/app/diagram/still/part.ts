@@ -1,0 +1,115 @@
+/** The parts of a still picture: what they are drawn from, and how they are put together. Pure. */
+import type { Clip, Glance, Opened, Shown, ShownFace, Traffic } from '../../../protocol/messages';
+import { openClips } from '../../state/run/open-clips';
+import type { Box, Point } from '../canvas/geometry';
+import {
+  line,
+  ORIGIN,
+  text,
+  type Type,
+  type Group,
+  type Leg,
+  type Mark,
+  type Paint,
+} from '../instruments/marks';
+import { boxOf, broken } from '../instruments/type';
+
+/** A run at one moment. */
+export interface Sight {
+  position: Traffic['position'];
+  opened: Opened;
+  faces: readonly ShownFace[];
+  /** The inputs of the run, also those that are over. */
+  clips: Clip[];
+  /** The data `V` of a `shown.ts`, from all nodes that give it. */
+  pictures: <V extends Shown>(name: V['name'], ask: V['ask']) => readonly Glance<V>[];
+  /** The same from a promise; null when none gives it. */
+  promised: <V extends Shown>(name: V['name']) => V['picture'] | null;
+}
+
+export interface Part {
+  marks: readonly Mark[];
+  /** The part in sentences, the most important first. */
+  says: readonly string[];
+}
+
+/** Draws a view in the first picture of a lab; null when it has nothing to show. */
+export type ViewStill = (sight: Sight, width: number) => Part | null;
+
+/** The sides of the partition that is open; none without one. */
+export function splitOf({ clips, position }: Sight): string[][] {
+  const clip = openClips({ clips, position }).find(({ input }) => input.action === 'partition');
+  return clip?.input.target.split('|').map((side) => side.split(',').map((id) => id.trim())) ?? [];
+}
+
+type Flat = Exclude<Mark, Group>;
+
+/** The marks without their groups, moved to a place. The words of a turned group move with it, and stay upright. */
+export function flattened(marks: readonly Mark[], at: Point = ORIGIN, turn = 0): Flat[] {
+  const [cos, sin] = [Math.cos((turn * Math.PI) / 180), Math.sin((turn * Math.PI) / 180)];
+  const place = (x: number, y: number): [number, number] => [
+    at.x + x * cos - y * sin,
+    at.y + x * sin + y * cos,
+  ];
+  const placeLeg = (leg: Leg): Leg =>
+    leg.length === 2
+      ? place(...leg)
+      : [...place(leg[0], leg[1]), ...place(leg[2], leg[3]), ...place(leg[4], leg[5])];
+  return marks.flatMap((mark): Flat | Flat[] => {
+    if (mark.is === 'shape') return { ...mark, legs: mark.legs.map(placeLeg) };
+    if (mark.is === 'dots') {
+      const { places } = mark;
+      return { ...mark, places: places.flatMap((x, i) => (i % 2 === 0 ? place(x, places[i + 1] ?? 0) : [])) };
+    }
+    const [x, y] = place(mark.x, mark.y);
+    return mark.is === 'text' ? { ...mark, x, y } : flattened(mark.marks, { x, y }, turn + (mark.turn ?? 0));
+  });
+}
+
+/** The box that holds all marks, without the width of their lines. */
+export function boundsOf(marks: readonly Mark[]): Box {
+  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
+  const take = (x: number, y: number): void => {
+    [left, top, right, bottom] = [
+      Math.min(left, x),
+      Math.min(top, y),
+      Math.max(right, x),
+      Math.max(bottom, y),
+    ];
+  };
+  for (const mark of flattened(marks)) {
+    if (mark.is === 'text') {
+      const { x, y, width, height } = boxOf(mark);
+      take(x, y);
+      take(x + width, y + height);
+      continue;
+    }
+    const [numbers, reach] = mark.is === 'dots' ? [mark.places, mark.radius] : [mark.legs.flat(), 0];
+    for (let i = 0; i < numbers.length; i += 2)
+      for (const by of [-reach, reach]) take((numbers[i] ?? 0) + by, (numbers[i + 1] ?? 0) + by);
+  }
+  return left > right
+    ? { ...ORIGIN, width: 0, height: 0 }
+    : { x: left, y: top, width: right - left, height: bottom - top };
+}
+
+/** A line through points, which are given as pairs of x and y. */
+export function through(places: readonly number[], paint: Paint): Mark {
+  return line(
+    places.flatMap((x, i): Leg[] => (i % 2 === 0 ? [[x, places[i + 1] ?? 0]] : [])),
+    paint,
+  );
+}
+
+/** A bold sentence in lines below a corner. @returns its marks, and their lower edge */
+export function sentenceMarks(
+  words: string,
+  { x, y }: Point,
+  room: number,
+  more: Type = {},
+): [Mark[], bottom: number] {
+  const type = { size: 15, ink: 'ink', isBold: true, ...more } as const;
+  const pitch = type.size + 4;
+  const lines = words === '' ? [] : broken(words, room, type);
+  return [lines.map((one, i) => text(one, { x, y: y + (i + 0.5) * pitch }, type)), y + lines.length * pitch];
+}

@@ -1,0 +1,134 @@
+/** Draws the cards of a run with all that is on and between them, as the page does while a step has paused. Pure. */
+import type { ShownFace, ShownInsides, Traffic } from '../../../protocol/messages';
+import { paletteOf } from '../../../ui/colours';
+import { widthOf } from '../../../ui/text-width';
+import { faultOn, openClips } from '../../state/run/open-clips';
+import { stateOf } from '../canvas/card-words';
+import { drawLinks, drawMessages } from '../canvas/draw';
+import type { Box } from '../canvas/geometry';
+import { cardFace } from '../canvas/group-face';
+import { cutOf } from '../canvas/partition-line';
+import { sceneOf, type Scene } from '../canvas/scene';
+import { replacedLinks } from '../instruments/arrows';
+import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
+import { box, text, type Mark } from '../instruments/marks';
+import { fitted } from '../instruments/type';
+import { drawWires } from '../instruments/wires';
+import type { Card, Picture } from '../layout/types';
+import { cutOffBy, wallsAround } from '../sketch/walls';
+import { drawClosed, figuresOf } from './closed';
+import { bodyMarks, SPLIT, WALL } from './condition';
+import { glyphMarks } from './glyphs';
+import { MarksPen } from './marks-pen';
+import { flattened, through, type Part, type Sight } from './part';
+
+export interface Seen extends Sight {
+  insides: ShownInsides;
+  traffic: Traffic;
+}
+
+function linkMarks({ opened, faces, insides, traffic }: Seen, picture: Picture, scene: Scene): Mark[] {
+  const pen = new MarksPen();
+  const view = {
+    palette: paletteOf((name) => name),
+    rates: new Float64Array(0),
+    paused: true,
+    isTold: true,
+    chosen: null,
+    down: new Set(faces.flatMap(({ id, life }) => (life === 'down' ? [id] : []))),
+    zoom: 1,
+    lit: null,
+    replaced: new Map(replacedLinks(insides.arrows, picture.cards, opened.nodes, opened.links)),
+  };
+  drawLinks(pen, scene, traffic, view);
+  drawMessages(pen, scene, traffic, view);
+  return pen.marks;
+}
+
+function faceOf({ faces }: Seen, { id, nodes }: Card): ShownFace | undefined {
+  const face = cardFace(
+    id,
+    faces.filter((one) => nodes.includes(one.id)),
+  );
+  // When all members are down the face is that of one of them, but the card is still the group's.
+  return face && nodes.length > 1 ? { ...face, id } : face;
+}
+
+function drawCard(seen: Seen, card: Card): Part {
+  const { id, nodes, level, width, height } = card;
+  const [face, node] = [faceOf(seen, card), seen.opened.nodes.find((one) => one.id === nodes[0])];
+  if (!face || !node) return { marks: [], says: [] };
+  const fault = faultOn(seen, id);
+  const ask = { ...card, face, fault, glyph: node.glyph, insides: seen.insides, nowUs: seen.position.us };
+  if (level !== 'opened') {
+    const usual = { fill: 'raised', stroke: 'line2', thick: 1 } as const;
+    const behind = (nodes.length > 1 ? [6, 3] : []).map((by) =>
+      box({ x: card.x + by, y: card.y + by, width: width - 2 * by, height }, 12, usual),
+    );
+    const [state, tone] = stateOf(face, fault);
+    const figures = figuresOf(ask).map(({ value, unit }) => `${value} ${unit}`.trim());
+    const words = face.life === 'down' ? [state] : [...(tone === 'muted' ? [] : [state]), ...figures];
+    return {
+      marks: [...behind, ...bodyMarks(card, 12, face, usual), ...flattened(drawClosed(ask), card)],
+      says: [`${id}: ${words.join(', ')}`],
+    };
+  }
+  const phone = drawPhone(ask);
+  const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, face.life === 'down' ? 'ink3' : 'acc');
+  const body = phone
+    ? bodyMarks(card, 28, face, { fill: 'ground', stroke: 'link', thick: 3 })
+    : bodyMarks(card, 14, face, { fill: 'panel', stroke: 'link', thick: 1 });
+  const [head, ...instruments] = sayInside(ask).map(([sentence = '']) => sentence);
+  return {
+    marks: [...body, ...flattened(phone ?? [...glyph, ...drawInside(ask)], card)],
+    says: [head ?? '', ...instruments].filter(Boolean).map((words) => `${id}: ${words}`),
+  };
+}
+
+function frameMarks({ frames, headings = [] }: Picture): Mark[] {
+  return [
+    ...frames.flatMap((frame) =>
+      frame.shape === 'ring' ? [] : box(frame, 18, { stroke: 'line2', thick: 1 }),
+    ),
+    ...headings.flatMap(({ x, y, width, title, says }) => {
+      const type = { size: 17, ink: 'ink', isBold: true } as const;
+      const taken = widthOf(title, type) + 8;
+      return [
+        text(title, { x, y: y + 12 }, type),
+        ...fitted([says], { x: x + taken, y: y + 14 }, width - taken, { size: 12 }),
+      ];
+    }),
+  ];
+}
+
+/** A straight wall where one parts the sides, and else a wall around the smaller side. */
+function wallMarks(seen: Seen, picture: Picture): Mark[] {
+  const boxes = new Map(picture.cards.flatMap((card) => card.nodes.map((id): [string, Box] => [id, card])));
+  return openClips(seen).flatMap(({ input }) => {
+    const cut = input.action === 'partition' && cutOf(input.target, boxes);
+    if (!cut) return [];
+    if (!cut.isLevel && cut.tinted.length > 0)
+      return wallsAround(cutOffBy(input), picture).map((wall) => box(wall, 18, { ...WALL, dash: [9, 7] }));
+    const { x1, y1, x2, y2 } = cut.line;
+    const wall = through([Math.max(0, x1), y1, Math.min(picture.width, x2), y2], WALL);
+    const type = { ink: 'you', isBold: true, align: 'middle' } as const;
+    return cut.isLevel ? [wall] : [wall, text(SPLIT, { x: x2, y: y2 + 12 }, type)];
+  });
+}
+
+export function drawTopology(seen: Seen, picture: Picture): Part {
+  const { links } = seen.opened;
+  const scene = sceneOf(links, picture);
+  const cards = picture.cards.map((card) => drawCard(seen, card));
+  const walls = wallMarks(seen, picture);
+  const marks = [
+    ...frameMarks(picture),
+    ...walls,
+    ...linkMarks(seen, picture, scene),
+    ...cards.flatMap((card) => card.marks),
+    ...drawWires(seen.insides, links, scene, picture),
+  ];
+  const heads = cards.flatMap(({ says }) => says.slice(0, 1));
+  const more = cards.flatMap(({ says }) => says.slice(1));
+  return { marks, says: [...(walls.length > 0 ? [`The ${SPLIT}`] : []), ...heads, ...more] };
+}

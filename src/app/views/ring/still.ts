@@ -1,0 +1,108 @@
+/** The ring in a still picture: each server with its role and term, and the links that still work. Pure. */
+import type { Membership } from '../../../nodes/serving/shown';
+import type { Glance, ShownFace } from '../../../protocol/messages';
+import type { Point } from '../../diagram/canvas/geometry';
+import { around, disc, text, type Mark } from '../../diagram/instruments/marks';
+import { cross } from '../../diagram/instruments/signs';
+import { fitted } from '../../diagram/instruments/type';
+import { bodyMarks } from '../../diagram/still/condition';
+import { splitOf, through, type Sight, type ViewStill } from '../../diagram/still/part';
+import { downWord } from '../../state/down-words';
+import { epochInk } from '../cluster/epochs';
+import { chord, layoutRing } from './layout';
+import { faultOn, sayClients } from './words';
+
+interface Server extends Glance<Membership> {
+  face: ShownFace;
+  centre: Point;
+}
+
+const HEIGHT = { wide: 330, narrow: 270 };
+const NARROW = 350;
+
+/** The word of a cluster for its terms. */
+export function epochWord({ opened }: Sight): string {
+  return opened.nodes.find(({ cluster }) => cluster)?.cluster?.epoch ?? 'term';
+}
+
+function roleOf({ face, mode }: Server): string {
+  return face.life === 'down' ? downWord(face) : faultOn(face) || (mode?.title.toLowerCase() ?? '');
+}
+
+function serverMarks(server: Server, radius: number, word: string): Mark[] {
+  const { id, face, picture, centre } = server;
+  const [isUp, ink] = [face.life === 'up', epochInk(picture?.epoch ?? 0)];
+  const leads = isUp && face.leads === true;
+  const at = (down: number): Point => ({ x: centre.x, y: centre.y + down });
+  const type = {
+    size: 12,
+    align: 'middle',
+    ...(leads && ({ ink: 'on-acc', isBold: true } as const)),
+  } as const;
+  const isHit = !isUp || faultOn(face) !== '';
+  const body = leads
+    ? [disc(centre, radius, { fill: ink })]
+    : bodyMarks(around(centre, 2 * radius), radius, face, { fill: 'raised', stroke: ink, thick: 2 });
+  return [
+    ...body,
+    text(id, at(isUp ? -17 : -9), { ink: 'ink', ...type, size: 17, isBold: true }),
+    ...fitted(
+      [roleOf(server)],
+      at(isUp ? 1 : 10),
+      2 * radius - 6,
+      isHit && !leads ? { ...type, ink: 'you', isBold: true } : type,
+    ),
+    ...(isUp && picture
+      ? fitted([`${word} ${picture.epoch}`], at(16), 1.7 * radius, { ink, isBold: true, ...type })
+      : []),
+  ];
+}
+
+/** The links of a leader have the colour of its term. */
+function linkMarks(a: Server, b: Server, radius: number, sides: readonly string[][]): Mark[] {
+  const { from, to } = chord(a.centre, b.centre, radius - 6);
+  const places = [from.x, from.y, to.x, to.y];
+  if (!a.up || !b.up) return [through(places, { stroke: 'line2', dash: [3, 6] })];
+  const [sideA, sideB] = [a, b].map(({ id }) => sides.findIndex((side) => side.includes(id)));
+  if (sideA !== sideB && sideA !== -1 && sideB !== -1) {
+    const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+    return [
+      through(places, { stroke: 'line2', dash: [5, 6] }),
+      disc(middle, 8, { fill: 'ground' }),
+      ...cross(middle, 4.5, 'you'),
+    ];
+  }
+  const leader = [a, b].find(({ face }) => face.leads);
+  return [
+    through(
+      places,
+      leader ? { stroke: epochInk(leader.picture?.epoch ?? 0), thick: 3 } : { stroke: 'link', thick: 1 },
+    ),
+  ];
+}
+
+export const ringStill: ViewStill = (sight, width) => {
+  const members = sight.pictures<Membership>('membership', null).flatMap((glance) => {
+    const face = sight.faces.find(({ id, life }) => id === glance.id && life !== 'absent');
+    return face ? [{ ...glance, face }] : [];
+  });
+  if (members.length === 0) return null;
+  const height = width < NARROW ? HEIGHT.narrow : HEIGHT.wide;
+  const { centres, nodeR } = layoutRing(members.length, width, height);
+  const servers = members.map((member, i): Server => ({ ...member, centre: centres[i] ?? { x: 0, y: 0 } }));
+  const [radius, word, sides] = [nodeR + 6, epochWord(sight), splitOf(sight)];
+  const hasLeader = servers.some(({ up, face }) => up && face.leads);
+  const clients = sayClients(
+    sight.faces.filter(({ tally }) => tally),
+    { hasLeader, isOver: false, isStepping: false },
+  );
+  return {
+    marks: [
+      text('clients', { x: 4, y: 14 }, { size: 15, ink: 'ink', isBold: true }),
+      text(clients.says, { x: 4, y: 32 }, clients.tone === 'calm' ? {} : { ink: clients.tone, isBold: true }),
+      ...servers.flatMap((a, i) => servers.slice(i + 1).flatMap((b) => linkMarks(a, b, radius, sides))),
+      ...servers.flatMap((server) => serverMarks(server, radius, word)),
+    ],
+    says: [servers.map((server) => `${server.id}: ${roleOf(server)}`).join(', '), `Clients: ${clients.says}`],
+  };
+};

@@ -1,0 +1,86 @@
+/** The schedule in a still picture, with the cells of the instrument *log*. Pure. */
+import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
+import { widthOf } from '../../../ui/text-width';
+import type { Box } from '../../diagram/canvas/geometry';
+import { cellOf, type Entry } from '../../diagram/instruments/log/cell';
+import { text, type Mark } from '../../diagram/instruments/marks';
+import { fitted } from '../../diagram/instruments/type';
+import { sentenceMarks, type ViewStill } from '../../diagram/still/part';
+import { bracketsOf, CATCH_UP, FATES, leadSpans } from './words';
+
+const LOOKS: Readonly<Record<Fate, Entry['state']>> = {
+  ahead: 'due',
+  waits: 'due',
+  onTime: 'late',
+  overdue: 'waits',
+  late: 'waits',
+  skipped: 'settled',
+  replaced: 'settled',
+  missed: 'harm',
+  lost: 'harm',
+  double: 'harm',
+};
+const PITCH = 36;
+const NAME = { size: 13, ink: 'ink', isBold: true } as const;
+
+function cellMarks(state: Entry['state'], wordings: readonly string[], place: Box): Mark[] {
+  const { marks, ink } = cellOf({ state }, place);
+  const middle = { x: place.x + place.width / 2, y: place.y + place.height / 2 };
+  return [
+    ...marks,
+    ...fitted(wordings, middle, place.width, { size: 12, ink, isBold: true, align: 'middle' }),
+  ];
+}
+
+function wordsOf({ fate, lateMin }: NonNullable<ScheduleRow['cells'][number]>): string[] {
+  const { word = '', sign = '' } = FATES[fate];
+  return [word, fate === 'late' && lateMin > 0 ? String(lateMin) : sign];
+}
+
+export const scheduleStill: ViewStill = (sight, width) => {
+  const board = sight.promised<Schedule>('schedule');
+  if (!board) return null;
+  const rows = board.rows.filter(({ cells }) => cells.some(Boolean));
+  const left = Math.max(50, ...rows.map(({ job }) => widthOf(job, NAME))) + 8;
+  const pitch = (width - left) / board.minutes.length;
+  const place = (column: number, row: number, count = 1): Box => ({
+    x: left + column * pitch + 1,
+    y: row * PITCH,
+    width: count * pitch - 2,
+    height: PITCH - 6,
+  });
+  const name = (words: string, row: number): Mark => text(words, { x: 0, y: (row + 0.5) * PITCH - 3 }, NAME);
+  let column = 0;
+  const leads = leadSpans(board).flatMap(({ leader, length }) => {
+    const wordings = leader === '' ? ['no leader', 'none'] : [`${leader} launches the jobs`, leader];
+    return cellMarks(
+      leader === '' ? 'gap' : 'fresh',
+      wordings,
+      place((column += length) - length, 0, length),
+    );
+  });
+  const times = board.minutes.flatMap(({ time }, i) =>
+    /[05]$/.test(time)
+      ? fitted([time], { x: place(i, 0).x, y: -12 }, width - place(i, 0).x, { size: 12 })
+      : [],
+  );
+  const cells = rows.flatMap(({ job, cells: own }, row) => [
+    name(job, row + 1),
+    ...own.flatMap((cell, i) => (cell ? cellMarks(LOOKS[cell.fate], wordsOf(cell), place(i, row + 1)) : [])),
+  ]);
+  const brackets = bracketsOf(board);
+  const [fates, rule] = [
+    brackets.map(({ says, more }) => `${says}${more}.`).join(' '),
+    `${CATCH_UP[board.catchUp].join(': ')}.`,
+  ];
+  const ink = brackets.some(({ isHarm }) => isHarm) ? 'bad' : 'warn';
+  const [told, y] = sentenceMarks(fates, { x: 0, y: (rows.length + 1) * PITCH + 4 }, width, { ink });
+  const [ruled] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, {
+    size: 13,
+    ink: board.catchUp === 'none' ? 'you' : 'ink2',
+  });
+  return {
+    marks: [...times, name('leader', 0), ...leads, ...cells, ...told, ...ruled],
+    says: ['A row for each job, and a column for each minute', fates, rule],
+  };
+};

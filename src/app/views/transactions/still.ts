@@ -1,0 +1,80 @@
+/** One trip in a still picture: its lifelines, its state at each node, and the locks. Pure. */
+import type { Transactions } from '../../../nodes/commit/shown';
+import { cellOf, type Entry } from '../../diagram/instruments/log/cell';
+import { around, text, type Mark } from '../../diagram/instruments/marks';
+import { broken, fitted } from '../../diagram/instruments/type';
+import { bodyMarks, headMarks } from '../../diagram/still/condition';
+import { flattened, type ViewStill } from '../../diagram/still/part';
+import { boardOf, endOf, queueAt, type Cell, type Standing } from './board';
+import { drawLifelines } from './lifelines';
+import { tripOf } from './trip';
+
+const HEAD = 50;
+const HEIGHT = 330;
+const CELL = 36;
+const LOOKS: Readonly<Record<Standing, Entry['state']>> = {
+  none: 'due',
+  calm: 'late',
+  waits: 'waits',
+  doubt: 'waits',
+  blocked: 'harm',
+  committed: 'good',
+  aborted: 'settled',
+};
+
+function cellMarks({ standing, says }: Cell, x: number, y: number, width: number): Mark[] {
+  const { marks, ink } = cellOf({ state: LOOKS[standing] }, around({ x, y }, width, CELL));
+  const type = { size: width < 120 ? 12 : 14, ink, isBold: width >= 120, align: 'middle' } as const;
+  const lines = broken(says, width - 2, type).slice(0, 2);
+  return [
+    ...marks,
+    ...lines.flatMap((one, i) => fitted([one], { x, y: y + 14 * (i - (lines.length - 1) / 2) }, width, type)),
+  ];
+}
+
+export const transactionsStill: ViewStill = (sight, width) => {
+  const board = boardOf(sight.pictures<Transactions>('transactions', null));
+  const trip = board && tripOf(board);
+  if (!trip) return null;
+  const side = width > 500 ? 170 : 52;
+  const gap = (width - side) / board.nodes.length;
+  const [stateY, locksY] = [HEAD + HEIGHT + 4 + CELL / 2, HEAD + HEIGHT + 10 + 1.5 * CELL];
+  const end = trip.blockedSinceUs === undefined ? endOf(trip) : 'waits';
+  const label = { size: side > 100 ? 15 : 12, isBold: true, ink: 'ink' } as const;
+  const columns = board.nodes.map(({ id, up }, i) => {
+    const [x, cell, face] = [side + (i + 0.5) * gap, trip.cells[i], sight.faces.find((one) => one.id === id)];
+    const participant = board.participants.findIndex((one) => one.id === id);
+    const [holder] = queueAt(board, participant);
+    const lock: Cell = holder
+      ? { ...holder, says: `for ${holder.name}` }
+      : { standing: 'none', says: 'all free' };
+    const head = { x: x - gap / 2 + 1, y: 0, width: gap - 2, height: HEAD - 6 };
+    const marks = [
+      ...(face && !up ? bodyMarks(head, 10, face, {}) : []),
+      ...(face
+        ? headMarks(up ? { ...face, chip: null, meters: [] } : face, { x, y: up ? 28 : 14 }, gap - 2)
+        : []),
+      ...(cell?.says ? cellMarks(cell, x, stateY, gap - 4) : []),
+      ...(participant >= 0 && up ? cellMarks(lock, x, locksY, gap - 4) : []),
+    ];
+    return {
+      marks,
+      says: `${id}: ${[up ? '' : 'down', cell?.says].filter(Boolean).join(', ') || 'not asked'}`,
+    };
+  });
+  return {
+    marks: [
+      ...fitted([`trip ${trip.id}`], { x: 0, y: 28 }, side, label),
+      ...flattened(drawLifelines(board, trip, { width, height: HEIGHT }, side), { x: 0, y: HEAD }),
+      ...fitted(
+        [end, 'State'],
+        { x: 0, y: stateY },
+        side,
+        end === 'waits' ? { ...label, ink: 'bad' } : label,
+      ),
+      text('Locks', { x: 0, y: locksY }, label),
+      ...columns.flatMap(({ marks }) => marks),
+    ],
+    says: [`The messages of trip ${trip.id}: ${end}`, ...columns.map(({ says }) => says)],
+  };
+};

@@ -1,0 +1,56 @@
+/** The picture of a run at its playhead, drawn without a browser. */
+import { drawMarks, type Tokens } from '../../app/diagram/instruments/paint';
+import { openedNodes } from '../../app/diagram/layout/first';
+import { stillOf, type Moment, type Still } from '../../app/features/export/still';
+import { standings } from '../../kernel/invariant';
+import { givesPicture, glanceAt, showFace } from '../../run/cards/faces';
+import { clipsOf } from '../../run/history/log';
+import type { Session } from '../../run/session';
+import type { Lab } from '../../scenario/types';
+import type { Pen } from '../../ui/pen';
+import { packLinks, packMessages } from '../../worker/frame';
+import { insidesOf } from '../../worker/insides';
+import { openedOf } from '../../worker/opened';
+
+export const ROOMS = {
+  wide: { width: 880, height: 400, isPhone: false },
+  phone: { width: 343, height: 320, isPhone: true },
+};
+
+export interface DrawnRun extends Still {
+  /** Draws from 0, 0, and leaves the ground as it is. */
+  draw: (pen: Pen, tokens: Tokens) => void;
+}
+
+async function momentOf(lab: Lab, session: Session): Promise<Moment> {
+  const { sim, model, playheadUs: nowUs } = session;
+  const opened = openedOf(model, []);
+  const cards = openedNodes(opened.nodes, lab.opening?.opened ?? []);
+  const insides = await insidesOf(session, { cards, names: lab.names ?? {} }, () => undefined);
+  const position = { branch: '', us: nowUs, events: sim.world.events };
+  return {
+    lab,
+    position,
+    opened,
+    insides,
+    faces: sim.world.nodes.map((node) => showFace(sim, node, nowUs)),
+    clips: clipsOf(session.branch.inputs, session.marks),
+    traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },
+    pictures: (name, ask) =>
+      sim.world.nodes
+        .filter((node) => givesPicture(sim.kindOf(node), name))
+        .map((node) => glanceAt(sim, node, { name, ask })),
+    promised: (name) => standings(sim).find(({ shows }) => shows?.name === name)?.shows?.picture ?? null,
+  };
+}
+
+/** @param lab with the picture of the step or stop */
+export async function drawRun(lab: Lab, session: Session, room: keyof typeof ROOMS): Promise<DrawnRun> {
+  const still = await stillOf(await momentOf(lab, session), ROOMS[room]);
+  return {
+    ...still,
+    draw: (pen, tokens) => {
+      drawMarks(pen, still.marks, tokens);
+    },
+  };
+}
