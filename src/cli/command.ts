@@ -5,5 +5,7 @@
 export const isPackage = import.meta.env.MODE === 'package';
 /** Not `npm run`: PowerShell can swallow its `--`, and npm then takes the options for its own. */
 export const COMMAND = isPackage ? 'npx faultline' : 'node src/tools/sim.mjs';
+/** Serves the playground. */
+export const PLAYGROUND_COMMAND = isPackage ? COMMAND : 'npm start';
 /** The build takes it from `package.json`. */
 export const VERSION = String(import.meta.env.VERSION);

@@ -7,7 +7,7 @@ import { simulatedText } from '../library/simulated-text';
 import { solutionAt } from '../library/solution';
 import { UsageError } from '../library/usage-error';
 import { loadParts } from '../scenario/parts';
-import { COMMAND, isPackage } from './command';
+import { COMMAND, isPackage, PLAYGROUND_COMMAND } from './command';
 import { write } from './note';
 
 const asJson = (data: unknown): string => `${JSON.stringify(data, null, 2)}\n`;
@@ -72,7 +72,7 @@ export async function testFile(
   }).finally(() => {
     showWay('');
   });
-  write(options.json ? asJson(result) : `${simulatedText(result, isPackage ? COMMAND : 'npm start')}\n`);
+  write(options.json ? asJson(result) : `${simulatedText(result, PLAYGROUND_COMMAND)}\n`);
   process.exitCode = Number(result.verdict !== 'passed');
 }
 

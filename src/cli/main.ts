@@ -24,6 +24,7 @@ import { readServeOptions, servePage } from './serve';
 import { sweepLab } from './sweep';
 import { readWords } from './words';
 import { toMermaid } from '../builder/mermaid/to-mermaid';
+import { SKILL } from '../builder/skill';
 import { findScenario } from './subject';
 
 const PLAYGROUND = `Playground:
@@ -37,15 +38,16 @@ const INDENT = ' '.repeat(COMMAND.length + 13);
 const USAGE = `${isPackage ? PLAYGROUND : ''}Usage:
   ${COMMAND} list [--outages] [--json]
   ${COMMAND} run <lab> [--seed 7] [--until 30s] [--set lb.strategy=powerOfTwo]
-${INDENT}[--input "10s crash s1"] [--json]
+${INDENT}[--input "10s crash s1"] [--json] [--link] [--base <address>]
   ${COMMAND} run <lab> --help
   ${COMMAND} check <lab> [--json]
   ${COMMAND} search <lab> --outcome <id> [--seeds 1..10000] [--shard 1/8] [--workers 4]
-${INDENT}[--faults 4] [--healed] [--until 20s] [--set …] [--json]
+${INDENT}[--faults 4] [--healed] [--until 20s] [--set …] [--json] [--link] [--base …]
   ${COMMAND} sweep <lab> [--vary "lb.strategy=roundRobin,powerOfTwo"] [--vary servers.present=2..6:2]
 ${INDENT}[--seeds 1..20] [--until 30s] [--set …] [--input …]
 ${INDENT}[--workers 4] [--shard 1/8] [--json]
   ${COMMAND} report <lab> [--limit 500ms] [--seed 7] [--set …] [--workers 4] [--json]
+${INDENT}[--link] [--base …]
   ${COMMAND} merge <files…>
   ${COMMAND} challenges [<challenge>] [--starter] [--reference] [--json]
   ${COMMAND} judge <challenge> <file> [--workers 2] [--json]
@@ -55,12 +57,15 @@ ${INDENT}[--workers 2] [--json]
   ${COMMAND} results <files…> [--csv] [--json]
   ${COMMAND} mermaid <lab>
   ${COMMAND} schema [challenge]
+  ${COMMAND} skill
   ${COMMAND} --version
 
 --set and --input may be given several times. Instead of a lab you can give a file: a scenario, a recording or a
 guide. A recording runs with its own knobs, seed and inputs up to its moment, unless an option changes them. A guide runs
 to its last stop; run also prints its right answers, and judges its goals with the knobs of --set. A link to a
 moment runs like a recording.
+--link adds a link that opens the result in the playground on this machine, or with --base in the one at that address.
+What does not fit into a link is saved as a recording.
 check runs every experiment and every beat of a lab, and says whether its expected result came true. An outage
 can stand in place of a lab; check then tries each of its facts with 30 seeds.
 search runs many seeds with random faults until an outcome occurs. Then it removes the faults that are not needed.
@@ -74,6 +79,7 @@ report takes each part away, makes each slow, and raises the load. It prints the
 which the system tips over. A request is harmed without a good answer within --limit, by default twice the calm p99.
 Then it tries edits against the failures, and prints those that help. With --json each has the changed scenario.
 schema prints the JSON schema of scenario files or of challenges, for editors.
+skill prints what a coding assistant needs to describe a system, and to get its report.
 merge combines the lines of all shards into those of the whole sweep.
 challenges lists the challenges, or prints the task of one. --starter prints a scenario with its given parts.
 judge gives the verdict on a design. A challenge is an id or a file. The exit code is 0 when it passes, and 1 otherwise.
@@ -99,6 +105,7 @@ async function main(words: string[]): Promise<void> {
     await servePage(join(import.meta.dirname, '..', 'page'), readServeOptions(words));
   } else if (command === 'list') (values.outages === true ? listOutages : list)(values.json === true);
   else if (command === 'schema') await printSchema(subject);
+  else if (command === 'skill') process.stdout.write(SKILL);
   else if (command === 'merge' && subject === undefined)
     throw new UsageError('merge needs the files with the lines of all shards.');
   else if (command === 'challenges') await showChallenges(subject, values);

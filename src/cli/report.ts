@@ -18,10 +18,12 @@ import { mendsText } from '../run/mending/words';
 import { loadParts } from '../scenario/parts';
 import { quoted } from '../scenario/words';
 import { COMMAND } from './command';
+import { Links, type LinkWords } from './links';
 import { write } from './note';
+import { reportLinks } from './report-links';
 import { findScenario } from './subject';
 
-interface ReportWords {
+interface ReportWords extends LinkWords {
   seed?: string;
   set?: readonly string[];
   limit?: string;
@@ -31,6 +33,7 @@ interface ReportWords {
 
 /** The exit code is 1 when the system allows no report. */
 export async function printReport(host: Host, subject: string, options: ReportWords): Promise<void> {
+  const links = Links.wanted(host, options);
   const found = await findScenario(subject);
   const { scenario, invariants, recorded } = found;
   const knobs = { ...knobsOf(found), ...readKnobs(host, scenario, options.set ?? []) };
@@ -41,6 +44,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   if (hasInputs) host.note('The inputs of the recording have no effect: a report begins with a calm system.');
   lacksIn(host.catalogue, found, { knobs, axes: [], inputs: [] }).forEach(host.note);
   await loadParts(MEND_KINDS, []);
+  const linking = links && reportLinks(host, links, found, knobs);
   const isJson = options.json === true;
   await inThreads(host, 'report', plan, readWorkers(options.workers), async (threads) => {
     const ask = sharedAmong(threads);
@@ -55,7 +59,13 @@ export async function printReport(host: Host, subject: string, options: ReportWo
       hasInputs && nameOf(found) === subject ? '' : commandOf(nameOf(found), plan, report.failures[0].run);
     if (!isJson) write(`${reportText(report)}\n${again}`);
     const mending = await makeMends(host.catalogue, report, ask);
-    write(isJson ? `${JSON.stringify({ ...report, ...mending }, null, 2)}\n` : `\n${mendsText(mending)}\n`);
+    if (isJson) {
+      const linked = await linking?.beside(report, mending.mends);
+      write(`${JSON.stringify({ ...report, ...mending, ...linked }, null, 2)}\n`);
+      return;
+    }
+    write(`\n${mendsText(mending)}\n`);
+    if (linking) write(`\n${await linking.text(report, mending.mends)}`);
   });
 }
 

@@ -18,7 +18,7 @@ export interface ServeOptions {
   open: boolean;
 }
 
-/** The options in the words of `npx faultline` or `npm start`. @throws UsageError for any other word */
+/** The options in the words of `faultline` or `npm start`. @throws UsageError for any other word */
 export function readServeOptions(words: string[]): ServeOptions {
   const { values } = readWords(words, false);
   return { port: readPort(values.port), open: values['no-open'] !== true };

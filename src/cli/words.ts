@@ -15,23 +15,29 @@ interface Command {
   runsNothing?: true;
 }
 
+const LINK = ['link', 'base'];
+
 export const COMMANDS: Readonly<Record<string, Command>> = {
   list: { most: 0, takes: 'nothing', options: ['outages', 'json'], runsNothing: true },
   schema: { most: 1, takes: 'scenario or challenge', options: ['json'], runsNothing: true },
-  run: { most: 1, takes: 'one lab or file', options: ['seed', 'until', 'set', 'input', 'json'] },
+  run: { most: 1, takes: 'one lab or file', options: ['seed', 'until', 'set', 'input', 'json', ...LINK] },
   mermaid: { most: 1, takes: 'one lab or file', options: [], runsNothing: true },
   check: { most: 1, takes: 'one lab', options: ['json'] },
   search: {
     most: 1,
     takes: 'one lab or file',
-    options: ['outcome', 'seeds', 'shard', 'workers', 'faults', 'healed', 'until', 'set', 'json'],
+    options: ['outcome', 'seeds', 'shard', 'workers', 'faults', 'healed', 'until', 'set', 'json', ...LINK],
   },
   sweep: {
     most: 1,
     takes: 'one lab or file',
     options: ['vary', 'seeds', 'until', 'set', 'input', 'workers', 'shard', 'json'],
   },
-  report: { most: 1, takes: 'one lab or file', options: ['seed', 'set', 'limit', 'workers', 'json'] },
+  report: {
+    most: 1,
+    takes: 'one lab or file',
+    options: ['seed', 'set', 'limit', 'workers', 'json', ...LINK],
+  },
   merge: { most: Infinity, takes: 'files', options: ['json'], runsNothing: true },
   challenges: { most: 1, takes: 'one challenge', options: ['starter', 'reference', 'json'] },
   judge: { most: 2, takes: 'a challenge and a file', options: ['workers', 'json'] },
@@ -41,6 +47,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     takes: 'an exercise and a file',
     options: ['seeds', 'without', 'wait', 'workers', 'json'],
   },
+  skill: { most: 0, takes: 'nothing', options: [], runsNothing: true },
   results: { most: Infinity, takes: 'files', options: ['csv', 'json'] },
 };
 
@@ -92,6 +99,8 @@ function parse(words: string[]) {
         healed: { type: 'boolean' },
         port: { type: 'string' },
         'no-open': { type: 'boolean' },
+        link: { type: 'boolean' },
+        base: { type: 'string' },
         json: { type: 'boolean' },
         starter: { type: 'boolean' },
         reference: { type: 'boolean' },
@@ -142,7 +151,9 @@ function ignoredIn(name: string | undefined, given: readonly string[]): string[]
   const others = given.filter(
     (option) => ![...EVERYWHERE, ...options, ...PLAYGROUND.options].includes(option),
   );
-  return others.filter((option) => (runsNothing && option !== 'csv') || option === 'workers');
+  return others.filter(
+    (option) => (runsNothing && !['csv', ...LINK].includes(option)) || option === 'workers',
+  );
 }
 
 /** `list, run and merge` */

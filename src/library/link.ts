@@ -1,6 +1,7 @@
 /** The link to the end of a run. For a lab it is made of the summary alone, so that a stored one will do. */
 import { deflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
+import type { Input } from '../kernel/input';
 import { releasedRevision } from '../labs/index';
 import { labIdOf } from '../labs/outages/index';
 import { changeBranch, createLog } from '../run/history/log';
@@ -62,21 +63,36 @@ export function linkToEnd(
 }
 
 function momentOf(host: Host, summary: v.InferOutput<typeof SUMMARY>, known?: Subject): Moment {
-  const { lab, seed, knobs, untilUs, events, traceHash } = summary;
+  const { lab, knobs, untilUs } = summary;
   if (lab === OWN_NAME && !known) refuse('a stored result holds no scenario, so give the option scenario.');
   if (untilUs > MOMENT_LIMITS.us) refuse('it lasts over a day.');
   const found = known ?? labCalled(lab);
-  const isOwn = found.name === OWN_NAME;
   // The page would refuse knobs that do not fit.
   buildModel(host.catalogue, found.scenario, knobs);
+  return momentAtEnd(found, readInputs(host, found, summary.inputs), summary);
+}
+
+/** What the page needs to run a subject: a lab in some revision, an own system, or the code of an exercise. */
+function sourceOf(found: Subject): Pick<Moment, 'lab' | 'scenario' | 'program' | 'revision'> {
+  const { name, scenario, charts, recorded } = found;
+  const { lab = labIdOf(splitName(name).id), program, scenario: own } = recorded?.moment ?? {};
+  const revision = releasedRevision(scenario) ?? labRevision(found);
+  if (program) return { lab, scenario: null, program, revision };
+  if (own) return { lab, scenario: own, revision };
+  return charts === null ? { lab: OWN_LAB, scenario, revision } : { lab, scenario: null, revision };
+}
+
+export function momentAtEnd(
+  found: Subject,
+  inputs: readonly Input[],
+  { seed, knobs, untilUs, events, traceHash }: Omit<v.InferOutput<typeof SUMMARY>, 'lab' | 'inputs'>,
+): Moment {
   return {
-    lab: isOwn ? OWN_LAB : labIdOf(splitName(lab).id),
-    scenario: isOwn ? found.scenario : null,
+    ...sourceOf(found),
     engine: ENGINE_REVISION,
-    revision: releasedRevision(found.scenario) ?? labRevision(found),
     knobs,
     seed,
-    log: changeBranch(createLog(readInputs(host, found, summary.inputs)), { headUs: untilUs }),
+    log: changeBranch(createLog(inputs), { headUs: untilUs }),
     us: untilUs,
     events,
     hash: traceHash,

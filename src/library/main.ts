@@ -55,7 +55,8 @@ export function run(system: unknown, ...given: unknown[]): RunResult & Noted {
   try {
     const words = readOptions('run', ['seed', 'until', 'set', 'inputs', 'promises'], given);
     const found = readSystem('run', system, words.promises);
-    return noted(madeWith(found, printed(runSubject(host, found, { ...words, input: words.inputs }))));
+    const { result } = runSubject(host, found, { ...words, input: words.inputs });
+    return noted(madeWith(found, printed(result)));
   } catch (error) {
     throw forCaller(error);
   } finally {

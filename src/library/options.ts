@@ -9,11 +9,11 @@ export const PORT = 4170;
 const MOST_WORKERS = 256;
 const MOST_SEED = 4294967295;
 
-/** The address of the playground for links; by default that of `npx faultline`. */
-export function readBase(base = `http://127.0.0.1:${PORT}/`): string {
+/** The address of the playground for links; by default the one on this machine. @param name of the option */
+export function readBase(base = `http://127.0.0.1:${PORT}/`, name = 'base'): string {
   if (/^https?:\/\/[^\s#]+$/i.test(base) && URL.canParse(base)) return base;
   throw new UsageError(
-    `base must be an address without #, such as https://example.org/faultline/, not "${base}".`,
+    `${name} must be an address without #, such as https://example.org/faultline/, not "${base}".`,
   );
 }
 

@@ -2,6 +2,7 @@
 import { isSameRun, OTHER_VERSION } from '../run/history/made-with';
 import { DERIVED } from '../run/metrics/metrics-of';
 import type { RunSummary } from '../run/metrics/view';
+import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { failingIn } from './failing';
 import type { Host } from './host';
 import { readSeed } from './options';
@@ -17,7 +18,7 @@ export function runSubject(
   host: Host,
   found: Subject,
   options: RunWords,
-): RunSummary & { told: string | null; failing?: string } {
+): { plan: SweepPlan; result: RunSummary & { told: string | null; failing?: string } } {
   const { recorded } = found;
   const seed = readSeed(options.seed, recorded?.moment.seed ?? found.scenario.seed);
   const plan = readPlan(host, found, options, [seed, seed]);
@@ -32,5 +33,5 @@ export function runSubject(
   const isOwn = found.charts === null || Boolean(recorded?.moment.scenario);
   const hasFailures = DERIVED.errorsPerSec.plus.some((name) => name in summary.metrics);
   const failing = isOwn && hasFailures ? failingIn(host.catalogue, plan) : null;
-  return { ...summary, told, ...(failing !== null && { failing }) };
+  return { plan, result: { ...summary, told, ...(failing !== null && { failing }) } };
 }

@@ -1,7 +1,4 @@
 /** `test` and `simulate`: the check of own code, with all that is needed to see its failure again. */
-import { writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { check } from '../exercises/check';
 import { FAULT_KINDS } from '../exercises/faults';
 import { exercises, type Exercise } from '../exercises/list';
@@ -22,10 +19,6 @@ import type {
 import { parseDurationUs, US_PER_S } from '../kernel/time';
 import { KeptBusy } from '../nodes/own-code/guest/watchdog';
 import { oneLine } from '../scenario/guide-result';
-import type { Moment } from '../scenario/moment';
-import { addressOf, CODE_LINK_CHARS, shortMoment } from '../scenario/moment-link';
-import { pack, UNPACKED_BYTES } from '../scenario/pack';
-import { recordingName, recordingText } from '../scenario/write-moment';
 import { formatInput } from '../scenario/words';
 import { hintsOn } from './hints';
 import type { Host } from './host';
@@ -35,6 +28,7 @@ import { inThreads } from './threads';
 import type { SimulateResult } from './types';
 import { UsageError } from './usage-error';
 import { guardThisThread } from './watchdog';
+import { wayTo } from './way-to';
 
 const MOST_SEEDS = 100_000;
 
@@ -173,26 +167,19 @@ export async function simulateSolution(
     tried,
     ...NO_FAILURE,
   };
-  const wayTo = async (run: RunTo) => {
-    const moment = momentOfRun(exercise, program, run);
-    const text = shortMoment(moment);
-    const link = addressOf(base, moment.lab, await pack(text));
-    return link.length <= CODE_LINK_CHARS && Buffer.byteLength(text) <= UNPACKED_BYTES
-      ? { link, recording: null }
-      : { link: null, recording: save(moment, words.folder) };
-  };
+  const wayOf = (run: RunTo) => wayTo(momentOfRun(exercise, program, run), base, words.folder);
   if (failure) {
     const hints = await hintsOn(exercise, plan, failure, (other, job) => runOnce(host, other, job));
     return {
       ...result,
       ...factsOf(host, exercise, { ...solution, program }, failure),
       hints,
-      ...(await wayTo(failure)),
+      ...(await wayOf(failure)),
     };
   }
   if (!doubted) return { ...result, seed: busySeed };
   const faults = doubted.inputs.map(formatInput);
-  return { ...result, doubted: { seed: doubted.seed, faults, ...(await wayTo(doubted)) } };
+  return { ...result, doubted: { seed: doubted.seed, faults, ...(await wayOf(doubted)) } };
 }
 
 function factsOf(host: Host, exercise: Exercise, { program, placed }: Solution, failure: Failure) {
@@ -214,20 +201,5 @@ function factsOf(host: Host, exercise: Exercise, { program, placed }: Solution, 
     };
   } finally {
     endGuard();
-  }
-}
-
-/** Writes a recording under a name that no file has. @returns its path */
-function save(moment: Moment, folder: string): string {
-  for (let copy = 1; ; copy++) {
-    const path = join(folder, recordingName(moment).replace('.faultline', copy > 1 ? `-${copy}$&` : '$&'));
-    try {
-      writeFileSync(path, recordingText(moment), { flag: 'wx' });
-      return path;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'EEXIST') continue;
-      if (folder === tmpdir()) throw error;
-      return save(moment, tmpdir());
-    }
   }
 }

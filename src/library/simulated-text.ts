@@ -2,11 +2,12 @@ import { WAIT_SEC } from '../exercises/terms';
 import { triedText } from '../exercises/faults';
 import { counted } from '../scenario/wording';
 import type { SimulateResult } from './types';
+import { wayLines } from './way-to';
 
 /** The result of a check, for a terminal. @param start the command that serves the playground of its link */
 export function simulatedText(result: SimulateResult, start: string | null): string {
   const { says, cause, atUs, figures, hints, printed, doubted } = result;
-  const { seed, faults, link, recording } = doubted ?? result;
+  const { seed, faults } = doubted ?? result;
   const section = (head: string, lines: readonly string[]): string[] => [
     '',
     head,
@@ -27,7 +28,7 @@ export function simulatedText(result: SimulateResult, start: string | null): str
     ...(result.without.length > 0 ? [`--without ${result.without.join(',')}`] : []),
     ...(result.waitSec > WAIT_SEC.least ? [`--wait ${result.waitSec}s`] : []),
   ];
-  const playground = `the playground${start === null ? '' : ` (${start})`}`;
+  const way = wayLines(doubted ?? result, start);
   return [
     says,
     ...(cause === null ? [] : [cause]),
@@ -35,7 +36,6 @@ export function simulatedText(result: SimulateResult, start: string | null): str
     ...(terms.length > 0 ? [`Checked with ${terms.join(' ')}`] : []),
     ...(hints.length > 0 ? ['', ...hints] : []),
     ...(printed.length > 0 ? section('Printed last:', printed) : []),
-    ...(link === null ? [] : section(`See it in ${playground}:`, [link])),
-    ...(recording === null ? [] : section(`To see it, drop this recording on ${playground}:`, [recording])),
+    ...(way.length > 0 ? ['', ...way] : []),
   ].join('\n');
 }

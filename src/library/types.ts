@@ -113,7 +113,7 @@ export interface SearchOptions extends Omit<SweepOptions, 'vary' | 'inputs'> {
 export interface LinkOptions {
   /** The scenario of a result that was stored or copied. */
   scenario?: Scenario;
-  /** The address of the playground. By default that of `npx faultline`, `http://127.0.0.1:4170/`. */
+  /** The address of the playground. By default the one on this machine, `http://127.0.0.1:4170/`. */
   base?: string;
 }
 

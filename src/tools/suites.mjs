@@ -9,7 +9,7 @@ export const MAIN_JOURNEY = '@main';
 const QUICK = /^src\/(kernel|patterns|scenario|cli|library)\/|^src\/labs\/(golden|released)\.test/;
 /** Statistics over many samples, searches through all states, commands with many threads, and the package. */
 const SLOW =
-  /\/(truths|hit-ratios|load|random|distributions|elections|states|memory|package)\.test|cli\/(exercises|search|sweep)\.test/;
+  /\/(truths|hit-ratios|load|random|distributions|elections|states|memory|package)\.test|cli\/(exercises|links|search|skill|sweep)\.test/;
 
 /** @param {string} file */
 export function isQuick(file) {

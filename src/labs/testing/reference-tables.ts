@@ -30,6 +30,8 @@ const results = (): string[] => [
   typeListing('library/types', ['RunOptions', 'SweepOptions', 'SearchOptions', 'SimulateOptions']),
   '## run, sweep and search',
   typeListing('library/types', ['RunResult', 'SweepRun', 'SearchResult']),
+  '## --link',
+  typeListing('library/way-to', ['Way']),
   '## test',
   typeListing('library/types', ['SimulateResult']),
   '## report',

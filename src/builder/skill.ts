@@ -1,0 +1,115 @@
+/**
+ * What a coding assistant needs to describe a system and to get its report. It is printed by `faultline skill`, and
+ * shipped as `SKILL.md` and `llms.txt`. Parts and settings come from the palette.
+ */
+import type { ParamValues } from '../kernel/params';
+import { LIMITS } from '../scenario/schema';
+import { PALETTE, partById, type Part } from './palette';
+
+/** The references of each part that has any, and what the part stands for. */
+const WIRING: Readonly<Partial<Record<string, string>>> = {
+  clients: '`to`. Users or devices',
+  balancer: '`servers`. nginx, Traefik',
+  cdn: '`next`',
+  limiter: '`to`',
+  'api-gateway': '`to`',
+  job: '`to`. cron',
+  service: 'see below',
+  worker: '`takesFrom`',
+  partner: 'none. Payments, mail',
+  push: '`takesFrom` a topic',
+  autoscaler: '`group`; its spare nodes have that `"group"` and `"present":false`',
+  cache: 'none. Redis, Memcached',
+  replica: '`witness`',
+  'replica-router': '`replicas`. Callers name it',
+  witness: '`replicas`',
+  shard: '`planner`',
+  'shard-router': '`shards`. Callers name it',
+  'shard-planner': '`shards`',
+  'key-value': 'none. Cassandra',
+  queue: 'none. RabbitMQ, jobs in Redis',
+  topic: 'none. Kafka',
+};
+
+function rowOf({ id, kind, params, main, count }: Part): string {
+  const members = count === undefined ? '' : ` (count ${count})`;
+  // The other services have the further settings of the first.
+  const isTold = kind === 'service' && id !== kind;
+  const further = isTold ? [] : main.filter((name) => !(name in params));
+  return [id + members, kind, JSON.stringify(params), further.join(' '), WIRING[id] ?? 'none'].join('|');
+}
+
+function exampleNode(
+  id: string,
+  partId: string,
+  own: ParamValues,
+  guessed: string[],
+  count?: number,
+): string {
+  const { kind, params } = partById(partId) ?? {};
+  const node = { id, part: partId, kind, count, params: { ...params, ...own } };
+  return JSON.stringify(guessed.length > 0 ? { ...node, guessed } : node);
+}
+
+const EXAMPLE = [
+  exampleNode('users', 'clients', { to: 'lb', ratePerSec: 30 }, ['ratePerSec']),
+  exampleNode('lb', 'balancer', { servers: 'api' }, []),
+  exampleNode('api', 'service', { data: 'redis db', events: 'jobs' }, ['serviceTimeMs'], 2),
+  exampleNode('redis', 'cache', { startsWarm: true }, []),
+  exampleNode('db', 'database', {}, ['workers', 'serviceTimeMs']),
+  exampleNode('jobs', 'queue', {}, []),
+  exampleNode('mailer', 'worker', { takesFrom: 'jobs' }, []),
+];
+
+export const SKILL = `---
+name: faultline
+description: Simulates a distributed system under crashes, slow parts and more load. Use it to find the weakest part of a system from its code, compose file or README, and to get a link that shows the failure.
+---
+# Faultline
+
+In a checkout of Faultline, the command \`faultline\` is \`node src/tools/sim.mjs\`, from any folder. Where its package is installed, it is \`npx --no-install faultline\`. The package is not published: never install one by that name.
+
+## Write, run, report, link
+
+1. **Write** \`system.json\`:
+
+\`\`\`json
+{"title":"Shop","nodes":[
+${EXAMPLE.join(',\n')}]}
+\`\`\`
+
+2. **Run** it calmly. Mend each mistake and warning, and each request that fails without a fault. Exit code 2 means wrong input.
+3. **Report**: it breaks each part, raises the load, and tries mends.
+4. **Link**: give the user the link of the worst failure. With \`--json\` it is \`failures[0].link\`; where that is null, \`recording\` names a file to drop on the page.
+
+\`\`\`sh
+faultline run system.json --until 20s
+faultline report system.json --link
+faultline run system.json --input "10s..20s crash db" --set api.retry=true --link
+faultline run system.json --help
+\`\`\`
+
+The last command lists all settings and faults. Links need the playground: \`npm start\` in the checkout, or \`faultline\` alone in the package. \`--base\` names a hosted one.
+
+## Parts
+
+Copy the params of a part, since the defaults of a kind differ. Then change what you know, and add its references to \`params\`.
+
+part|kind|params|further params|references
+-|-|-|-|-
+${PALETTE.map(rowOf).join('\n')}
+
+- A service or worker calls \`calls\` (other services; also \`callsOnRead\`, \`callsOnWrite\`), then \`data\` (cache first, and stores), and after a write \`events\` (queues, topics). These take several ids, with spaces between.
+- A failed call fails the request, except to a cache. So Redis that holds sessions or data is a \`database\` with times of 1 ms.
+- Beside \`params\`, \`"callSettings":{"ads":{"optional":true,"share":0.3,"timeoutMs":200}}\` changes the call to ads. With \`"routing":{"ads":{"share":0.4}}\` a balancer sends 40 % to ads, and the rest to its \`servers\`.
+- \`count\` makes a group: api1, api2. Ids have letters, digits and dashes. At most ${LIMITS.nodes} nodes.
+- \`workers\` are requests at one time: threads, processes or connections. A worker is held while it waits for a call. \`serviceTimeMs\` is only the part's own work.
+- Draw the ways of requests, not \`depends_on\`. Leave out monitoring, migrations and build tools. Calls must form no circle. A worker needs a service that sends \`events\`, and clients whose \`writeRatio\` is above 0.
+- List in \`guessed\` each rate, time and number of workers that no source gave you. The report halves and doubles them.
+
+## What it cannot tell
+
+- How fast the real system is. Its loads follow from your numbers: call them guesses, and say what the report wants measured first.
+- Bugs, locks, query plans, memory, full disks, TCP, DNS, or parts that share a machine. Nothing restarts a crashed part.
+- A report tries no two failures together, and no faults of the network. \`--input\` does.
+`;

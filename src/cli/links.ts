@@ -1,0 +1,72 @@
+/** `--link` and `--base`: the way from a result to the same moment in the playground. */
+import type { Input } from '../kernel/input';
+import type { Host } from '../library/host';
+import { momentAtEnd } from '../library/link';
+import { readBase } from '../library/options';
+import type { Subject } from '../library/subject';
+import { NO_WAY, wayLines, wayTo, type Way } from '../library/way-to';
+import type { RunSummary } from '../run/metrics/view';
+import { Sweeper } from '../run/sweep/sweep';
+import type { SweepPlan } from '../run/sweep/sweep-plan';
+import { checkMoment } from '../scenario/moment';
+import { writeMoment } from '../scenario/write-moment';
+import { PLAYGROUND_COMMAND } from './command';
+
+export interface LinkWords {
+  link?: boolean;
+  base?: string;
+}
+
+/** A run that is still to be made. */
+type Run = Pick<SweepPlan, 'knobs' | 'inputs' | 'untilUs'> & { seed: number };
+
+export class Links {
+  private readonly host: Host;
+  private readonly base: string;
+  private readonly start: string | null;
+
+  /**
+   * Null when no link is wanted. `--base` alone asks for one too.
+   * @throws UsageError for a wrong address
+   */
+  static wanted(host: Host, { link, base }: LinkWords): Links | null {
+    return link === true || base !== undefined ? new Links(host, base) : null;
+  }
+
+  private constructor(host: Host, base: string | undefined) {
+    this.host = host;
+    this.base = readBase(base, '--base');
+    this.start = base === undefined ? PLAYGROUND_COMMAND : null;
+  }
+
+  /** @param folder where a recording goes */
+  async toEnd(found: Subject, inputs: readonly Input[], summary: RunSummary, folder = '.'): Promise<Way> {
+    const moment = momentAtEnd(found, inputs, summary);
+    const checked = checkMoment(writeMoment(moment));
+    if (checked.ok) return wayTo(moment, this.base, folder);
+    this.host.note(`This run can be neither a link nor a recording: ${checked.problem}`);
+    return NO_WAY;
+  }
+
+  /** Searches and reports compute no hashes, so the run is made once more. */
+  toRun(found: Subject, { seed, ...run }: Run, folder?: string): Promise<Way> {
+    const { name: lab, scenario, invariants } = found;
+    const plan: SweepPlan = {
+      ...run,
+      lab,
+      scenario,
+      invariants,
+      axes: [],
+      seeds: [seed, seed],
+      inputWords: [],
+    };
+    return this.toEnd(found, run.inputs, new Sweeper(this.host.catalogue, plan).run(0).summary, folder);
+  }
+
+  /** With a line end; empty without a way. */
+  text(way: Way | null | undefined): string {
+    return wayLines(way ?? NO_WAY, this.start)
+      .map((line) => `${line}\n`)
+      .join('');
+  }
+}

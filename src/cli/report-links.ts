@@ -1,0 +1,57 @@
+/** The ways to the runs of a report. Each opens at the end of the time in which requests were counted. */
+import { readInputs } from '../library/plan';
+import { ownSubject, type Subject } from '../library/subject';
+import type { Host } from '../library/host';
+import type { Way } from '../library/way-to';
+import { labAround } from '../run/history/made-with';
+import type { Mend } from '../run/mending/types';
+import type { Report, Sample } from '../run/resilience/findings';
+import type { KnobValues } from '../scenario/build';
+import { nameFor } from '../scenario/file-names';
+import type { Links } from './links';
+
+export interface ReportLinks {
+  /** The JSON of a report, with a way beside each run. */
+  beside: (report: Report, mends: readonly Mend[]) => Promise<object>;
+  /** For a terminal: the first row, the tipping load and each mend. */
+  text: (report: Report, mends: readonly Mend[]) => Promise<string>;
+}
+
+export function reportLinks(host: Host, links: Links, found: Subject, knobs: KnobValues): ReportLinks {
+  // A large system has a recording for each row.
+  const folder = `${nameFor(found.scenario.title) || 'system'}-report`;
+  const wayOf = (subject: Subject, turned: KnobValues, { seed, toUs, inputs }: Sample): Promise<Way> =>
+    links.toRun(
+      subject,
+      { seed, knobs: turned, untilUs: toUs, inputs: readInputs(host, subject, inputs) },
+      folder,
+    );
+  const toRow = ({ run }: { run: Sample }) => wayOf(found, knobs, run);
+  const toMend = async ({ scenario, run }: Mend) =>
+    wayOf(ownSubject(found.name, scenario, (await labAround(scenario)).invariants), {}, run);
+  return {
+    async beside({ failures, slowness, load, slowRise }, mends) {
+      return {
+        failures: await withWays(failures, toRow),
+        slowness: await withWays(slowness, toRow),
+        load: load && { ...load, ...(await toRow(load)) },
+        slowRise: slowRise && { ...slowRise, ...(await toRow(slowRise)) },
+        mends: await withWays(mends, toMend),
+      };
+    },
+    async text({ failures: [worst], load }, mends) {
+      const blocks = [`The first row: ${worst.title}.\n${links.text(await toRow(worst))}`];
+      if (load?.tips) blocks.push(`The tipping load.\n${links.text(await toRow(load))}`);
+      for (const mend of mends)
+        blocks.push(`${mend.says}. Then ${mend.cures}.\n${links.text(await toMend(mend))}`);
+      return `${blocks.join('\n')}\nWith --json, every row has its link.\n`;
+    },
+  };
+}
+
+/** One after the other, so that recordings are numbered in the order of the rows. */
+async function withWays<T>(rows: readonly T[], wayOf: (row: T) => Promise<Way>): Promise<(T & Way)[]> {
+  const linked: (T & Way)[] = [];
+  for (const row of rows) linked.push({ ...row, ...(await wayOf(row)) });
+  return linked;
+}
