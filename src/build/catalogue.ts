@@ -1,5 +1,6 @@
-/** What the build needs to know: the specs of all kinds, without their code, and the labs. */
+/** What the build needs to know: the specs of all kinds, without their code, the labs, and the skill. */
 import type { KindSpec } from '../builder/kinds';
+import { SKILL } from '../builder/skill';
 import { labEntries, loadLab } from '../labs/index';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 
@@ -12,5 +13,5 @@ export async function catalogue() {
     ] => [name, { title, glyph, params, groups, takes, isSource, hasTables, hasRouting }],
   );
   const labs = labEntries.flatMap((card) => loadLab(card.id)?.then((lab) => ({ card, lab })) ?? []);
-  return { specs, labs: await Promise.all(labs) };
+  return { specs, skill: SKILL, labs: await Promise.all(labs) };
 }

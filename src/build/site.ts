@@ -94,6 +94,7 @@ export function site(site: string | null): Plugin {
         );
         for (const { id, title, summary } of cards)
           emit(`${id}/index.html`, forwardPage(title, summary, `../#/${id}`, '../', site));
+        emit('llms.txt', (await loadCatalogue()).skill);
         const root = site ?? '/';
         const lost = 'There is no page at this address. The playground is at its beginning.';
         emit('404.html', forwardPage('Not found', lost, root, root, site).replace(/.*http-equiv.*\n/, ''));

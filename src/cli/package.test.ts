@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { SKILL } from '../builder/skill';
 import { tryTroublesIn } from './testing/troubled';
 
 // The package is built, packed and installed.
@@ -105,6 +106,16 @@ describe('the package', () => {
     const file = npm(ROOT, 'pack', '--silent', '--pack-destination', folder).trim().split('\n').at(-1) ?? '';
     npm(folder, 'install', '--offline', `./${file}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });
+    const skill = readFileSync(join(folder, 'node_modules/faultline/SKILL.md'), 'utf8');
+    expect(skill).toBe(SKILL);
+    const [, npx = ''] = /`npx ([^`]+)`/.exec(skill) ?? [];
+    const shell = process.platform === 'win32';
+    const printed = execFileSync('npx', [...npx.split(' '), 'skill'], {
+      cwd: folder,
+      encoding: 'utf8',
+      shell,
+    });
+    expect(printed).toBe(skill);
     tryExampleIn(folder);
     trySimulateIn(folder);
     await tryTroublesIn(folder);

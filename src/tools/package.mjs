@@ -1,10 +1,10 @@
 /**
- * Builds the content of the package: the page, the command line and the library. npm runs this before it packs.
+ * Builds the content of the package: the page, the command line, the library and the skill. npm runs this before it packs.
  * With `--for-others`, as in npm's *prepare*, it only builds when npm makes the package from a git address. So an
  * installation in a checkout does not wait for it.
  */
 import { execFileSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { copyFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -22,4 +22,5 @@ if (!process.argv.includes('--for-others') || process.env.INIT_CWD !== process.c
   vite('--outDir', 'package/page');
   vite('--ssr', 'src/cli/main.ts', '--outDir', 'package/cli');
   vite('--ssr', 'src/library/main.ts', '--outDir', 'package/library');
+  copyFileSync(join(root, 'package', 'page', 'llms.txt'), join(root, 'SKILL.md'));
 }
