@@ -2,7 +2,7 @@
 import { labEntries } from '../../labs/index';
 import { outageCards } from '../../labs/outages/cards';
 import { OUTAGE_LAB } from '../../scenario/types';
-import { drawRun } from './steps-picture';
+import { drawRun, ROOMS } from './picture';
 import type { Illustrated, StepPicture, StoryStep } from './steps-types';
 import { storyChart } from './steps-chart';
 import { lineChart } from './steps-lines';
@@ -10,8 +10,7 @@ import { previewOf } from './steps-preview';
 import { runsOfSteps, type StepRun } from './steps-runs';
 import { themedSvg, type Drawing } from './steps-svg';
 
-/** The least width of a file, and the padding of its chart. */
-const ROOMS = { wide: { width: 912, padding: 16 }, phone: { width: 359, padding: 8 } };
+const PADDING = { wide: 16, phone: 8 };
 const GAP = 10;
 
 /** The preview shows the break of a lab, and the stop at which an outage does not recover. */
@@ -51,8 +50,8 @@ export async function illustrate(id: string): Promise<Illustrated> {
 
 /** The picture above its chart. The file has its own ground, so it can be read where a browser gives it the other theme. */
 function withChart(run: StepRun, picture: Drawing, room: keyof typeof ROOMS): Drawing {
-  const { padding } = ROOMS[room];
-  const width = Math.max(ROOMS[room].width, Math.ceil(picture.width));
+  const padding = PADDING[room];
+  const width = Math.max(ROOMS[room].width + 2 * padding, Math.ceil(picture.width));
   const chart =
     'guide' in run.of
       ? lineChart(run, run.of.guide, run.of.index, width - 2 * padding)

@@ -76,7 +76,7 @@ export function lineChart(run: StepRun, guide: Guide, index: number, width: numb
   return {
     width,
     height: y + PLOT_HEIGHT + TIME_AXIS,
-    alt: `The chart “${title}”: ${shot.lines.map((one) => readingOf(one, shot)).join(', ')}.`,
+    alt: `The chart “${title}” shows ${shot.lines.map((one) => readingOf(one, shot)).join(', ')}.`,
     draw(pen, tokens) {
       drawMarks(pen, marks, tokens);
     },
@@ -92,7 +92,7 @@ function shotAt({ session: { model, sim, playheadUs } }: StepRun, spec: ChartSpe
 }
 
 function readingOf(one: ShownLine, { range, unit }: ChartShot): string {
-  return `${one.label} ${formatReading(latestOf(one, range), unit)}`.trim();
+  return [one.label, formatReading(latestOf(one, range), unit)].filter(Boolean).join(': ');
 }
 
 function paintOf({ token, dash, strong }: ShownLine): Paint {

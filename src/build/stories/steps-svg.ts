@@ -39,6 +39,11 @@ export class GroupPen extends SvgPen implements PathPen {
     this.restore();
   }
 
+  /** A picture file cannot load the font of the page. In any other font a text keeps the width that it was given. */
+  override fillText(text: string, x: number, y: number, width = this.measureText(text).width): void {
+    if (text !== '') super.fillText(text, x, y, width);
+  }
+
   strokeRect(x: number, y: number, width: number, height: number): void {
     this.beginPath();
     this.rect(x, y, width, height);

@@ -44,8 +44,13 @@ async function draw(
   const folder = mkdtempSync(join(CACHE, 'code-'));
   for (const { fileName, code } of files) writeFileSync(join(folder, fileName), code);
   const workerData = { ids, next: new Int32Array(new SharedArrayBuffer(4)) };
+  // Runs make much short-lived garbage.
+  const resourceLimits = { maxYoungGenerationSizeMb: 192 };
   const length = Math.min(MOST_THREADS, Math.max(1, availableParallelism() - 1), ids.length);
-  const threads = Array.from({ length }, () => new Worker(join(folder, MAIN), { workerData }));
+  const threads = Array.from(
+    { length },
+    () => new Worker(join(folder, MAIN), { workerData, resourceLimits }),
+  );
   const ends = threads.map(
     (thread) =>
       new Promise((resolve, reject) => {
