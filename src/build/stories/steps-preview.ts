@@ -23,6 +23,9 @@ const BRAND = [
   [29, 20],
 ];
 const NAME: Type = { size: 30, isBold: true, ink: 'ink', align: 'end' };
+/** The Latin subset of the font lacks these signs, and resvg would draw a box for each. */
+const NOT_IN_FONT = /[^\n -ÿ\u2000-\u206f€−↑↓]/gu;
+const STAND_INS: Readonly<Partial<Record<string, string>>> = { '→': '›', '←': '‹' };
 
 const fileOf = (name: string): Buffer => readFileSync(createRequire(import.meta.url).resolve(name));
 
@@ -88,5 +91,6 @@ function previewSvg(title: string, question: string, picture: Drawing): string {
       /font-weight="(\d+)"/g,
       (_, weight: string) => `font-weight="${Number(weight) > 500 ? 600 : 400}"`,
     )
-    .replace(/ (textLength|lengthAdjust)="[^"]*"/g, '');
+    .replace(/ (textLength|lengthAdjust)="[^"]*"/g, '')
+    .replace(NOT_IN_FONT, (sign) => STAND_INS[sign] ?? '');
 }
