@@ -139,6 +139,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/guides',
     'labs/outages/cards',
     'labs/outages/index',
+    'labs/outages/words',
     'scenario/guide',
     'scenario/guide-file',
     'scenario/guide-goal',

@@ -3,9 +3,8 @@ import { ExternalLink } from 'lucide-react';
 import { Fragment, useState, type ReactNode } from 'react';
 import { entriesOf } from '../../../labs/index';
 import type { Outage } from '../../../labs/outages/index';
+import { A_MODEL } from '../../../labs/outages/words';
 import { Dialog } from '../../../ui/dialog';
-
-export const A_MODEL = 'A model of the mechanism. Its sizes are made up.';
 
 export function Sources({ outage }: { outage: Outage }) {
   return (

@@ -1,9 +1,7 @@
-/** The names of an outage's stops, and of its inputs in the chart. Pure. */
+/** The time axis of an outage's chart, and the names of its inputs there. Pure. */
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
-
-export const STOP_NAMES = ['Calm', 'The trigger', 'Does it recover?', 'You are on call', 'What they did'];
 
 /** The time axis ends behind the call, and from the first act on at the end of the story. So it moves only once. */
 export function endSecOf({ stops }: Guide, isPastCall: boolean): number {

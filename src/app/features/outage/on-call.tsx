@@ -1,5 +1,6 @@
 /** The two columns of the stop at which the visitor is on call: first the cause, then the acts, then what one did. */
 import { Check, Play, Rewind, X } from 'lucide-react';
+import { NOT_IN_REPORT } from '../../../labs/outages/words';
 import { stopUs, type Act, type OnCall, type Stop } from '../../../scenario/guide';
 import { ENDING } from '../../../scenario/guide-goal';
 import { Button } from '../../../ui/button';
@@ -140,8 +141,7 @@ export function CallChoices({ index, stop: { question, look }, onCall }: Props) 
     <div className="outage-column" role="group" aria-label="After the act">
       <Figures chart={look?.chart} figures={outcome.figures} />
       <p className="outage-report">
-        <b>{inReport === undefined ? 'Not in the report' : 'From the report'}</b>{' '}
-        {inReport ?? 'The report does not say that the operators tried exactly this.'}
+        <b>{inReport === undefined ? 'Not in the report' : 'From the report'}</b> {inReport ?? NOT_IN_REPORT}
       </p>
       <Button
         className="outage-rewind"

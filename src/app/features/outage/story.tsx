@@ -1,6 +1,7 @@
 /** A stop of an outage in words, with its chart. The page, the stage and a frame show the same. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { outageOf, type Outage } from '../../../labs/outages/index';
+import { A_MODEL, STOP_NAMES } from '../../../labs/outages/words';
 import { stopUs } from '../../../scenario/guide';
 import { classes } from '../../../ui/classes';
 import { formatSince } from '../../../ui/format';
@@ -10,9 +11,8 @@ import { Asking } from '../guide/asking';
 import { awaitsCause } from '../guide/on-call';
 import { verdictOf } from '../guide/result';
 import { VerdictLine } from '../guide/verdict-line';
-import { A_MODEL, Cures, FirstLeftOut, LeftOut, Sources } from './about';
+import { Cures, FirstLeftOut, LeftOut, Sources } from './about';
 import { Chart } from './chart';
-import { STOP_NAMES } from './marks';
 import { CallChoices, CallWords } from './on-call';
 import { Way } from './way';
 

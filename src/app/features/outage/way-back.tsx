@@ -1,11 +1,12 @@
 import type { Outage } from '../../../labs/outages/index';
+import { A_MODEL } from '../../../labs/outages/words';
 import { OUTAGE_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { useGuide } from '../../state/guide';
 import { useShare } from '../../state/share';
 import { withGuides } from '../guide/with-guides';
 import { Line } from '../share/line';
-import { A_MODEL, Sources } from './about';
+import { Sources } from './about';
 
 /** Without the card of the outage, a line says what the run is, and leads to the stops. */
 export function WayBack({ outage }: { outage: Outage }) {
