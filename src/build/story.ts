@@ -2,6 +2,7 @@
 import Markdown from 'react-markdown';
 import {
   STORY_TAGS,
+  wordsOf,
   type Story,
   type StoryCell,
   type StoryNode,
@@ -155,11 +156,4 @@ function trimmed(nodes: Nodes): StoryCell {
       return i === last ? words.trimEnd() : words;
     })
     .filter((node) => node !== '');
-}
-
-/** The text of nodes, without formatting. */
-function wordsOf(nodes: Nodes): string {
-  return nodes
-    .map((node) => (typeof node === 'string' ? node : 'inner' in node ? wordsOf(node.inner) : ''))
-    .join('');
 }

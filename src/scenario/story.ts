@@ -34,6 +34,13 @@ export type StoryNode =
 
 export type StoryCell = readonly StoryNode[];
 
+/** The text of nodes, without formatting. */
+export function wordsOf(nodes: readonly StoryNode[]): string {
+  return nodes
+    .map((node) => (typeof node === 'string' ? node : 'inner' in node ? wordsOf(node.inner) : ''))
+    .join('');
+}
+
 export interface StorySection {
   /** The title without its marks, for lists. */
   name: string;
