@@ -1,5 +1,5 @@
 /** The local server, on a folder whose files come and go. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -27,6 +27,22 @@ it('goes on when files are gone or new, and whatever range is asked for', async 
     expect(await get('', { range })).toEqual([200, 'index.html']);
   rmSync(folder, { recursive: true });
   expect(await get('')).toEqual([404, 'Not found.']);
+});
+
+it('adds the last slash to the address of a story, which its relative links need', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-'));
+  mkdirSync(join(folder, 'raft', 'story'), { recursive: true });
+  writeFileSync(join(folder, 'raft', 'story', 'index.html'), 'story');
+  const server = pageServer(folder);
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => {
+    server.close();
+    rmSync(folder, { recursive: true });
+  });
+  const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const response = await fetch(`${site}/raft/story?from=mail`);
+  expect([response.url, await response.text()]).toEqual([`${site}/raft/story/?from=mail`, 'story']);
+  expect((await fetch(`${site}/raft/tale`)).status).toBe(404);
 });
 
 it('npm start takes the options of the package', () => {

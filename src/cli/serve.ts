@@ -1,5 +1,6 @@
 /** Serves the built page on this machine, and opens it. */
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -24,6 +25,12 @@ export function readServeOptions(words: string[]): ServeOptions {
   return { port: readPort(values.port), open: values['no-open'] !== true };
 }
 
+/** The relative links of a folder's page only work behind its last slash. @returns null when no slash is missing */
+function withLastSlash(folder: string, url: string): string | null {
+  const [, path = '', query = ''] = /^((?:\/[\w-]+)+)(\?.*)?$/.exec(url) ?? [];
+  return path !== '' && existsSync(join(folder, path, 'index.html')) ? `${path}/${query}` : null;
+}
+
 /** A server for the files of a folder. A build may replace them at any time. */
 export function pageServer(folder: string): Server {
   const files = sirv(folder, {
@@ -41,6 +48,11 @@ export function pageServer(folder: string): Server {
       const page = await readFile(join(folder, '404.html')).catch(() => 'Not found.');
       response.writeHead(404, { 'content-type': 'text/html; charset=utf-8' }).end(page);
     };
+    const slashed = withLastSlash(folder, request.url ?? '');
+    if (slashed !== null) {
+      response.writeHead(302, { location: slashed }).end();
+      return;
+    }
     // A server may always send the whole file, and sirv throws for some ranges.
     delete request.headers.range;
     response.on('pipe', (file) => file.on('error', () => response.destroy()));
