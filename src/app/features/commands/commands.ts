@@ -2,7 +2,7 @@
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../../labs/index';
 import type { NodeDetails } from '../../../protocol/messages';
-import { OWN_LAB, type Experiment } from '../../../scenario/types';
+import { OWN_LAB } from '../../../scenario/types';
 import { requestFit } from '../../diagram/canvas/fit';
 import { compareCommands } from '../compare/compare-commands';
 import { disarmPartition, usePartitionTool } from '../../diagram/canvas/partition-tool';
@@ -14,9 +14,10 @@ import { startWith } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';
 import { isThere, isSource, sourceIds } from '../../state/run/nodes';
 import { takeStep, type Grain } from '../../state/run/steps';
-import { leaveExperiment, skipToVerdict, startExperiment } from '../../state/run/experiments';
+import { leaveExperiment, skipToVerdict } from '../../state/run/experiments';
 import { startOver } from '../timeline/start-over';
-import { notify, select, useLab, type LabState } from '../../state/run/store';
+import { select, type LabState } from '../../state/run/store';
+import { announced } from '../panels/open-experiment';
 import { editCopy } from '../open-system/edit-copy';
 import { enterStage } from '../../state/stage';
 import { shareCommands } from '../share/actions';
@@ -277,14 +278,6 @@ function linkCommands(state: LabState): Command[] {
     seen.add(`${from} ${to}`);
     return fromActions(linkActions(from, to), 'Links', `${from} ↔ ${to}`, false);
   });
-}
-
-/** Runs an experiment and shows a notice about it, because only the story shows that an experiment has begun. */
-async function announced(experiment: Experiment): Promise<void> {
-  await startExperiment(experiment);
-  if (useLab.getState().trial?.experiment !== experiment) return;
-  const text = `${experiment.title}: under way, with a verdict at ${experiment.untilSec} s.`;
-  notify(text, 'calm', undefined, experiment.id);
 }
 
 function experimentCommands({ lab, trial }: LabState): Command[] {

@@ -53,6 +53,12 @@ export function pointAtChart(id: string): void {
   whenThere(`[data-chart="${CSS.escape(id)}"]`, bringToView, 'That chart is not shown now.');
 }
 
+/** Scrolls to an experiment in the story and highlights it. */
+export function pointAtExperiment(id: string): void {
+  showPanel('story');
+  whenThere(`[data-experiment="${CSS.escape(id)}"]`, bringToView, 'The story is not shown now.');
+}
+
 /** Shows a knob among the controls of the lab, or otherwise among the settings of its node. */
 export function pointAtKnob(target: string): void {
   const { lab } = useLab.getState();

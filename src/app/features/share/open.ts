@@ -32,6 +32,7 @@ const SCENARIO = 'The scenario of this moment';
 const LINK = 'The code that reads links';
 
 const loadReader = () => import('./read-link');
+const loadExperiments = () => import('../panels/open-experiment');
 
 /** A longer replay is shown to the user. */
 const SLOW_MS = 600;
@@ -111,10 +112,12 @@ function namesGuide(lab: string): boolean {
   return ['guide', 'g'].some((part) => pathIn(lab).startsWith(`/${lab}/${part}/`));
 }
 
-/** Opens the guide that the address names, if it names one. */
+/** Opens the guide or the experiment that the address names, if it names one. */
 async function followGuide(lab: string): Promise<void> {
   const path = pathIn(lab);
   if (namesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
+  else if (path.startsWith(`/${lab}/experiment/`))
+    await (await loadOrSay(LINK, loadExperiments, () => void followGuide(lab)))?.openExperiment(path);
   else if (path.startsWith(`/${lab}/r/`))
     notify(
       'This result belongs to a guide in a file. Give the link and that file to “Read the results of a class”.',
