@@ -37,6 +37,14 @@ export async function startExperiment(experiment: Experiment): Promise<void> {
   await follow(lab, { experiment, verdict: null }, place);
 }
 
+/** Runs an experiment and shows a notice about it, because only the story shows that an experiment has begun. */
+export async function announced(experiment: Experiment): Promise<void> {
+  await startExperiment(experiment);
+  if (useLab.getState().trial?.experiment !== experiment) return;
+  const text = `${experiment.title}: under way, with a verdict at ${experiment.untilSec} s.`;
+  notify(text, 'calm', undefined, experiment.id);
+}
+
 /**
  * Completes an experiment after its run has been opened: it adds the run for comparison, and a verdict if there is
  * none yet.
