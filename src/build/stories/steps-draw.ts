@@ -39,6 +39,7 @@ export async function illustrate(id: string): Promise<Illustrated> {
       title: run.title,
       says: run.says,
       href: run.href,
+      answer: run.answer,
       alt: wide.alt,
       wide: fileOf(wide),
       phone: fileOf(phone),

@@ -26,6 +26,7 @@ export interface StepRun {
   title: string;
   says: string;
   href: string;
+  answer?: string;
   /** The lab with the picture of this step. */
   lab: Lab;
   /** The run at the moment of the step. */
@@ -99,9 +100,11 @@ export async function* runsOfStops(id: string, lab: Lab, guide: Guide): AsyncGen
     const session = runTo(setup, inputs, stopUs(stop));
     if (!(stop.shows ?? []).every((fact) => holds(session, fact)))
       throw new Error(`The run does not bear out stop ${index + 1} of src/labs/${id}/guide.ts.`);
+    const asked = index > 0 ? guide.stops[index - 1].question : undefined;
     yield {
       title: stop.clock ?? '',
       says: stop.caption,
+      answer: asked?.answers.find(({ when }) => when.every((fact) => holds(session, fact)))?.text,
       href: await linkTo(id, session),
       lab: { ...lab, opening: stop.look?.picture ?? lab.opening },
       session,

@@ -12,6 +12,8 @@ export interface StoryStep {
   says: string;
   /** A fragment that opens that moment in the playground: `#/retries/m/…`. */
   href: string;
+  /** At the stop after a question: the first of its answers that this run bears out. */
+  answer?: string;
   alt: string;
   wide: StepPicture;
   phone: StepPicture;
