@@ -11,6 +11,7 @@ import { besideLibrary } from './src/build/library.ts';
 import { loadCatalogue } from './src/build/load-catalogue.ts';
 import { notices } from './src/build/notices.ts';
 import { site } from './src/build/site.ts';
+import { stories } from './src/build/stories/plugin.ts';
 import { ADD_STYLES, stylesInTwo } from './src/build/styles.ts';
 
 const POLICY = [
@@ -279,7 +280,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     listsStayFresh(),
     exportsAreValues(),
     ...(isSsrBuild === true && mode !== 'package' ? [] : [ofPage()]),
-    ...(isSsrBuild === true ? [] : [site(process.env.SITE_URL ?? null)]),
+    ...(isSsrBuild === true ? [] : [site(process.env.SITE_URL), stories(process.env.SITE_URL)]),
   ],
   css: { modules: { generateScopedName: scopedName } },
   worker: {

@@ -161,7 +161,7 @@ test.describe('a page that cannot even start', () => {
     await expect(page.getByRole('alert')).toContainText('This browser is too old for the page');
     const plain = await browser.newPage({ baseURL, javaScriptEnabled: false });
     await plain.goto('/');
-    const words = plain.locator('noscript p');
+    const words = plain.locator('noscript p').first();
     await expect(words).toBeVisible();
     await expect(words).toContainText('The page needs JavaScript');
     await plain.close();

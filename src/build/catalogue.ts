@@ -1,7 +1,9 @@
-/** What the build needs to know: the specs of all kinds, without their code, the labs, and the skill. */
+/** What the build needs to know: the specs of all kinds, without their code, the labs, the outages and the skill. */
 import type { KindSpec } from '../builder/kinds';
 import { SKILL } from '../builder/skill';
+import { loadGuide } from '../labs/guides';
 import { labEntries, loadLab } from '../labs/index';
+import { labIdOf, outages } from '../labs/outages/index';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 
 export async function catalogue() {
@@ -13,5 +15,9 @@ export async function catalogue() {
     ] => [name, { title, glyph, params, groups, takes, isSource, hasTables, hasRouting }],
   );
   const labs = labEntries.flatMap((card) => loadLab(card.id)?.then((lab) => ({ card, lab })) ?? []);
-  return { specs, skill: SKILL, labs: await Promise.all(labs) };
+  const told = outages.flatMap((outage) => {
+    const labId = labIdOf(outage.id);
+    return loadGuide(labId, 'tour')?.then((guide) => ({ labId, outage, guide })) ?? [];
+  });
+  return { specs, skill: SKILL, labs: await Promise.all(labs), outages: await Promise.all(told) };
 }

@@ -1,6 +1,6 @@
 import { bundle } from './bundled.ts';
 
-type Catalogue = Awaited<ReturnType<typeof import('./catalogue').catalogue>>;
+export type Catalogue = Awaited<ReturnType<typeof import('./catalogue').catalogue>>;
 
 async function load(): Promise<Catalogue> {
   const code = `${await bundle('catalogue.ts', true)}\n//# sourceURL=catalogue.ts`;

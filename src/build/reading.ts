@@ -16,9 +16,15 @@ const HERE = normalizePath(import.meta.dirname);
 const importStory = () => runnerImport<typeof import('./story')>(join(HERE, 'story.ts'));
 let story: ReturnType<typeof importStory> | undefined;
 
-async function storyIn(file: string): Promise<Story> {
+/** By their Markdown: the playground and the story pages need the same ones. */
+const parsed = new Map<string, Story>();
+
+export async function storyIn(file: string): Promise<Story> {
   const { storyOf } = (await (story ??= importStory())).module;
-  return storyOf(await readFile(file, 'utf8'));
+  const markdown = await readFile(file, 'utf8');
+  const known = parsed.get(markdown) ?? storyOf(markdown);
+  parsed.set(markdown, known);
+  return known;
 }
 
 /** The development server reads a lab anew, since it may have been edited. */

@@ -111,7 +111,7 @@ export function deadCode() {
 /** Builds the page, unless the last build is newer than all that it is made of. */
 export async function build() {
   const page = join(root, 'dist', 'index.html');
-  const sources = ['src', 'public', 'index.html', 'vite.config.ts', 'package-lock.json'];
+  const sources = ['src', 'public', 'index.html', 'docs/glossary.md', 'vite.config.ts', 'package-lock.json'];
   if (existsSync(page) && sources.every((one) => newestMs(join(root, one)) < statSync(page).mtimeMs)) return;
   hasBuildFailed = !(await check(
     'Build',

@@ -77,13 +77,22 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   tools: [],
   tidy: [],
   // Plugins of the build.
-  build: ['nodes/index', 'labs/index', 'types:builder', 'scenario/story', 'types:scenario'],
+  build: [
+    'nodes/index',
+    'labs/index',
+    'labs/guides',
+    'labs/outages/index',
+    'types:builder',
+    'scenario/story',
+    'types:scenario',
+  ],
   // The pictures of the stories are drawn from runs, by the pure drawing code of the page.
   'build/stories': [
     'run',
     'labs',
     'scenario',
     'kernel',
+    'exercises/titles',
     'worker/beats',
     'worker/frame',
     'worker/glances',

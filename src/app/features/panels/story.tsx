@@ -19,11 +19,16 @@ const SECTIONS_TO_LIST = 3;
 export function Story() {
   const labId = useLab((state) => state.labId);
   const story = useLoaded(labId, loadStory);
-  if (story.state === 'loading') return <p className={panels.loading}>Loading…</p>;
+  if (story.state === 'loading')
+    return (
+      <p className={panels.loading} data-loading>
+        Loading…
+      </p>
+    );
   if (story.state === 'failed') {
     return <Missing what="The story" error={story.error} again={story.again} />;
   }
-  return story.value ? <Told story={story.value} /> : <Untold />;
+  return story.value ? <Told labId={labId} story={story.value} /> : <Untold />;
 }
 
 function Untold() {
@@ -35,7 +40,7 @@ function Untold() {
   );
 }
 
-function Told({ story }: { story: StoryData }) {
+function Told({ labId, story }: { labId: string; story: StoryData }) {
   const article = useRef<HTMLElement>(null);
   const labTitle = useLab((state) => state.lab?.scenario.title);
   // The line of a protocol offers its steps in place of the tour.
@@ -52,6 +57,9 @@ function Told({ story }: { story: StoryData }) {
       {story.sections.length >= SECTIONS_TO_LIST && <Contents sections={story.sections} goTo={goTo} />}
       <StoryNodes nodes={story.intro} />
       <Related />
+      <p>
+        <a href={`${labId}/story/`}>Read this story as a page, with pictures</a>
+      </p>
       {story.sections.map((section, index) => (
         <section key={section.name}>
           <h3 tabIndex={-1} data-section={index}>

@@ -112,7 +112,8 @@ export function Gallery({ notice }: { notice?: string }) {
           <ProgressBar />
         </div>
         <p className={styles.credit}>
-          The topologies are drawn with <a href="https://reactflow.dev">React Flow</a>.
+          Read <a href="stories/">the stories</a> as pages. The topologies are drawn with{' '}
+          <a href="https://reactflow.dev">React Flow</a>.
         </p>
       </main>
     </div>

@@ -1,0 +1,90 @@
+/** The stories as pages, on a site in a folder below the root of its host. */
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { pageServer } from '../src/cli/serve';
+import { barriers } from './support';
+
+const FOLDER = '/some/folder';
+let server: Server;
+let site: string;
+
+test.beforeAll(async () => {
+  server = pageServer(join(import.meta.dirname, '..', 'dist'));
+  server.prependListener('request', (request) => {
+    request.url = request.url?.startsWith(`${FOLDER}/`) ? request.url.slice(FOLDER.length) : '/outside.txt';
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  site = `http://127.0.0.1:${(server.address() as AddressInfo).port}${FOLDER}/`;
+});
+
+test.afterAll(() => {
+  server.close();
+  server.closeAllConnections();
+});
+
+test.describe('without scripts', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('a reader gets from the front page to a story, and reads it whole', async ({ page }) => {
+    const missing: string[] = [];
+    page.on('response', (response) => response.status() >= 400 && missing.push(response.url()));
+    // Playwright finds no role or text inside `noscript`.
+    const toStories = page.locator('noscript a');
+    await page.goto(site);
+    await toStories.click();
+    await page.getByRole('link', { name: /^Retries/ }).click();
+    await expect(page).toHaveURL(`${site}retries/story/`);
+    await expect(page.getByText('It takes each request just before its deadline')).toBeVisible();
+    const pictures = page.locator('figure img');
+    await expect(pictures).toHaveCount(4);
+    const drawn = () =>
+      pictures.evaluateAll((all: HTMLImageElement[]) => all.map((one) => one.naturalWidth > 0));
+    expect(await drawn()).toEqual([true, true, true, true]);
+    await page.setViewportSize({ width: 320, height: 700 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+
+    await page.getByRole('link', { name: 'metastable failure', exact: true }).click();
+    await expect(page.locator(':target')).toContainText('An overload that keeps itself going');
+    await page.locator(':target').getByRole('link', { name: 'Retries' }).click();
+    await page.getByRole('link', { name: 'The thundering herd' }).first().click();
+    await expect(toStories).toBeVisible();
+
+    for (const id of ['raft', 'outages/slack-2022']) {
+      await page.goto(`${site}${id}/`, { waitUntil: 'commit' });
+      await expect(page).toHaveURL(`${site}${id}/story/`);
+    }
+    await expect(page.getByText('The cause: Too many misses, so no query fills the cache.')).toBeVisible();
+    expect(missing).toEqual([]);
+  });
+});
+
+test('a story has no barriers, starts an experiment, and the playground leads back', async ({ page }) => {
+  const errors: string[] = [];
+  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  await page.goto(`${site}retries/story/`);
+  expect(await barriers(page)).toEqual([]);
+  await page.getByRole('link', { name: 'A hundred clients, one row' }).first().click();
+  const experiment = page.locator('[data-experiment="one-row"]').first();
+  await experiment.getByRole('button', { name: 'Skip to the verdict' }).click();
+  await expect(experiment.getByRole('status')).toContainText('Held');
+  await page.goto(`${site}#/retries/experiment/none`);
+  await expect(page.getByText('This lab has no experiment called “none”.').first()).toBeVisible();
+  await page.getByRole('link', { name: 'Read this story as a page' }).click();
+  await expect(page).toHaveURL(`${site}retries/story/`);
+
+  await page.goto(`${site}outages/slack-2022/`, { waitUntil: 'commit' });
+  await expect(page).toHaveURL(`${site}#/outages/slack-2022`);
+  await page.goto(`${site}#/`);
+  await page.getByRole('link', { name: 'the stories', exact: true }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Stories');
+  expect(errors).toEqual([]);
+});
+
+test('the service worker stores no story', async ({ request }) => {
+  const script = await (await request.get(`${site}service-worker.js`)).text();
+  const files = JSON.parse(/FILES = (\[.*?\]);/.exec(script)?.[1] ?? '[]') as string[];
+  expect(files).toContain('mark.svg');
+  expect(files.filter((file) => /^(?!assets\/).*\/|\.xml$/.test(file))).toEqual([]);
+});

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { siteAddress } from './site-address';
+
+it.each([
+  [undefined, null],
+  [' ', null],
+  ['https://example.org', 'https://example.org/'],
+  ['https://example.org/faultline', 'https://example.org/faultline/'],
+  [' HTTPS://Example.org/Faultline// ', 'https://example.org/Faultline/'],
+  ['http://example.org:8080/a/b/index.html', 'http://example.org:8080/a/b/'],
+])('SITE_URL %j is %j', (text, address) => {
+  expect(siteAddress(text)).toBe(address);
+});
+
+it.each([
+  'example.org/faultline/',
+  '/faultline/',
+  'ftp://example.org/',
+  'https://',
+  'https:///faultline',
+  'https://example.org:port/',
+  'https://example.org/a b/',
+  'https://example.org/?a=1',
+  'https://example.org/#/raft',
+  'https://me@example.org/',
+])('SITE_URL %j is refused in a sentence', (text) => {
+  expect(() => siteAddress(text)).toThrow(/^SITE_URL must be the address of the folder/);
+});

@@ -1,0 +1,42 @@
+/** What the story pages are made of, and where they are. */
+import type { LabEntry } from '../../labs/index';
+import type { Outage } from '../../labs/outages/index';
+import type { Guide } from '../../scenario/guide';
+import type { Story } from '../../scenario/story';
+import type { Lab } from '../../scenario/types';
+import type { Illustrated } from './steps';
+
+export interface LabContent extends Illustrated {
+  card: LabEntry;
+  lab: Pick<Lab, 'experiments'>;
+  story: Story;
+}
+
+export interface OutageContent extends Illustrated {
+  outage: Outage;
+  guide: Guide;
+}
+
+export interface Content {
+  labs: readonly LabContent[];
+  outages: readonly OutageContent[];
+  /** `docs/glossary.md`. */
+  glossary: Story;
+  /** The text of the style sheet. */
+  styles: string;
+  /** The public address of the site, with its last slash. */
+  site: string | null;
+}
+
+/** Paths from the root of the site. */
+export const LIST = 'stories/';
+export const GLOSSARY = 'glossary/';
+export const STYLES = `${LIST}style.css`;
+/** @param labId the id of a lab, or `outages/<id>` */
+export const storyPath = (labId: string): string => `${labId}/story/`;
+/** In the folder of a story. */
+export const PREVIEW = 'preview.png';
+export const pictureName = (index: number, room: 'wide' | 'phone'): string => `step-${index}-${room}.svg`;
+
+/** The way from a folder back to the root of the site. */
+export const rootFrom = (path: string): string => path.replace(/[^/]+/g, '..');

@@ -1,0 +1,84 @@
+/** What all story pages have around their text: the head for crawlers and previews, the bar and the foot. */
+import type { ReactNode } from 'react';
+import { GLOSSARY, LIST, PREVIEW, rootFrom, STYLES } from './content';
+
+const POLICY =
+  "default-src 'none'; style-src 'self'; img-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'";
+
+interface FrameProps {
+  /** The folder of the page, from the root of the site. */
+  path: string;
+  site: string | null;
+  title: string;
+  description: string;
+  /** What the preview picture in the page's folder shows. Other pages take the screenshot of the playground. */
+  previewAlt?: string;
+  children: ReactNode;
+}
+
+export function Frame({ children, ...page }: FrameProps) {
+  const root = rootFrom(page.path);
+  const link = (path: string, words: string) => (
+    <a href={root + path} aria-current={path === page.path ? 'page' : undefined}>
+      {words}
+    </a>
+  );
+  return (
+    <html lang="en">
+      <Head {...page} />
+      <body>
+        <header className="bar">
+          <a className="brand" href={root}>
+            Faultline
+          </a>
+          <nav aria-label="Site">
+            {link(LIST, 'Stories')}
+            {link(GLOSSARY, 'Glossary')}
+          </nav>
+        </header>
+        <main>{children}</main>
+        <footer className="foot">
+          <p>
+            <a href={root}>Faultline</a> is a playground in which you break distributed systems on purpose. It
+            runs in your browser, and needs JavaScript. These pages do not.
+          </p>
+        </footer>
+      </body>
+    </html>
+  );
+}
+
+function Head({ path, site, title, description, previewAlt }: Omit<FrameProps, 'children'>) {
+  const root = rootFrom(path);
+  const own = site === null ? './' : site + path;
+  const isStory = previewAlt !== undefined;
+  const image = isStory ? own + PREVIEW : `${site ?? root}screenshot.png`;
+  const graph = {
+    type: isStory ? 'article' : 'website',
+    site_name: 'Faultline',
+    title,
+    description,
+    ...(site !== null && { url: own }),
+    image,
+    ...(isStory && { 'image:width': '1200', 'image:height': '630', 'image:alt': previewAlt }),
+  };
+  return (
+    <head>
+      <meta charSet="utf-8" />
+      <meta httpEquiv="Content-Security-Policy" content={POLICY} />
+      <meta name="viewport" content="width=device-width, initial-scale=1" />
+      <title>{`${title} · Faultline`}</title>
+      <meta name="description" content={description} />
+      <link rel="canonical" href={own} />
+      {Object.entries(graph).map(([name, content]) => (
+        <meta key={name} property={`og:${name}`} content={content} />
+      ))}
+      {Object.entries({ card: 'summary_large_image', title, description, image }).map(([name, content]) => (
+        <meta key={name} name={`twitter:${name}`} content={content} />
+      ))}
+      <meta name="color-scheme" content="dark light" />
+      <link rel="icon" href={`${root}mark.svg`} type="image/svg+xml" />
+      <link rel="stylesheet" href={root + STYLES} />
+    </head>
+  );
+}

@@ -1,0 +1,216 @@
+/** What holds for all story pages. The steps are stand-ins: drawing them has its own tests. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { TITLES } from '../../exercises/titles';
+import { catalogue } from '../catalogue';
+import { storyOf } from '../story';
+import type { Content } from './content';
+import { contentOf } from './load';
+import { storyFiles, type Files } from './pages';
+import type { Illustrated } from './steps';
+import { termFinder } from './terms';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const SITE = 'https://example.org/a&b/faultline/';
+
+function standIn(id: string, length: number): Illustrated {
+  const picture = { svg: '<svg/>', width: 960, height: 540 };
+  const steps = Array.from({ length }, (_, index) => ({
+    title: `Title ${index}`,
+    says: `Sentence ${index}.`,
+    href: `#/${id}/m/${index}`,
+    answer: index > 2 ? `Answer ${index}` : undefined,
+    alt: `Picture ${index}.`,
+    wide: picture,
+    phone: picture,
+  }));
+  return { steps, preview: new Uint8Array() };
+}
+
+let content: Content;
+let files: Files;
+/** The HTML of each page, by its folder. */
+let pages: Map<string, string>;
+
+beforeAll(async () => {
+  const all = await catalogue();
+  const steps = new Map([
+    ...all.labs.map(({ card }) => [card.id, standIn(card.id, 4)] as const),
+    ...all.outages.map(({ labId, guide }) => [labId, standIn(labId, guide.stops.length)] as const),
+  ]);
+  const storyIn = (file: string) => Promise.resolve(storyOf(readFileSync(file, 'utf8')));
+  content = await contentOf({ catalogue: all, steps, storyIn, fonts: '', site: SITE });
+  files = storyFiles(content);
+  const html = [...files].filter(([path]) => path.endsWith('/index.html'));
+  pages = new Map(html.map(([path, text]) => [path.replace('index.html', ''), String(text)]));
+});
+
+const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#x27': "'" };
+const unescaped = (html: string): string => html.replace(/&([#\w]+);/g, (_, name: string) => ENTITIES[name]);
+const all = (html: string, pattern: RegExp): string[] =>
+  [...html.matchAll(pattern)].map(([, found]) => unescaped(found));
+const pageOf = (labId: string): string => pages.get(`${labId}/story/`) ?? '';
+const textOf = (html: string): string => unescaped(html.replace(/^.*<main>|<[^>]*>/gs, ''));
+const captionsOf = (html: string): string[] => all(html, /<figcaption>.*?<\/b> ([^<]*)/g);
+/** Letters and digits alone, since Markdown and HTML differ in all other signs. */
+const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{N}]/gu, '');
+
+/** The paths of the playground to which a page may lead. */
+function playground(): Set<string> {
+  const labs = content.labs.flatMap(({ card, lab, steps }) => [
+    `#/${card.id}`,
+    ...steps.map(({ href }) => href),
+    ...lab.experiments.map(({ id }) => `#/${card.id}/experiment/${id}`),
+  ]);
+  const outages = content.outages.flatMap(({ outage, steps }) => [
+    `#/outages/${outage.id}`,
+    ...steps.map(({ href }) => href),
+  ]);
+  return new Set(['', ...labs, ...outages, ...TITLES.map(({ id }) => `#/code/${id}`)]);
+}
+
+describe('all pages', () => {
+  it('are one for each lab and outage, the glossary, and a list that leads to all of them', () => {
+    const folders = readdirSync(join(ROOT, 'src/labs'), { recursive: true, encoding: 'utf8' })
+      .filter((file) => /[\\/]card\.ts$/.test(file))
+      .map((file) => file.replaceAll('\\', '/').replace('card.ts', 'story/'));
+    expect([...pages.keys()].sort()).toEqual([...folders, 'glossary/', 'stories/'].sort());
+    const listed = all(pages.get('stories/') ?? '', /<a href="\.\.\/([^"]+\/story\/)"/g);
+    expect(listed.sort()).toEqual(folders.sort());
+  });
+
+  it('have only relative links within the site, and each leads to a file, an anchor or a run', () => {
+    const [known, plain] = [playground(), readdirSync(join(ROOT, 'public'))];
+    const leads = (from: string, href: string): boolean => {
+      const url = new URL(href, SITE + from);
+      if (href.startsWith('/') || !url.href.startsWith(SITE)) return false;
+      const path = url.pathname.slice(new URL(SITE).pathname.length);
+      if (path === '') return known.has(url.hash);
+      if (url.hash !== '') return pages.get(path)?.includes(` id="${url.hash.slice(1)}"`) === true;
+      return pages.has(path) || files.has(path) || plain.includes(path);
+    };
+    const links = [...pages].flatMap(([from, html]) =>
+      all(html, / (?:href|src|srcSet)="(?!https?:)([^"]*)"/g).map((href) => ({ from, href })),
+    );
+    expect(links.length).toBeGreaterThan(pages.size * 20);
+    expect(links.filter(({ from, href }) => !leads(from, href))).toEqual([]);
+  });
+
+  it('have no script, no link in a link, one first heading, and each id once', () => {
+    for (const [path, html] of pages) {
+      expect(html, path).not.toMatch(/<script| style=|<a (?:(?!<\/a>).)*<a /s);
+      expect(html, path).toContain('content="default-src &#x27;none&#x27;');
+      expect(all(html, /(<h1>)/g), path).toHaveLength(1);
+      const ids = all(html, / id="([^"]*)"/g);
+      expect(ids, path).toEqual([...new Set(ids)]);
+    }
+  });
+
+  it('have their own title, description, address and preview', () => {
+    for (const pattern of [/<title>([^<]+)/g, /name="description" content="([^"]+)/g])
+      expect(new Set([...pages.values()].flatMap((html) => all(html, pattern))).size).toBe(pages.size);
+    for (const [path, html] of pages) {
+      expect(all(html, /(?:rel="canonical" href|"og:url" content)="([^"]+)/g)).toEqual([
+        SITE + path,
+        SITE + path,
+      ]);
+      const image = path.endsWith('/story/') ? `${path}preview.png` : 'screenshot.png';
+      expect(all(html, /"(?:og|twitter):image" content="([^"]+)/g)).toEqual([SITE + image, SITE + image]);
+      expect(files.has(image)).toBe(path.endsWith('/story/'));
+    }
+  });
+
+  it('are in the sitemap, and robots.txt is only at the root of a host', () => {
+    const listed = all(String(files.get('sitemap.xml')), /<loc>((?:[^<&]|&amp;)+)<\/loc>/g);
+    expect(listed).toEqual(['', ...pages.keys()].map((path) => SITE + path));
+    expect(files.has('robots.txt')).toBe(false);
+    const few = { ...content, labs: [], outages: [] };
+    expect(storyFiles({ ...few, site: 'https://example.org/' }).get('robots.txt')).toContain(
+      'Sitemap: https://example.org/sitemap.xml',
+    );
+    expect([...storyFiles({ ...few, site: null }).keys()].filter((path) => !path.includes('/'))).toEqual([]);
+  });
+
+  it('have every variable that their styles use', () => {
+    const used = all(content.styles, /var\((--[\w-]+)\)/g);
+    expect(used.filter((name) => !content.styles.includes(`${name}:`))).toEqual([]);
+    expect(content.styles).toMatch(/prefers-color-scheme: light\) \{\n:root \{\s+color-scheme: light/);
+  });
+});
+
+it('the page of a lab has every line and source of its story, every experiment, and its steps in order', () => {
+  for (const { card, lab, steps } of content.labs) {
+    const html = pageOf(card.id);
+    const markdown = readFileSync(join(ROOT, 'src/labs', card.id, 'story.md'), 'utf8');
+    // An experiment that stands alone is shown by its own title, as in the playground.
+    const lines = markdown
+      .replace(/^\[[^\]]*\]\(#experiment[^)]*\)$|^```.*|^\s*\d+\. /gm, '')
+      .replace(/\]\((?:[^()]|\([^()]*\))*\)/g, '')
+      .split('\n');
+    const told = lab.experiments.flatMap((one) => [one.title, one.expect]);
+    const letters = lettersOf(textOf(html));
+    expect(
+      [...lines, ...told].filter((line) => !letters.includes(lettersOf(line))),
+      card.id,
+    ).toEqual([]);
+    const links = all(html, / href="([^"]*)"/g);
+    const wanted = [
+      ...all(markdown, /\]\((https?:(?:[^()]|\([^()]*\))*)\)/g),
+      '#all-experiments',
+      ...lab.experiments.map(({ id }) => `../../#/${card.id}/experiment/${id}`),
+    ];
+    expect(
+      wanted.filter((href) => !links.includes(href)),
+      card.id,
+    ).toEqual([]);
+    expect(captionsOf(html), card.id).toEqual(steps.map(({ says }) => says));
+  }
+});
+
+it('the page of an outage has all words of its guide, its report and what is left out', () => {
+  for (const { outage, guide, steps } of content.outages) {
+    const html = pageOf(`outages/${outage.id}`);
+    const said = guide.stops.flatMap(({ clock, text, task, question, onCall }) => [
+      ...[clock, text, task?.says, question?.asks],
+      ...(question?.answers.map((answer) => answer.text) ?? []),
+      ...(onCall ? [...onCall.symptoms, ...onCall.over.map(({ says }) => says)] : []),
+      ...(onCall?.acts.flatMap(({ title, says, inReport }) => [title, says, inReport]) ?? []),
+    ]);
+    const text = textOf(html);
+    const wanted = [
+      ...said,
+      ...outage.leftOut,
+      outage.source,
+      'In the model: Answer 3.',
+      'The cause: Answer 4.',
+      'Ends the outage',
+    ];
+    expect(
+      wanted.filter((words) => words !== undefined && !text.includes(words)),
+      outage.id,
+    ).toEqual([]);
+    expect(captionsOf(html), outage.id).toEqual(steps.map(({ says }) => says));
+  }
+});
+
+describe('terms', () => {
+  const found = (text: string, isBold = false): string[] =>
+    termFinder(content.glossary)(text, isBold).flatMap((piece) =>
+      typeof piece === 'string' ? [] : `${piece.words} → ${piece.entry.id}`,
+    );
+
+  it('are found whole, the longest first, and words with other meanings only in bold', () => {
+    expect(found('Visibility timeouts are no timeout, and sharding is no shard.')).toEqual([
+      'Visibility timeouts → visibility-timeout',
+      'timeout → deadline',
+      'shard → shard',
+    ]);
+    expect([found('A star has followers.'), found('terms', true)]).toEqual([[], ['terms → term']]);
+  });
+
+  it('link to the glossary once in a story, and the glossary leads back', () => {
+    expect(all(pageOf('retries'), /glossary\/#(metastable-failure)"/g)).toHaveLength(1);
+    expect(pages.get('glossary/')).toMatch(/id="metastable-failure">(?:(?!<\/dd>).)*\.\.\/retries\/story\//);
+  });
+});

@@ -1,0 +1,129 @@
+/** Parts that several story pages have. */
+import type { ReactNode } from 'react';
+import { pictureName } from './content';
+import type { StoryStep } from './steps';
+
+export interface Link {
+  href: string;
+  title: string;
+  /** A line below the title. */
+  says?: string;
+}
+
+/** The id of a heading or a term in an address. */
+export const anchorOf = (words: string): string =>
+  words
+    .toLowerCase()
+    .match(/[a-z0-9]+/g)
+    ?.join('-') ?? 'section';
+
+export function Section({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <section id={anchorOf(title)}>
+      <h2>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+/** Links to the sections with these titles. */
+export function Contents({ titles }: { titles: readonly string[] }) {
+  return (
+    <nav className="contents" aria-label="Contents">
+      <ul>
+        {titles.map((title) => (
+          <li key={title}>
+            <a href={`#${anchorOf(title)}`}>{title}</a>
+          </li>
+        ))}
+      </ul>
+    </nav>
+  );
+}
+
+interface FigureProps {
+  step: StoryStep;
+  index: number;
+  /** Stands before the sentence of the step. */
+  label: string;
+  root: string;
+}
+
+export function Figure({ step: { wide, phone, alt, says, href }, index, label, root }: FigureProps) {
+  return (
+    <figure>
+      <picture>
+        <source
+          media="screen and (max-width: 720px)"
+          srcSet={pictureName(index, 'phone')}
+          width={Math.round(phone.width)}
+          height={Math.round(phone.height)}
+        />
+        <img
+          src={pictureName(index, 'wide')}
+          width={Math.round(wide.width)}
+          height={Math.round(wide.height)}
+          alt={alt}
+          loading={index === 0 ? undefined : 'lazy'}
+        />
+      </picture>
+      <figcaption>
+        <p>
+          <b>{label}</b> {says}
+        </p>
+        <a className="button" href={root + href}>
+          Open this moment
+        </a>
+      </figcaption>
+    </figure>
+  );
+}
+
+export function Cards({ links }: { links: readonly Link[] }) {
+  return (
+    <ul className="cards">
+      {links.map(({ href, title, says }) => (
+        <li key={href}>
+          <a href={href}>
+            <b>{title}</b> {says}
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface FurtherProps {
+  /** Links by their heading. An empty list is left out. */
+  lists: Readonly<Record<string, readonly Link[]>>;
+  previous: Link | undefined;
+  next: Link | undefined;
+}
+
+/** Where a reader can go after a story. */
+export function Further({ lists, previous, next }: FurtherProps) {
+  return (
+    <nav className="further" aria-label="Read on">
+      {Object.entries(lists).map(
+        ([title, links]) =>
+          links.length > 0 && (
+            <Section key={title} title={title}>
+              <Cards links={links} />
+            </Section>
+          ),
+      )}
+      <p className="turn">
+        {previous && (
+          <a rel="prev" href={previous.href}>
+            <small>Previous</small> {previous.title}
+          </a>
+        )}
+        {next && (
+          <a rel="next" href={next.href}>
+            <small>Next</small> {next.title}
+          </a>
+        )}
+      </p>
+    </nav>
+  );
+}
