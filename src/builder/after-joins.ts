@@ -1,12 +1,13 @@
 /** The way back from a run that parts have joined to its drawing, for somebody who has only the run. */
 import type { Input } from '../kernel/input';
+import { withoutGuess } from '../scenario/guessed';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { defined, withParams } from './kinds';
 
 function after(node: ScenarioNode, { action, target, args }: Input): ScenarioNode {
   const [name, param] = target.split('.');
   if (name !== node.id && name !== node.group) return node;
-  if (action === 'set') return withParams(node, { [param]: args[0] });
+  if (action === 'set') return withParams(withoutGuess(node, param), { [param]: args[0] });
   return defined({ ...node, present: action === 'join' ? undefined : false });
 }
 

@@ -1,6 +1,7 @@
 /** Edits of whole cards: their names, notes and parameters, and their removal. */
 import { combinationProblem, namesIn, paramProblem, type ParamValue } from '../kernel/params';
-import type { Scenario } from '../scenario/types';
+import { withGuesses, withoutGuess } from '../scenario/guessed';
+import { COUNT, type Scenario } from '../scenario/types';
 import { nodesOfPart } from './add';
 import { cardOf, changed, namesOf, nodesCalled } from './cards';
 import { disconnect } from './connect';
@@ -71,7 +72,7 @@ export function remove(kinds: Kinds, scenario: Scenario, names: readonly string[
   });
 }
 
-/** Sets a parameter of a node, or of all members of a group that have it. */
+/** Sets a parameter of a node, or of all members of a group that have it. That ends its guess. */
 export function setParam(
   kinds: Kinds,
   scenario: Scenario,
@@ -97,7 +98,7 @@ export function setParam(
   const edit = settle(
     kinds,
     scenario,
-    changed(scenario, nodes, (node) => withParams(node, { [param]: value })),
+    changed(scenario, nodes, (node) => withParams(withoutGuess(node, param), { [param]: value })),
   );
   if (param === 'standby' && value === true && cardOf(scenario, name)?.count === 1)
     return andThen(edit, (one) => setCount(kinds, one, name, 2));
@@ -108,7 +109,7 @@ export function setParam(
     : edit;
 }
 
-/** Makes a part of three kinds of a card. It keeps its name, count, links, zones and note, and the settings that both have. */
+/** Makes a part of three kinds of a card. It keeps its name, count, links, zones and note, and the settings and guesses that both have. */
 export function convert(kinds: Kinds, scenario: Scenario, name: string, id: string): Edit {
   const [card, part] = [cardOf(scenario, name), partById(id)];
   if (!card || !part) return missing(name);
@@ -125,11 +126,12 @@ export function convert(kinds: Kinds, scenario: Scenario, name: string, id: stri
   const fits = ([param, value]: [string, ParamValue]): boolean =>
     param in specs && paramProblem(param, specs[param], value) === null;
   const shared = Object.fromEntries(Object.entries(card.front.params ?? {}).filter(fits));
+  const guessed = card.front.guessed?.filter((param) => param in specs || param === COUNT);
   const nodes = nodesOfPart(part, name, card.count, takenNames(before)).map((node, i) => {
     const ofCard = Object.entries(shared).filter(([param]) => OF_WHOLE_CARD.includes(param));
     if (i === 0) return defined({ ...withParams(node, Object.fromEntries(ofCard)), note: card.front.note });
     return node.kind === part.kind
-      ? defined({ ...withParams(node, shared), zone: card.members[i - 1].zone })
+      ? defined({ ...withParams(withGuesses(node, guessed), shared), zone: card.members[i - 1].zone })
       : node;
   });
   return settle(kinds, before, arranged({ ...before, nodes: [...others, ...nodes] }, lanesOf(scenario)));

@@ -2,6 +2,7 @@
 import type { Input } from '../kernel/input';
 import { combinationProblem } from '../kernel/params';
 import type { Checked } from '../patterns/reading/checked';
+import { withGuesses } from '../scenario/guessed';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, groupOf, namesOf, nodesCalled } from './cards';
 import { namedIn, refsOf, specOf, valuesOf, type Kinds } from './kinds';
@@ -121,8 +122,12 @@ export function joined(kinds: Kinds, versions: Versions): Checked<Joined> {
   if (problem !== undefined) return { ok: false, problem };
   const come = onlyIn(after, before);
   const kept = running.nodes.map((node) => {
-    const { at, callSettings } = nodeIn(after, node.id) ?? node;
-    return { ...node, at, ...(callSettings && { callSettings: { ...node.callSettings, ...callSettings } }) };
+    const { at, callSettings, guessed } = nodeIn(after, node.id) ?? node;
+    return {
+      ...withGuesses(node, guessed),
+      at,
+      ...(callSettings && { callSettings: { ...node.callSettings, ...callSettings } }),
+    };
   });
   const there = new Set(running.links.map(pairOf));
   const nodes = [...kept, ...come.map((node) => ({ ...node, present: false }))];

@@ -1,5 +1,6 @@
 /** The members of a card: their number, their zones, and two cards that become one group. */
-import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/types';
+import { withoutGuess } from '../scenario/guessed';
+import { COUNT, type Scenario, type ScenarioLink, type ScenarioNode } from '../scenario/types';
 import { countProblem } from './add';
 import { cardOf, changed, groupOf, namesOf, type DrawnCard } from './cards';
 import { defined, namedIn, refsOf, withParams, type Kinds } from './kinds';
@@ -83,7 +84,9 @@ export function setCount(
   );
   const scalers = counted.nodes.filter(isScaler);
   const scaled = changed(counted, scalers, (node) => withParams(node, { min: Math.min(count, 100) }));
-  return settle(kinds, scenario, arranged(scaled, lanesOf(scenario)));
+  const chosen = count === card.count ? [] : (cardOf(scaled, card.name)?.nodes ?? []);
+  const known = changed(scaled, chosen, (node) => withoutGuess(node, COUNT));
+  return settle(kinds, scenario, arranged(known, lanesOf(scenario)));
 }
 
 /** Spreads the members over the zones in turn. A router and a helper are in no zone, unless all is in one. */

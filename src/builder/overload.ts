@@ -1,4 +1,5 @@
 /** What the line says of the load of a drawing: who would be full first, and what would leave room. */
+import { withoutGuess } from '../scenario/guessed';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, cardsOf, changed } from './cards';
 import { setParam } from './edits';
@@ -102,7 +103,7 @@ function coldStart(kinds: Kinds, scenario: Scenario): Finding | undefined {
       settle(
         kinds,
         scenario,
-        changed(scenario, cold, (node) => withParams(node, { startsWarm: true })),
+        changed(scenario, cold, (node) => withParams(withoutGuess(node, 'startsWarm'), { startsWarm: true })),
       ),
     ),
   };

@@ -14,6 +14,8 @@ export interface Choice {
   /** A key of `BOX_CHOICES` or of `ARROW_CHOICES`. */
   is?: string;
   count?: number;
+  /** A question mark after the count keeps it a guess. */
+  isCountGuessed?: boolean;
   /** The nodes of a box, where the palette cannot draw the system. */
   nodes?: readonly ScenarioNode[];
 }
@@ -38,7 +40,7 @@ export const arrowKey = ({ from, to }: Pick<Arrow, 'from' | 'to'>): string => `$
 export const commentOf = (key: string, is: string, count?: number): string =>
   `%% faultline: ${key} is ${is}${count === undefined ? '' : ` x${count}`}`;
 
-const COMMENT = /^(\S+?)(?: ?(?:--+>|-\.->|[–—]-?>) ?(\S+))? is (?:an? )?(.+?)(?: [x×] ?(\d+))?\.?$/i;
+const COMMENT = /^(\S+?)(?: ?(?:--+>|-\.->|[–—]-?>) ?(\S+))? is (?:an? )?(.+?)(?: [x×] ?(\d+)(\?)?)?\.?$/i;
 
 const NODE = /^(\S+)\s+has\s+(\{.*)$/;
 
@@ -76,7 +78,8 @@ export function choicesIn(
       return wrong(`names no ${to ? 'arrow' : 'box'} of the flowchart: correct its id, or remove it`);
     const is = [...offered].find(([id, title]) => id === word || title.toLowerCase() === word)?.[0];
     if (!is) return wrong(`needs one of these after “is”: ${[...offered.keys()].join(', ')}`);
-    choices.set(key, { is, count: count === undefined ? undefined : Number(count) });
+    const isCountGuessed = found.at(5) !== undefined;
+    choices.set(key, { is, count: count === undefined ? undefined : Number(count), isCountGuessed });
   }
   return { ok: true, value: choices };
 }

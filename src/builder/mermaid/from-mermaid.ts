@@ -10,6 +10,7 @@ import { choicesIn, type Choices } from './choices';
 import { readFlowchart, type Arrow, type Flowchart } from './flowchart';
 import { fillGaps, markUnused } from './gaps';
 import { madeHealthy } from './healthy';
+import { markMadeUp } from './made-up';
 import { merge } from './merging';
 import { doubt, guessOf, isAmong, isDrawn, isPlain, keptGuessOf, placeAmongArrows, readCount } from './parts';
 import { rowsOf, type Row } from './rows';
@@ -80,7 +81,7 @@ export function fromMermaid(kinds: Kinds, text: string, chosen: Choices = new Ma
       );
   for (const [guess, name] of free)
     if (cardOf(scenario, name)?.count !== 1) doubt(guess, 'One server would be too few.');
-  const valid = checkScenario(scenario);
+  const valid = checkScenario(markMadeUp(kinds, scenario, names));
   if (!valid.ok) return valid;
   const rows = rowsOf(kinds, scenario, guesses, links, names);
   const notes = [...says, ...(hasMore ? ['Only the first flowchart was read.'] : [])];

@@ -14,6 +14,8 @@ export interface Guess {
   part: string;
   /** Undefined where the import may choose it. */
   count?: number;
+  /** An export has written a count that was a guess. */
+  isCountGuessed?: boolean;
   because: string[];
   isDoubtful: boolean;
   /** The user or the file has said which part it is. */
@@ -79,6 +81,7 @@ export function guessOf(box: Box, written: Choices, chosen: Choices, isTitled: b
     label: labelOf(box),
     part,
     count: chosen.get(box.id)?.count ?? written.get(box.id)?.count ?? titledCount,
+    isCountGuessed: chosen.get(box.id)?.count === undefined && written.get(box.id)?.isCountGuessed,
     because: because ? [because] : [],
     isDoubtful: part === LEFT_OUT && !said,
     isChosen: said !== undefined,

@@ -1,6 +1,7 @@
 /** Writes the cards and links of a system as a flowchart. */
-import type { Scenario } from '../../scenario/types';
+import { COUNT, type Scenario } from '../../scenario/types';
 import { cardOf, cardsOf } from '../cards';
+import { isGuessed } from '../guesses';
 import { specOf, valuesOf, type Kinds } from '../kinds';
 import { callFacts } from '../link-settings';
 import { drawnLinks, type DrawnLink } from '../links';
@@ -67,7 +68,8 @@ export function toMermaid(kinds: Kinds, written: Scenario): string {
       hasNodes
         ? nodes.map((node) => `%% faultline: ${idOf(name)} has ${asYaml(node)}`)
         : part?.family
-          ? commentOf(idOf(name), part.id, Math.max(1, count))
+          ? commentOf(idOf(name), part.id, Math.max(1, count)) +
+            (nodes.some((node) => isGuessed(node, COUNT)) ? '?' : '')
           : [],
     ),
     ...spared.map(({ from, to }) => commentOf(arrowKey({ from: idOf(from), to: idOf(to) }), 'not-needed')),

@@ -14,20 +14,38 @@ interface RowProps {
   help?: string;
   problem: string | null;
   note?: string | null;
+  /** The value is a guess, and this takes it as it is. */
+  confirm?: () => void;
   children: ReactNode;
 }
 
-function Row({ id, title, help, problem, note, children }: RowProps) {
+function Row({ id, title, help, problem, note, confirm, children }: RowProps) {
   return (
-    <div className={styles.row} title={help}>
+    <div className={styles.row} title={help} data-guess={confirm && true}>
       <label htmlFor={id}>{title}</label>
       {children}
+      {confirm && (
+        <p className={styles.guess}>
+          A guess.{' '}
+          <button
+            type="button"
+            aria-label={`Confirm the guess: ${title}`}
+            onClick={({ detail }) => {
+              confirm();
+              // The button goes, so a keyboard needs another place. A finger would get a keypad.
+              if (detail === 0) document.getElementById(id)?.focus();
+            }}
+          >
+            Confirm
+          </button>
+        </p>
+      )}
       {problem === null ? note && <p>{note}</p> : <p role="alert">{problem}</p>}
     </div>
   );
 }
 
-interface TextProps extends Pick<RowProps, 'title' | 'help' | 'note'> {
+interface TextProps extends Pick<RowProps, 'title' | 'help' | 'note' | 'confirm'> {
   value: string;
   set: Setter<string>;
   /** With a unit, even an empty one, it takes a number. */
@@ -76,7 +94,7 @@ export function TextField({ value, set, unit, placeholder, ...row }: TextProps) 
   );
 }
 
-interface NumberProps extends Pick<TextProps, 'note' | 'placeholder'> {
+interface NumberProps extends Pick<TextProps, 'note' | 'placeholder' | 'confirm'> {
   spec: Pick<NumberSpec, 'title' | 'help' | 'unit' | 'min' | 'max'> & Partial<NumberSpec>;
   value: number | undefined;
   set: Setter<number>;
@@ -84,7 +102,7 @@ interface NumberProps extends Pick<TextProps, 'note' | 'placeholder'> {
   clear?: () => string | null;
 }
 
-export function NumberField({ spec: given, value, set, clear, note, placeholder }: NumberProps) {
+export function NumberField({ spec: given, value, set, clear, note, placeholder, confirm }: NumberProps) {
   const [reading, setReading] = useState<string | null>(null);
   const spec: NumberSpec = { type: 'number', integer: false, default: 0, ...given };
   const take = (text: string): string | null => {
@@ -101,6 +119,7 @@ export function NumberField({ spec: given, value, set, clear, note, placeholder 
       unit={spec.unit}
       note={reading ?? note}
       placeholder={placeholder}
+      confirm={confirm}
       value={text}
       set={take}
     />
@@ -113,15 +132,17 @@ export function Field({
   value,
   set,
   note,
+  confirm,
 }: {
   spec: ParamSpec;
   value: ParamValue;
   set: Setter<ParamValue>;
   note?: string;
+  confirm?: () => void;
 }) {
   const id = useId();
   const [problem, setProblem] = useState<string | null>(null);
-  const row = { title: spec.title, help: spec.help, note };
+  const row = { title: spec.title, help: spec.help, note, confirm };
   if (spec.type === 'number' && /\b0 (sets|means) no limit/.test(spec.help))
     return (
       <NumberField
@@ -131,9 +152,11 @@ export function Field({
         set={set}
         clear={() => set(0)}
         note={note}
+        confirm={confirm}
       />
     );
-  if (spec.type === 'number') return <NumberField spec={spec} value={Number(value)} set={set} note={note} />;
+  if (spec.type === 'number')
+    return <NumberField spec={spec} value={Number(value)} set={set} note={note} confirm={confirm} />;
   if (spec.type === 'ref' || spec.type === 'name')
     return <TextField {...row} placeholder="none" value={String(value)} set={set} />;
   return (

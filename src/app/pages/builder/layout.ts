@@ -5,11 +5,13 @@
 import { widthOf } from '../../../ui/text-width';
 import { cardOf, cardsOf, type DrawnCard } from '../../../builder/cards';
 import { noteOf } from '../../../builder/edits';
+import { guessesOfCard } from '../../../builder/guesses';
 import { specOf, type Kinds } from '../../../builder/kinds';
 import { arranged, byFlow, isArranged, lanesOf, type Spot } from '../../../builder/lanes';
 import { drawnLinks, portsOf, type DrawnLink, type DrawnPort } from '../../../builder/links';
 import { zonesOf } from '../../../builder/members';
 import type { Scenario } from '../../../scenario/types';
+import { counted } from '../../../scenario/wording';
 import type { Box, Point } from '../../diagram/canvas/geometry';
 import { findGroups, neighboursOf } from '../../diagram/layout/groups';
 import { findLanes } from '../../diagram/layout/lanes';
@@ -25,7 +27,7 @@ export interface PlacedCard extends Box {
   /** Where links end. Clients have none. */
   inlet: PlacedPort | null;
   ports: readonly PlacedPort[];
-  /** Its zones, operations and note. */
+  /** Its zones, operations and note, and the number of its guesses. */
   remarks: readonly string[];
 }
 
@@ -95,10 +97,12 @@ function sized(
   const isFed = ending.length > 0 ? ending.every(({ reversed }) => reversed) : card.part?.isFed;
   const type = isFed ? 'events' : (takes ?? 'own');
   const hasInlet = ending.length > 0 || takes !== undefined || (!card.part && !isSource);
+  const guesses = guessesOfCard(kinds, card).length;
   const remarks = [
     zonesOf(card).join(' · '),
     Object.keys(card.front.operations ?? {}).join(', '),
     noteOf(card),
+    guesses > 0 ? `${counted(guesses, 'value')} guessed` : '',
   ].filter((text) => text !== '');
   const labels = own.map(({ title }) => widthOf(title, { size: 12, isBold: true }));
   const needed = isTurned

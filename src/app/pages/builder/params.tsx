@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { groupOf, nodesCalled, type DrawnCard } from '../../../builder/cards';
 import { setParam } from '../../../builder/edits';
+import { confirmGuess, isGuessed } from '../../../builder/guesses';
 import { specOf, valuesOf } from '../../../builder/kinds';
 import { isFree, type Limits } from '../../../builder/limits';
 import { OF_WHOLE_CARD, partOf, unitOf } from '../../../builder/palette';
@@ -67,13 +68,21 @@ export function Params({ card }: { card: DrawnCard }) {
       ({ param }) => i === 0 || !OF_WHOLE_CARD.includes(param),
     ),
   );
-  const main = each.flatMap((some) => some.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank));
-  const rest = each.flat().filter(({ rank }) => rank < 0);
+  const keyOf = ({ node, param }: Setting): string => `${node.kind} ${param}`;
+  // Guesses are in sight, and stay in their places once they are settled.
+  const [guessed] = useState(() =>
+    card.nodes.flatMap(({ kind, guessed = [] }) => guessed.map((param) => `${kind} ${param}`)),
+  );
+  const others = each.flat().filter(({ rank }) => rank < 0);
+  const rest = others.filter((one) => !guessed.includes(keyOf(one)));
+  const main = [
+    ...each.flatMap((some) => some.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank)),
+    ...others.filter((one) => !rest.includes(one)),
+  ];
   const wanted = search?.trim().toLowerCase() ?? '';
   const found = (wanted ? each.flat() : rest).filter(({ param, spec, group }) =>
     `${param} ${spec.title} ${spec.help} ${group}`.toLowerCase().includes(wanted),
   );
-  const keyOf = ({ node, param }: Setting): string => `${node.kind} ${param}`;
   return (
     <section>
       {main.map((one) => (
@@ -143,8 +152,10 @@ function Param({ node, param, spec, explains }: Setting & { explains?: boolean }
     other && `${other.id} has ${String(valuesOf(kinds, other)[param]) || 'none'}. A new value holds for all.`;
   const note =
     differs ?? adviceOn(spec, value, values)[0] ?? (explains || param === 'keys' ? spec.help : undefined);
+  const isGuess = nodesCalled(scenario, groupOf(node)).some((one) => isGuessed(one, param));
   return (
     <Field
+      confirm={isGuess ? () => apply(confirmGuess(scenario, groupOf(node), param)) : undefined}
       spec={spec}
       value={value}
       note={note}

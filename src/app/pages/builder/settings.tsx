@@ -2,6 +2,7 @@ import { CopyPlus, Trash2, X } from 'lucide-react';
 import type { DrawnCard } from '../../../builder/cards';
 import { copy } from '../../../builder/copying';
 import { noteOf, rename, setNote } from '../../../builder/edits';
+import { confirmGuess, isGuessed } from '../../../builder/guesses';
 import { specOf } from '../../../builder/kinds';
 import { isGiven } from '../../../builder/limits';
 import { setCount, setZones, zonesOf } from '../../../builder/members';
@@ -10,6 +11,7 @@ import { unitOf } from '../../../builder/palette';
 import { trapOf } from '../../../builder/traps';
 import { choice } from '../../../kernel/params';
 import { LIMITS } from '../../../scenario/schema';
+import { COUNT } from '../../../scenario/types';
 import { IconButton } from '../../../ui/button';
 import { pasteParts, removeSelected } from './acts';
 import { select, useDesk } from './desk';
@@ -20,7 +22,7 @@ import { Params } from './params';
 import { PartIcon } from './part-icon';
 import styles from './settings.module.css';
 
-const COUNT = {
+const COUNT_SPEC = {
   help: 'So many run side by side.',
   unit: '',
   min: 1,
@@ -84,6 +86,7 @@ function OfCard({ card }: { card: DrawnCard }) {
   const { name, front, part, count } = card;
   const [, many] = unitOf(part);
   const trap = trapOf(kinds, scenario, name);
+  const isCountGuessed = card.nodes.some((node) => isGuessed(node, COUNT));
   const setName = (text: string): string | null => {
     const wish = text.replace(/\s+/g, '-');
     const problem = apply(rename(kinds, scenario, name, wish));
@@ -97,8 +100,9 @@ function OfCard({ card }: { card: DrawnCard }) {
         <section>
           <TextField title="Name" value={name} set={setName} />
           <NumberField
-            spec={{ ...COUNT, title: many.charAt(0).toUpperCase() + many.slice(1) }}
+            spec={{ ...COUNT_SPEC, title: many.charAt(0).toUpperCase() + many.slice(1) }}
             value={count}
+            confirm={isCountGuessed ? () => apply(confirmGuess(scenario, name, COUNT)) : undefined}
             set={(to) => apply(setCount(kinds, scenario, name, to))}
           />
           {(!limits || limits.zones?.[0]) && <Zones card={card} />}

@@ -1,5 +1,6 @@
 import { ArrowLeft, Pencil } from 'lucide-react';
 import { navigate } from 'wouter/use-hash-location';
+import { withoutGuess } from '../../../scenario/guessed';
 import { Button } from '../../../ui/button';
 import { ReportButton } from '../../features/resilience/report-button';
 import { knobsNow, notify, partsOf, useLab } from '../../state/run/store';
@@ -29,7 +30,8 @@ function edit(): void {
     const nodes = scenario.nodes.map((node) => {
       const own = turned.filter(([name]) => name === node.id || name === node.group);
       const params = Object.fromEntries(own.map(([, param, value]) => [param, value]));
-      return own.length > 0 ? { ...node, params: { ...node.params, ...params } } : node;
+      const known = Object.keys(params).reduce(withoutGuess, node);
+      return own.length > 0 ? { ...known, params: { ...node.params, ...params } } : node;
     });
     changeScenario({ ...scenario, nodes });
   };

@@ -1,0 +1,48 @@
+/** The values of a drawing that are guesses. */
+import { isRelevant, type ParamSpec, type ParamValue } from '../kernel/params';
+import { withoutGuess } from '../scenario/guessed';
+import { COUNT, type Scenario, type ScenarioNode } from '../scenario/types';
+import { cardOf, cardsOf, changed, groupOf, nodesCalled, type DrawnCard } from './cards';
+import { specOf, valuesOf, type Kinds } from './kinds';
+import { missing, type Edit } from './settle';
+
+export interface GuessedValue {
+  card: DrawnCard;
+  /** The group whose members all have it, or else one node. For a count, the card. */
+  owner: string;
+  param: string;
+  value: ParamValue;
+  /** Undefined for a count. */
+  spec?: ParamSpec;
+}
+
+export const isGuessed = ({ guessed }: ScenarioNode, param: string): boolean =>
+  guessed?.includes(param) ?? false;
+
+/** A parameter that has no effect with the other values is left out, since nothing rests on it. */
+export function guessesOfCard(kinds: Kinds, card: DrawnCard): GuessedValue[] {
+  const all = card.nodes.flatMap((node) =>
+    (node.guessed ?? []).flatMap((param): GuessedValue[] => {
+      if (param === COUNT) return [{ card, owner: card.name, param, value: card.count }];
+      const [{ params }, values] = [specOf(kinds, node), valuesOf(kinds, node)];
+      if (!Object.hasOwn(params, param) || !isRelevant(params[param], values)) return [];
+      const isOfAll = card.nodes
+        .filter((mate) => groupOf(mate) === groupOf(node))
+        .every((mate) => isGuessed(mate, param) && valuesOf(kinds, mate)[param] === values[param]);
+      const owner = isOfAll ? groupOf(node) : node.id;
+      return [{ card, owner, param, value: values[param], spec: params[param] }];
+    }),
+  );
+  return [...new Map(all.map((one) => [`${one.owner}.${one.param}`, one])).values()];
+}
+
+export const guessesOf = (kinds: Kinds, scenario: Scenario): GuessedValue[] =>
+  cardsOf(scenario).flatMap((card) => guessesOfCard(kinds, card));
+
+/** Takes a value as it is. */
+export function confirmGuess(scenario: Scenario, name: string, param: string): Edit {
+  const card = cardOf(scenario, name);
+  if (!card) return missing(name);
+  const nodes = param === COUNT ? card.nodes : nodesCalled(scenario, name);
+  return { ok: true, value: changed(scenario, nodes, (node) => withoutGuess(node, param)) };
+}
