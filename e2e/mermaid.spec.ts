@@ -55,3 +55,31 @@ test('a dropped flowchart shows its guesses first, and a bad one leaves the draw
   await expect(page.getByText('needs the name of a box at line 2').first()).toBeVisible();
   await expect(link).toBeAttached();
 });
+
+test('guesses are shown until they are settled, and the report halves and doubles the rest', async ({
+  page,
+}) => {
+  await page.goto('/#/build');
+  await expect(page.getByRole('button', { name: 'Your Mermaid flowchart' })).toBeVisible();
+  const nodes = [
+    { id: 'clients', kind: 'traffic-source', params: { to: 'api', ratePerSec: 2 } },
+    {
+      id: 'api',
+      kind: 'service',
+      params: { workers: 2, serviceTimeMs: 200 },
+      guessed: ['workers', 'serviceTimeMs', 'queueCapacity'],
+    },
+  ];
+  await drop(page, JSON.stringify({ nodes }));
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await page.getByRole('button', { name: /^api, .*3 values guessed/ }).click();
+  await page.getByRole('button', { name: 'Confirm the guess: Workers per server' }).click();
+  await page.getByRole('textbox', { name: 'Queue size' }).fill('10');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: /^api, .*1 value guessed/ })).toBeVisible();
+  await page.getByRole('button', { name: 'Break it for me' }).click();
+  await expect(page.getByRole('region', { name: 'What rests on guesses' })).toContainText(
+    /api stays the weakest part with the service time of api halved or doubled\..*Measure first: the service time of api/,
+    { timeout: 60_000 },
+  );
+});

@@ -11,6 +11,8 @@ import type { Sample } from '../run/resilience/findings';
 import { sharedAmong, type BreakingPlan } from '../run/resilience/jobs';
 import { LIMIT_MS, makeReport } from '../run/resilience/report';
 import { reportText } from '../run/resilience/report-text';
+import { tryGuesses } from '../run/guessing/guesswork';
+import { guessesText } from '../run/guessing/words';
 import { currentBranch } from '../run/history/log';
 import { MEND_KINDS } from '../run/mending/kinds';
 import { makeMends } from '../run/mending/mend';
@@ -58,10 +60,12 @@ export async function printReport(host: Host, subject: string, options: ReportWo
     const again =
       hasInputs && nameOf(found) === subject ? '' : commandOf(nameOf(found), plan, report.failures[0].run);
     if (!isJson) write(`${reportText(report)}\n${again}`);
+    const guesses = await tryGuesses(host.catalogue, plan, report, ask, { limitMs });
+    if (guesses && !isJson) write(`\n${guessesText(guesses)}\n`);
     const mending = await makeMends(host.catalogue, report, ask);
     if (isJson) {
       const linked = await linking?.beside(report, mending.mends);
-      write(`${JSON.stringify({ ...report, ...mending, ...linked }, null, 2)}\n`);
+      write(`${JSON.stringify({ ...report, ...mending, ...linked, guesses }, null, 2)}\n`);
       return;
     }
     write(`\n${mendsText(mending)}\n`);

@@ -57,7 +57,7 @@ run('src/labs/gossip/lab.test.ts', '--testNamePattern', 'shows or is explained')
 run('src/labs/told.test.ts', 'src/labs/told-pairs.test.ts');
 run('src/labs', '--testNamePattern', 'the causes of its experiments');
 run('src/labs/gauges.test.ts');
-run('src/run/resilience');
+run('src/run/resilience', 'src/run/guessing');
 run('steps.test', 'votes.test', 'src/labs/meddling-law.test.ts', 'src/labs/beats.test.ts');
 run('src/labs/recovery-law.test.ts');
 run('src/challenges/twenty.test.ts', 'src/challenges/search.test.ts');

@@ -37,6 +37,7 @@ const results = (): string[] => [
   '## report',
   typeListing('run/resilience/findings', ['Report']),
   typeListing('run/mending/types', ['Mending']),
+  typeListing('run/guessing/types', ['Guessed']),
   '## judge',
   typeListing('challenges/types', ['ChallengeVerdict']),
 ];

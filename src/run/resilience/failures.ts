@@ -51,7 +51,7 @@ export async function breakParts(size: Size, run: Run): Promise<Pick<Report, 'fa
 const worstOf = (runs: readonly Compared[]): Compared =>
   runs.reduce((a, b) => (b.run.share > a.run.share ? b : a));
 
-function failureOf({ part, fault, runs }: Broken): Failure {
+export function failureOf({ part, fault, runs }: Broken): Failure {
   const worst = worstOf(runs);
   return {
     part: part.name,
@@ -103,9 +103,11 @@ async function leastSlowness({ fault, runs }: Broken, nth: number, run: Run): Pr
   return least;
 }
 
+export const spreadsWidely = ({ spreads }: Failure): boolean => (spreads?.harmed[0] ?? 0) >= WIDE_SPREAD;
+
 /** That all requests need the entrance is no news. So harm that spreads is first, and of equals the most sensitive. */
-function ranked(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
-  const spreads = (one: Failure): number => Number((one.spreads?.harmed[0] ?? 0) >= WIDE_SPREAD);
+export function ranked(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
+  const spreads = (one: Failure): number => Number(spreadsWidely(one));
   const harm = ({ harms, harmed: [low, high] }: Failure): number =>
     harms ? wholePercent(low) + wholePercent(high) : 0;
   const bears = (one: Failure): number =>

@@ -165,8 +165,10 @@ export interface Futures {
 }
 
 interface Jobs {
-  survey: { ask: { fromUs: number; toUs: number }; result: Survey };
+  survey: { ask: Pick<Trial, 'fromUs' | 'toUs' | 'changed'>; result: Survey };
   trial: { ask: Trial; result: Tried };
+  /** Whether a changed system makes a model. */
+  runs: { ask: { changed: Scenario }; result: boolean };
   /** The scenario with the values of the knobs. */
   turned: { ask: object; result: Scenario };
   /** A sentence when nothing went wrong. */

@@ -21,12 +21,21 @@ export const LIMIT_MS = { least: 1, most: 60_000 };
 const LOAD_RUNS = 7;
 const LOAD_WORK = 3;
 
-/** @returns the report, or the reason why there is none */
-export async function makeReport(
+/** What follows from the survey: the limit, the size of the work, and the calm run of each seed. */
+export interface Prepared {
+  survey: Survey;
+  p99Ms: number;
+  limitMs: number;
+  size: Size;
+  trials: Trial[];
+}
+
+/** @returns the reason when there can be no report */
+export async function prepareRuns(
   plan: BreakingPlan,
   ask: Ask,
-  options: ReportOptions = {},
-): Promise<Report | string> {
+  options: ReportOptions,
+): Promise<Prepared | string> {
   const warmSec = Math.max(WARM_SEC, Math.ceil(plan.scenario.warmUpSec ?? 0));
   const survey = await ask({
     does: 'survey',
@@ -36,16 +45,31 @@ export async function makeReport(
   if (survey.asked === 0) return survey.hasClients ? NO_REPORT.noRequests : NO_REPORT.noClients;
   if (survey.parts.length === 0) return NO_REPORT.noParts;
   if (survey.p99Us === null) return survey.isWhole ? NO_REPORT.noAnswers : NO_REPORT.tooHeavy;
-  const limitMs = options.limitMs ?? defaultLimitMs(survey.p99Us / US_PER_MS);
+  const p99Ms = survey.p99Us / US_PER_MS;
+  const limitMs = options.limitMs ?? defaultLimitMs(p99Ms);
   const limitUs = limitMs * US_PER_MS;
   const size = sizeOf(survey, warmSec, limitUs, options.budgetEvents ?? BUDGET_EVENTS);
   if (size.parts.length === 0) return NO_REPORT.tooHeavy;
-  const { fromUs, toUs, mostEvents, cuts } = size;
+  const { fromUs, toUs, mostEvents } = size;
   const seeds = Array.from({ length: size.seeds }, (_, i) => (plan.seed + i) >>> 0);
   const trials = seeds.map((seed): Trial => {
     const later = laterUs(seed);
     return { seed, fault: null, fromUs: fromUs + later, toUs: toUs + later, limitUs, mostEvents };
   });
+  return { survey, p99Ms, limitMs, size, trials };
+}
+
+/** @returns the report, or the reason why there is none */
+export async function makeReport(
+  plan: BreakingPlan,
+  ask: Ask,
+  options: ReportOptions = {},
+): Promise<Report | string> {
+  const prepared = await prepareRuns(plan, ask, options);
+  if (typeof prepared === 'string') return prepared;
+  const { survey, p99Ms, limitMs, size, trials } = prepared;
+  const { fromUs, toUs, cuts } = size;
+  const seeds = trials.map(({ seed }) => seed);
   const calms = await Promise.all(trials.map((trial) => ask({ does: 'trial', ...trial })));
   if (calms.some((calm) => calm.asked === 0))
     return calms[0].toUs < trials[0].toUs ? NO_REPORT.tooHeavy : NO_REPORT.noRequests;
@@ -75,7 +99,7 @@ export async function makeReport(
   const calm = {
     perSec: rangeOf(calms.map(perSecOf)),
     harmed: rangeOf(calms.map(shareOf)),
-    p99Ms: survey.p99Us / US_PER_MS,
+    p99Ms,
   };
   const { growth } = survey;
   const found = { limitMs, seeds, runs: made.runs, calm, failures, slowness, ...loads, growth, cuts };

@@ -1,5 +1,5 @@
 /** Does the jobs of one plan, in any thread. */
-import { applyKnobs } from '../../scenario/build';
+import { applyKnobs, ScenarioProblem } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
 import type { Scenario } from '../../scenario/types';
 import { findTrouble, runFutures } from './futures';
@@ -13,10 +13,23 @@ function* turned({ catalogue, plan: { scenario, knobs } }: Ground): Sliced<Scena
   return Object.keys(knobs).length > 0 ? applyKnobs(catalogue, scenario, knobs) : scenario;
 }
 
+function* runs(ground: Ground, changed: Scenario): Sliced<boolean> {
+  yield;
+  try {
+    ground.changedTo(changed);
+    return true;
+  } catch (error) {
+    if (error instanceof ScenarioProblem) return false;
+    throw error;
+  }
+}
+
 export function beginJob(ground: Ground, job: Job): Sliced<JobResult> {
   switch (job.does) {
     case 'survey':
-      return survey(ground, job);
+      return survey(job.changed ? ground.changedTo(job.changed) : ground, job);
+    case 'runs':
+      return runs(ground, job.changed);
     case 'trial':
       return runTrial(job.changed ? ground.changedTo(job.changed) : ground, job);
     case 'turned':

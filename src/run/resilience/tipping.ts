@@ -7,6 +7,7 @@ import type { Part, Survey, Tried } from './jobs';
 
 const FACTOR = { least: 1 / 32, most: 128 };
 const HALVINGS = 4;
+const NEAR = 1.25;
 const LEAST_RISE = 1.1;
 /** A run that was ended sooner does not show that a load holds. */
 const LEAST_US = 2 * US_PER_S;
@@ -24,21 +25,28 @@ interface Edge {
   isCut: boolean;
 }
 
+/** The system is overloaded as it is. */
+export const isOver = (calm: Tried): boolean => shareOf(calm) > TOO_MUCH && isPressed(calm);
+
+/** The runs of one seed under other loads. @param waitUs the time that autoscalers get before */
+function spikeOf({ p99Us, fillingUs }: Survey, calm: Tried, nth: number, run: Run, waitUs = 0): Spike {
+  const holdUs = Math.min(HOLD.mostSec, Math.floor((HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
+  const fromUs = calm.fromUs + Math.max(waitUs, !waitUs && isOver(calm) ? 0 : fillingUs);
+  const change = { fromUs, toUs: fromUs + Math.max(holdUs, calm.toUs - calm.fromUs) };
+  return (factor) => run({ action: 'spike', factor }, nth, waitUs ? { ...change, isScaled: true } : change);
+}
+
 export async function raiseLoad(
-  { parts, hasClients, p99Us, scalingUs, fillingUs }: Survey,
+  survey: Survey,
   calms: readonly Tried[],
   run: Run,
 ): Promise<Pick<Report, 'load' | 'slowRise'> & { isCut: boolean }> {
-  const holdUs = Math.min(HOLD.mostSec, Math.floor((HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
+  const { parts, hasClients, scalingUs } = survey;
   const edgesAfter = (waitUs: number | null): Promise<Edge[]> =>
     Promise.all(
       (hasClients && waitUs !== null ? calms : []).map(async (calm, nth) => {
-        const isOver = !waitUs && shareOf(calm) > TOO_MUCH && isPressed(calm);
-        const fromUs = calm.fromUs + Math.max(waitUs ?? 0, isOver ? 0 : fillingUs);
-        const change = { fromUs, toUs: fromUs + Math.max(holdUs, calm.toUs - calm.fromUs) };
-        const spike: Spike = (factor) =>
-          run({ action: 'spike', factor }, nth, waitUs ? { ...change, isScaled: true } : change);
-        const below = isOver ? await edgeBelow(spike) : null;
+        const spike = spikeOf(survey, calm, nth, run, waitUs ?? 0);
+        const below = !waitUs && isOver(calm) ? await edgeBelow(spike) : null;
         return (
           below ??
           (shareOf(calm) < 1 - TOO_MUCH ? edgeAbove(spike) : { held: null, tipped: null, isCut: false })
@@ -50,24 +58,65 @@ export async function raiseLoad(
   return { load: loadOf(sudden, parts), slowRise: loadOf(slow, parts), isCut };
 }
 
+/** Null for a run that was ended too soon to tell. */
+function outcomeOf(loaded: Compared): 'held' | 'tipped' | 'behind' | null {
+  if (loaded.added > TOO_MUCH || loaded.tried.backlog?.isFailing) return 'tipped';
+  if (loaded.tried.backlog) return 'behind';
+  if (fullNodes(loaded).length > 0) return 'tipped';
+  return loaded.run.toUs - loaded.run.fromUs >= LEAST_US ? 'held' : null;
+}
+
 /** Doubles the load until it is too much, and then halves the gap. */
 async function edgeAbove(run: Spike): Promise<Edge> {
   const edge: Edge = { held: null, tipped: null, isCut: false };
   for (let factor = 2, left = HALVINGS; factor <= FACTOR.most;) {
     const loaded = { ...(await run(factor)), factor };
-    const { held } = edge;
-    if (loaded.added > TOO_MUCH || loaded.tried.backlog?.isFailing) edge.tipped = loaded;
+    const [{ held }, outcome] = [edge, outcomeOf(loaded)];
+    if (outcome === null) return { ...edge, isCut: true };
     // Workers that are behind do all that they can, so one such run tells their limit.
-    else if (loaded.tried.backlog) return { ...edge, tipped: loaded };
-    else if (fullNodes(loaded).length > 0) edge.tipped = loaded;
-    else if (loaded.run.toUs - loaded.run.fromUs >= LEAST_US) edge.held = loaded;
-    else return { ...edge, isCut: true };
+    if (outcome === 'behind') return { ...edge, tipped: loaded };
+    edge[outcome] = loaded;
     // Users who wait for their answers cannot send more.
     if (!edge.tipped && held && perSecOf(loaded.tried) < LEAST_RISE * perSecOf(held.tried)) break;
     if (edge.tipped && left-- === 0) break;
     factor = edge.tipped ? ((edge.held?.factor ?? 1) + edge.tipped.factor) / 2 : 2 * factor;
   }
   return edge;
+}
+
+/**
+ * The tipping load of the first seed, between a load that holds and one that is `NEAR` times as high. That takes two
+ * runs when it is about as expected, and ever wider steps when it is not. Null when it is not found.
+ * @param expected as a factor on the usual load
+ */
+export async function loadNear(
+  survey: Survey,
+  calm: Tried,
+  run: Run,
+  expected: number,
+): Promise<Load | null> {
+  const [spike, isLess] = [spikeOf(survey, calm, 0, run), isOver(calm)];
+  const edge: Edge = { held: null, tipped: null, isCut: false };
+  if (!isLess && shareOf(calm) >= 1 - TOO_MUCH) return null;
+  // The calm run is one end already.
+  let [low, high] = isLess ? [0, 1] : [1, Infinity];
+  let factor = Math.min(high, Math.max(low * NEAR, expected * Math.sqrt(NEAR)));
+  for (let stride = NEAR; high > 1.001 * NEAR * low || !edge.tipped; stride *= stride) {
+    if (factor > FACTOR.most || factor < FACTOR.least) return null;
+    const loaded = { ...(await spike(factor)), factor };
+    const outcome = isLess ? (shareOf(loaded.tried) > TOO_MUCH ? 'tipped' : 'held') : outcomeOf(loaded);
+    if (outcome === 'behind') return loadOf([{ ...edge, tipped: loaded }], survey.parts);
+    if (outcome === null || (outcome === 'held' && factor >= high)) return null;
+    edge[outcome] = loaded;
+    [low, high] = outcome === 'held' ? [factor, high] : [low, factor];
+    const middle = Math.sqrt(low * high);
+    if (!edge.tipped) factor = Math.min(high, factor * stride);
+    else factor = edge.held ? middle : Math.max(middle, factor / stride);
+  }
+  const load = loadOf([edge], survey.parts);
+  if (!load) return null;
+  const perSec = Math.min(load.perSec[0], Math.sqrt(load.perSec[0] * perSecOf(edge.held?.tried ?? calm)));
+  return { ...load, perSec: [perSec, perSec], times: rangeOf([perSec / perSecOf(calm)]) };
 }
 
 /** For a system that is overloaded as it is. Null when requests fail under any load. */

@@ -1,6 +1,6 @@
 /** The first sentences of a report: the weakest parts. */
 import { rangeOf, TOO_MUCH } from './comparing';
-import type { Failure, Report } from './findings';
+import type { Failure, Load, Report } from './findings';
 import type { Part } from './jobs';
 import { amounts, percents } from './report-words';
 
@@ -12,6 +12,10 @@ export const listed = (names: readonly string[], last: string): string =>
 
 const share = (harmed: Failure['harmed']): string => (harmed[0] === 1 ? 'all' : `${percents(harmed)} of`);
 
+/** Workers fall behind under the usual load. */
+export const isBehind = (load: Load | null): load is Load & { fallsBehind: true } =>
+  load !== null && load.fallsBehind && load.times[1] < 1;
+
 export function verdictOf(found: Found, parts: readonly Part[]): Verdict {
   const { failures, load, calm } = found;
   const [first] = failures;
@@ -20,7 +24,7 @@ export function verdictOf(found: Found, parts: readonly Part[]): Verdict {
     .filter(({ fault, harms, harmed }) => fault !== 'slow' && harms && harmed[0] >= 1 - TOO_MUCH)
     .filter((one, i, all) => all.findIndex(({ part }) => part === one.part) === i);
   const vital = fatal.flatMap(({ part }) => parts.filter(({ name }) => name === part));
-  if (load?.fallsBehind && load.times[1] < 1)
+  if (isBehind(load))
     return {
       says: `The weakest part is ${load.full[0]}: it falls behind without any failure. It keeps up with ${amounts(load.perSec)} requests a second, and clients send ${amounts(calm.perSec)}.`,
       weakest: load.full[0],

@@ -2,6 +2,7 @@ import { Copy } from 'lucide-react';
 import { useState } from 'react';
 import type { Report } from '../../../run/resilience/findings';
 import { reportText } from '../../../run/resilience/report-text';
+import { guessesText } from '../../../run/guessing/words';
 import { mendsText } from '../../../run/mending/words';
 import { OWN_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
@@ -11,6 +12,7 @@ import { useLab } from '../../state/run/store';
 import { LINK_CHARS } from '../share/link';
 import { useCopy } from '../share/use-copy';
 import styles from './breaking.module.css';
+import { useLastGuesses } from './last-guesses';
 import { useLastMends } from './last-mends';
 import type { Subject } from '../../state/resilience/opened';
 
@@ -34,7 +36,10 @@ export function CopyReport({ subject, report }: { subject: Subject; report: Repo
     setHasLink(link !== null);
     const last = useLastMends.getState();
     const mends = last.report === report && last.mending ? mendsText(last.mending) : [];
-    return [subject.plan.scenario.title, reportText(report), mends, link ?? []].flat().join('\n\n');
+    const tried = useLastGuesses.getState();
+    const guesses =
+      tried.report === report && tried.guessed?.guesses ? guessesText(tried.guessed.guesses) : [];
+    return [subject.plan.scenario.title, reportText(report), guesses, mends, link ?? []].flat().join('\n\n');
   };
   const said = hasLink ? 'Copied, with a link to the system.' : 'Copied. The system is too large for a link.';
   return (

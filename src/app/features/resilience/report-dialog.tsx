@@ -9,6 +9,7 @@ import { closeDialogs, useDialogs } from '../../state/dialogs';
 import { notify } from '../../state/run/store';
 import styles from './breaking.module.css';
 import { CopyReport } from './copy-report';
+import { GuessRows, RestsOnGuesses } from './guess-rows';
 import { keepLimit, keptLimit } from './kept-limit';
 import { MendRows } from './mend-rows';
 import { ReportRows } from './report-rows';
@@ -61,6 +62,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
     useLast.setState({ plan: text, report });
     keepLimit(id, report.limitMs);
   }, [id, text, report]);
+  const hasGuesses = plan.scenario.nodes.some(({ guessed }) => guessed?.length);
   const open = (title: string, run: Sample): void => {
     useDialogs.setState({ open: null, resume: false });
     if (report) void openSample(subject, run, `${title}: ${sampleWords(run, report.limitMs)}`);
@@ -76,6 +78,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
       {report && (
         <>
           {report.adds.length > 0 && <p className={styles.adds}>{report.adds.join(' ')}</p>}
+          {hasGuesses && <RestsOnGuesses report={report} />}
           <ReportRows
             report={report}
             onOpen={open}
@@ -83,6 +86,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
           >
             <MendRows subject={subject} report={report} />
           </ReportRows>
+          {hasGuesses && <GuessRows plan={plan} report={report} />}
           <div className={styles.method}>
             <Limit ms={report.limitMs} onLimit={onLimit} />
             <p>{methodWords(report)}</p>

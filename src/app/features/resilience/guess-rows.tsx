@@ -1,0 +1,118 @@
+import { useEffect, useMemo, useState } from 'react';
+import { tryGuesses } from '../../../run/guessing/guesswork';
+import type { Guessed, Guesswork } from '../../../run/guessing/types';
+import {
+  capitalised,
+  GUESSES_HEADING,
+  leftWords,
+  rowsOf,
+  valueWords,
+  variationWords,
+} from '../../../run/guessing/words';
+import type { Report } from '../../../run/resilience/findings';
+import type { BreakingPlan } from '../../../run/resilience/jobs';
+import { defaultLimitMs } from '../../../run/resilience/report-words';
+import { Button } from '../../../ui/button';
+import { kinds } from '../../state/kinds';
+import styles from './breaking.module.css';
+import { useLastGuesses } from './last-guesses';
+import { useWork, type Work } from './use-work';
+import { Progress } from './working';
+
+const SECTION = 'report-guesses';
+
+/** Below the first sentence of the report, so that nobody takes that for a measurement. */
+export function RestsOnGuesses({ report }: { report: Report }) {
+  const guessed = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
+  if (guessed && !guessed.guesses) return null;
+  return (
+    <p className={styles.adds}>
+      Some values of this system are guesses.{' '}
+      <Button
+        look="ghost"
+        size="small"
+        className={styles.more}
+        onClick={() => {
+          document.getElementById(SECTION)?.focus();
+        }}
+      >
+        See what holds anyway
+      </Button>
+    </p>
+  );
+}
+
+/** What holds when each guess is halved or doubled. The report is on screen while that is tried. */
+export function GuessRows({ plan, report }: { plan: BreakingPlan; report: Report }) {
+  const work = useMemo((): Work<Guessed> => {
+    // The default limit follows from the guesses, so it changes with them.
+    const limitMs = report.limitMs === defaultLimitMs(report.calm.p99Ms) ? undefined : report.limitMs;
+    return {
+      plan,
+      lead: async (ask, onProgress) => ({
+        guesses: await tryGuesses(kinds, plan, report, ask, { limitMs, onProgress }),
+      }),
+    };
+  }, [plan, report]);
+  const known = useLastGuesses((last) => (last.report === report ? last.guessed : undefined));
+  const { standing, toggle } = useWork(work, known);
+  const guessed = standing.is === 'done' ? standing.result : null;
+  useEffect(() => {
+    if (guessed) useLastGuesses.setState({ report, guessed });
+  }, [report, guessed]);
+  if (guessed && !guessed.guesses) return null;
+  return (
+    <section id={SECTION} tabIndex={-1} aria-label={GUESSES_HEADING} className={styles.guesses}>
+      <h3 className={styles.heading}>
+        {GUESSES_HEADING} <span>one at a time was changed</span>
+      </h3>
+      <div aria-live="polite" aria-busy={standing.is === 'working'} className={styles.mends}>
+        {standing.is === 'stopped' && <p className={styles.rest}>{standing.says}</p>}
+        <Progress standing={standing} toggle={toggle} />
+        {guessed?.guesses && <p className={styles.holds}>{guessed.guesses.says.join(' ')}</p>}
+      </div>
+      {guessed?.guesses && <Rows work={guessed.guesses} />}
+    </section>
+  );
+}
+
+function Rows({ work }: { work: Guesswork }) {
+  const [isWhole, setWhole] = useState(false);
+  const rows = rowsOf(work);
+  const all = rows.length + work.untried.length + work.fixed.length;
+  const shown = rows.filter(({ isFirst }) => isFirst || isWhole);
+  return (
+    <div className={styles.mends}>
+      {shown.map(({ guess, isFirst }) => (
+        <div key={guess.target} className={styles.what}>
+          {isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title)}{' '}
+          <em>now {valueWords(guess.value, guess)}</em>
+          {[guess.halved, guess.doubled].map(
+            (is) => is && <small key={is.value}>{variationWords(work, guess, is)}</small>,
+          )}
+        </div>
+      ))}
+      {isWhole &&
+        leftWords(work).map((words) => (
+          <p key={words} className={styles.rest}>
+            {words}
+          </p>
+        ))}
+      {all > work.measureFirst.length && (
+        <div>
+          <Button
+            look="ghost"
+            size="small"
+            className={styles.more}
+            aria-expanded={isWhole}
+            onClick={() => {
+              setWhole(!isWhole);
+            }}
+          >
+            {isWhole ? 'Show fewer guesses' : 'Show all guesses'}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+}

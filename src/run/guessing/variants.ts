@@ -1,0 +1,96 @@
+/** The systems with one guess halved or doubled, and the order in which they are worth trying. It runs nothing. */
+import { setParam } from '../../builder/edits';
+import { guessesOf, type GuessedValue } from '../../builder/guesses';
+import type { Kinds } from '../../builder/kinds';
+import { loadsOf } from '../../builder/load';
+import { setCount } from '../../builder/members';
+import { unitOf } from '../../builder/palette';
+import { LIMITS } from '../../scenario/schema';
+import { COUNT, type Scenario } from '../../scenario/types';
+import type { Report } from '../resilience/findings';
+import type { Guess } from './types';
+
+export interface Variant {
+  value: number;
+  scenario: Scenario;
+  /** By arithmetic, its room for more load over that of the system as it is. */
+  room: number;
+}
+
+export interface Candidate extends Guess {
+  value: number;
+  unit: string;
+  halved: Variant | null;
+  doubled: Variant | null;
+}
+
+const COUNT_RANGE = { min: 1, max: LIMITS.nodes, integer: true, unit: '' };
+/** What arithmetic of the load cannot see, on its scale: there, 1 is a guess that moves the room by a factor of 2. */
+const WEIGHT = { spare: 0.9, timeoutOfSpread: 0.5, timeout: 0.1, otherPart: 0.5 };
+
+function titleOf({ card, owner, spec }: GuessedValue): string {
+  const isOfOne = card.members.length > 1 && card.members.some(({ id }) => id === owner);
+  const what = spec?.title.replace(/^\p{Lu}(?!\p{Lu})/u, (letter) => letter.toLowerCase());
+  return `the ${what ?? `number of ${unitOf(card.part)[1]}`} of ${isOfOne ? owner : card.name}`;
+}
+
+const fullest = (kinds: Kinds, scenario: Scenario): number => loadsOf(kinds, scenario).at(0)?.share ?? 0;
+
+function variantOf(kinds: Kinds, scenario: Scenario, guess: GuessedValue, factor: number): Variant | null {
+  const { owner, param, spec } = guess;
+  if (spec && spec.type !== 'number') return null;
+  const { min, max, integer } = spec ?? COUNT_RANGE;
+  const scaled = Number(guess.value) * factor;
+  const value = Math.min(max, Math.max(min, integer ? Math.round(scaled) : scaled));
+  if (value === guess.value) return null;
+  const edit =
+    param === COUNT
+      ? setCount(kinds, scenario, owner, value)
+      : setParam(kinds, scenario, owner, param, value);
+  if (!edit.ok) return null;
+  const [was, is] = [scenario, edit.value].map((one) => fullest(kinds, one));
+  return { value, scenario: edit.value, room: was > 0 && is > 0 ? was / is : 1 };
+}
+
+/** A guess of how much a guess matters. It decides only the order. */
+function weightOf(kinds: Kinds, scenario: Scenario, report: Report, candidate: Candidate): number {
+  const { target, value, halved, doubled } = candidate;
+  const [less, more] = [halved, doubled].map((one) => one?.room ?? 1);
+  const [before, after] = [halved, doubled].map((one) => loadsOf(kinds, one?.scenario ?? scenario));
+  const shifts = before.map(({ name, share }) =>
+    Math.abs(share - (after.find((one) => one.name === name)?.share ?? 0)),
+  );
+  const decidesSpare = target.endsWith(`.${COUNT}`) && value <= 2;
+  const timeout = report.failures[0].spreads ? WEIGHT.timeoutOfSpread : WEIGHT.timeout;
+  return (
+    Math.max(less / more, more / less) +
+    (WEIGHT.otherPart * Math.max(0, ...shifts)) / (fullest(kinds, scenario) || 1) +
+    (decidesSpare ? WEIGHT.spare : 0) +
+    (/timeout/i.test(target) ? timeout : 0)
+  );
+}
+
+/** The candidates that are likely to matter most come first. */
+export function candidatesOf(
+  kinds: Kinds,
+  scenario: Scenario,
+  report: Report,
+): { candidates: Candidate[]; fixed: Guess[] } {
+  const all = guessesOf(kinds, scenario).map((guess): Candidate => ({
+    target: `${guess.owner}.${guess.param}`,
+    title: titleOf(guess),
+    value: Number(guess.value),
+    unit: guess.spec?.type === 'number' ? guess.spec.unit : '',
+    halved: variantOf(kinds, scenario, guess, 0.5),
+    doubled: variantOf(kinds, scenario, guess, 2),
+  }));
+  const candidates = all
+    .filter(({ halved, doubled }) => halved ?? doubled)
+    .map((one) => ({ one, weight: weightOf(kinds, scenario, report, one) }))
+    .sort((a, b) => b.weight - a.weight)
+    .map(({ one }) => one);
+  const fixed = all
+    .filter((one) => !candidates.includes(one))
+    .map(({ target, title }) => ({ target, title }));
+  return { candidates, fixed };
+}

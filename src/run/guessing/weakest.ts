@@ -1,0 +1,163 @@
+/**
+ * Finds the weakest parts of a changed system with few runs. Each is a run that its whole report would make, or the
+ * beginning of one. A range begins at its lowest seed, so one good run shows that a failure is not among the worst.
+ */
+import { TOO_MUCH, type Compared, type Run } from '../resilience/comparing';
+import { failureOf, faultsOf, ranked, spreadsWidely } from '../resilience/failures';
+import type { Failure, Report } from '../resilience/findings';
+import type { Fault, Part } from '../resilience/jobs';
+import type { Prepared } from '../resilience/report';
+import { isBehind } from '../resilience/verdict';
+
+/** The share of a run that shows whether a part is lost for good, or whether enough requests get through. */
+const BEGINNING = 1 / 6;
+/** A run with a failure may have some more requests than the calm one. */
+const ROOM = 1.2;
+/** No seed is likely to bring such a spread below the line. */
+const CLEAR_SPREAD = 0.5;
+/** Other seeds may add so much to the harm of one, besides the width of the row in the report. */
+const CHANCE = { factor: 1.3, share: 0.05 };
+
+interface Row {
+  part: Part;
+  fault: Fault;
+  /** The same row of the system as it is. */
+  old: Failure | undefined;
+  /** By seed, from the first. */
+  runs: Compared[];
+}
+
+const middle = ({ harmed: [low, high] }: Failure): number => (low + high) / 2;
+
+/** The parts of the first row and of the rows that are about as bad. */
+function worstParts(failures: readonly Failure[]): string[] {
+  const first = failures.at(0);
+  if (!first || !(first.harms || spreadsWidely(first))) return [];
+  const isClose = (one: Failure): boolean =>
+    one.harmed[0] >= first.harmed[0] - TOO_MUCH || middle(one) >= middle(first) - 0.01;
+  const rows = failures.filter(
+    (one) => (spreadsWidely(first) ? spreadsWidely(one) : one.harms) && isClose(one),
+  );
+  return [...new Set(rows.map(({ part }) => part))].sort();
+}
+
+/** The weakest part of a report, and those that are about as weak. */
+export const weakestOf = ({ load, failures }: Report): string[] =>
+  isBehind(load) ? load.full.slice(0, 1) : worstParts(failures);
+
+const worstOf = (rows: readonly Row[]): string[] => worstParts(ranked(rows.map(failureOf), []));
+
+export class Search {
+  private readonly rows: Row[];
+  /** The worst failure of the system as it is. */
+  private readonly first: Failure;
+  private readonly prepared: Prepared;
+  private readonly run: Run;
+
+  constructor({ failures }: Report, prepared: Prepared, run: Run) {
+    [this.first] = failures;
+    this.prepared = prepared;
+    this.run = run;
+    this.rows = prepared.size.parts.flatMap((part) =>
+      faultsOf(part).map((fault) => {
+        const old = failures.find(
+          (one) =>
+            one.part === part.name && one.fault === fault.action && one.sparesLeader === fault.sparesLeader,
+        );
+        return { part, fault, old, runs: [] };
+      }),
+    );
+  }
+
+  /** In the order of a report: harm that spreads, losses that stop everything, and other harm. */
+  async weakest(): Promise<string[]> {
+    return (await this.bySpread()) ?? (await this.byLoss()) ?? this.byHarm();
+  }
+
+  /** Runs further seeds of each row while it is still a rival. @returns the rows that are to the end */
+  private async runWhile(rows: readonly Row[], isRival: (row: Row) => boolean, seeds = Infinity) {
+    const most = Math.min(seeds, this.prepared.size.seeds);
+    await Promise.all(
+      rows.map(async (row) => {
+        while (row.runs.length === 0 || (row.runs.length < most && isRival(row)))
+          row.runs.push(await this.run(row.fault, row.runs.length));
+      }),
+    );
+    return rows.filter(isRival);
+  }
+
+  private beginningOf({ fault }: Row): Promise<Compared> {
+    const [{ fromUs, toUs }] = this.prepared.trials;
+    return this.run(fault, 0, { toUs: fromUs + Math.round((toUs - fromUs) * BEGINNING) });
+  }
+
+  private async bySpread(): Promise<string[] | null> {
+    const isWide = (row: Row): boolean => spreadsWidely(failureOf(row));
+    const all = this.rows.filter(({ part }) => part.notNeededBy.length > 0);
+    // A part that refuses holds no workers, so its harm seldom spreads where that of a silent one does not.
+    const likely = all.filter(({ fault, old }) => fault.action !== 'kill' || old?.spreads);
+    const first = await this.runWhile(likely, isWide, 1);
+    const isClear = (row: Row): boolean =>
+      (failureOf(row).spreads?.harmed[0] ?? 0) >= CLEAR_SPREAD &&
+      row.old !== undefined &&
+      spreadsWidely(row.old);
+    const parts = new Set(first.map(({ part }) => part));
+    if (parts.size === 1 && first.some(isClear)) return worstOf(first);
+    const wide = await this.runWhile(
+      all.filter(({ part }) => parts.has(part)),
+      isWide,
+    );
+    return wide.length > 0 ? worstOf(wide) : null;
+  }
+
+  private async byLoss(): Promise<string[] | null> {
+    const vital = this.rows.filter(
+      ({ part, fault, old }) =>
+        part.members === 1 && fault.action === 'crash' && old?.harms === true && old.harmed[0] === 1,
+    );
+    const begun = await Promise.all(vital.map((row) => this.beginningOf(row)));
+    const lost = vital.filter((_, i) => begun[i].run.share === 1 && begun[i].added > TOO_MUCH);
+    if (lost.length === 0) return null;
+    const isFatal = (row: Row): boolean => failureOf(row).harms && failureOf(row).harmed[0] >= 1 - TOO_MUCH;
+    const others = this.prepared.size.parts.filter((part) => !lost.some((row) => row.part === part));
+    const fatal = await Promise.all(
+      others.map(async (part) => {
+        for (const row of this.rows.filter((one) => one.part === part))
+          if (!(await this.isMild(row, 1 - TOO_MUCH)) && (await this.runWhile([row], isFatal)).length > 0)
+            return part;
+        return [];
+      }),
+    );
+    return [...lost.map(({ part }) => part), ...fatal.flat()].map(({ name }) => name).sort();
+  }
+
+  /** The beginning of its run has so many good answers that the whole harms less than a share. */
+  private async isMild(row: Row, share: number): Promise<boolean> {
+    const good = ROOM * (1 - share);
+    if (row.runs.length > 0 || good > BEGINNING * (1 - (row.old?.harmed[0] ?? 0))) return false;
+    const { run, calm } = await this.beginningOf(row);
+    return run.asked - run.harmed > good * calm.asked;
+  }
+
+  private async byHarm(): Promise<string[]> {
+    const worst = this.rows.filter(({ old }) => old === this.first);
+    const leader = (await this.runWhile(worst, () => true)).map(failureOf).at(0);
+    const least = leader?.harms ? leader.harmed[0] - TOO_MUCH : 0;
+    const areMild = await Promise.all(this.rows.map((row) => this.isMild(row, least)));
+    const rows = this.rows.filter((_, i) => !areMild[i]);
+    await this.runWhile(rows, () => true, 1);
+    for (;;) {
+      const [first] = ranked(rows.map(failureOf), []);
+      const rivals = rows.filter((row) => {
+        const { harms, harmed } = failureOf(row);
+        const [low, high] = row.old?.harmed ?? [0, 1];
+        const reach = CHANCE.factor * harmed[1] + CHANCE.share + high - low;
+        const mayHarm = harms || row.old?.harms !== false || row.runs.some(({ added }) => added > 0);
+        return mayHarm && reach >= (first.harms ? first.harmed[0] - TOO_MUCH : 0);
+      });
+      const unsure = rivals.filter(({ runs }) => runs.length < this.prepared.size.seeds);
+      if (unsure.length === 0) return worstOf(rows);
+      await this.runWhile(unsure, () => true);
+    }
+  }
+}

@@ -1,0 +1,176 @@
+/** The sentences about guesses, for the page, the command line and the clipboard. None speaks of an untried guess. */
+import { counted } from '../../scenario/wording';
+import type { Report } from '../resilience/findings';
+import { amounts } from '../resilience/report-words';
+import { listed } from '../resilience/verdict';
+import type { Guess, Guesswork, TriedGuess, Variation } from './types';
+
+export const GUESSES_HEADING = 'What rests on guesses';
+/** A system that tips over below this times its load is near its limit. */
+export const NEAR_LIMIT = 1.15;
+/** A smaller factor between the tipping loads of a guess may be the coarseness of their search. */
+const CLEAR_SWING = 1.5;
+const MOST_NAMED = 3;
+
+type Found = Omit<Guesswork, 'says' | 'measureFirst'>;
+
+interface Change {
+  guess: TriedGuess;
+  /** `the workers of api halved` */
+  words: string;
+  is: Variation;
+}
+
+const titles = (guesses: readonly Guess[]): string[] => guesses.map(({ title }) => title);
+
+/** The rows name all. */
+function some(words: readonly string[], last: string): string {
+  const rest = words.length - MOST_NAMED;
+  return listed(rest > 1 ? [...words.slice(0, MOST_NAMED), `${rest} more`] : words, last);
+}
+
+function changesOf({ tried }: Found): Change[] {
+  return tried.flatMap((guess) =>
+    (['halved', 'doubled'] as const).flatMap((how) => {
+      const is = guess[how];
+      if (!is) return [];
+      const isExact = is.value === guess.value * (how === 'halved' ? 0.5 : 2);
+      return { guess, is, words: `${guess.title} ${isExact ? how : `at ${valueWords(is.value, guess)}`}` };
+    }),
+  );
+}
+
+function weakestWords(parts: readonly string[]): string {
+  if (parts.length === 0) return 'no single failure adds much harm';
+  return `the weakest ${parts.length > 1 ? 'parts are' : 'part is'} ${listed(parts, 'and')}`;
+}
+
+function holdsWords({ weakest, tried, untried }: Found): string {
+  const count = tried.filter(({ holds }) => holds).length;
+  const others = tried.length - count;
+  const left = untried.length > 0 ? `${untried.length} ${untried.length > 1 ? 'were' : 'was'} not tried` : '';
+  if (tried.length === 0) return 'No guess could be tried.';
+  const stays =
+    weakest.length === 0
+      ? 'No single failure adds much harm'
+      : `${listed(weakest, 'and')} ${weakest.length > 1 ? 'stay the weakest parts' : 'stays the weakest part'}`;
+  if (count === 0) {
+    const each = others > 1 ? `Each of the ${others} guesses that were tried` : 'The guess that was tried';
+    return `${each} changes which part is the weakest${left && `; ${left}`}.`;
+  }
+  const which =
+    count === 1
+      ? tried.find(({ holds }) => holds)?.title
+      : `any one of ${others === 0 ? 'these ' : ''}${count} guesses`;
+  const when = count === 1 ? `with ${which ?? ''}` : `when ${which ?? ''} is`;
+  const rest = [others > 0 ? `${counted(others, 'other changes', 'others change')} that` : '', left].filter(
+    Boolean,
+  );
+  return `${stays} ${when} halved or doubled${rest.length > 0 ? `; ${rest.join(', and ')}` : ''}.`;
+}
+
+/** One sentence for each other finding. */
+function changedWords(found: Found): string[] {
+  const byFinding = new Map<string, string[]>();
+  for (const { words, is } of changesOf(found).filter(({ is }) => is.weakest.join() !== found.weakest.join()))
+    byFinding.set(weakestWords(is.weakest), [...(byFinding.get(weakestWords(is.weakest)) ?? []), words]);
+  return [...byFinding].map(([finding, changes]) => `With ${some(changes, 'or')}, ${finding}.`);
+}
+
+/** The factor between its two tipping loads. The report stands in for a side that is not possible. */
+function swingOf({ halved, doubled }: TriedGuess, usual: number): number | null {
+  const [one, other] = [halved, doubled].map((is) => (is ? is.tipsPerSec : usual));
+  return one && other ? Math.max(one / other, other / one) : null;
+}
+
+/** Several guesses can tie, as workers and their time do. So all are named that come near the first. */
+function tippingOf({ load, slowRise }: Report, { tried, untried }: Found) {
+  const usual = load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : 0;
+  const swings = tried
+    .flatMap((guess) => {
+      const swing = usual > 0 ? swingOf(guess, usual) : null;
+      return swing === null ? [] : { guess, swing };
+    })
+    .sort((a, b) => b.swing - a.swing);
+  const most = swings.at(0)?.swing ?? 1;
+  const near = Math.max(CLEAR_SWING, Math.sqrt(most * Math.sqrt(most)));
+  const guesses = swings.filter(({ swing }) => swing >= near).map(({ guess }) => guess);
+  if (guesses.length === 0) return { guesses, says: [] };
+  const what = slowRise ? 'tipping load after a sudden step' : 'tipping load';
+  if (swings.length === 1) return { guesses, says: [`The ${what} depends on ${guesses[0].title}.`] };
+  const among =
+    swings.length < tried.length
+      ? 'Where it was found, the'
+      : untried.length > 0
+        ? 'Of those tried, the'
+        : 'The';
+  return { guesses, says: [`${among} ${what} depends most on ${listed(titles(guesses), 'and')}.`] };
+}
+
+export function findingsOf(report: Report, found: Found): Pick<Guesswork, 'says' | 'measureFirst'> {
+  const { load } = report;
+  const isFull = load?.tips === true && load.times[1] < NEAR_LIMIT;
+  const overloads = changesOf(found).filter(({ is }) => is.isOverloaded && !isFull);
+  const tipping = tippingOf(report, found);
+  const first = [
+    ...new Set([
+      ...found.tried.filter(({ holds }) => !holds),
+      ...tipping.guesses,
+      ...overloads.map(({ guess }) => guess),
+    ]),
+  ];
+  const words = overloads.map(({ words }) => words);
+  const says = [
+    holdsWords(found),
+    ...changedWords(found),
+    words.length > 0
+      ? `With ${some(words, 'or')}, the system is near or over its limit without any failure.`
+      : [],
+    tipping.says,
+  ].flat();
+  return { says, measureFirst: first.map(({ target }) => target) };
+}
+
+export function valueWords(value: number, { unit }: Pick<TriedGuess, 'unit'>): string {
+  return `${Number(value.toPrecision(6)).toLocaleString('en', { maximumFractionDigits: 6 })} ${unit}`.trim();
+}
+
+/** What one change of a guess does. It names the weakest parts only where they are others. */
+export function variationWords({ weakest }: Guesswork, guess: TriedGuess, is: Variation): string {
+  const { tipsPerSec } = is;
+  const news = [
+    is.weakest.join() === weakest.join() ? [] : weakestWords(is.weakest),
+    tipsPerSec === null ? [] : `tips over near ${amounts([tipsPerSec, tipsPerSec])} /s`,
+    is.isOverloaded ? 'near or over its limit' : [],
+  ].flat();
+  return `At ${valueWords(is.value, guess)}: ${news.join('; ') || 'as weak as before'}.`;
+}
+
+/** Those to measure first come first. */
+export function rowsOf({ tried, measureFirst }: Guesswork): { guess: TriedGuess; isFirst: boolean }[] {
+  const first = measureFirst.flatMap((target) => tried.filter((one) => one.target === target));
+  return [...new Set([...first, ...tried])].map((guess) => ({ guess, isFirst: first.includes(guess) }));
+}
+
+export const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+
+/** What is said below the rows. */
+export function leftWords({ untried, fixed }: Guesswork): string[] {
+  return [
+    untried.length > 0 ? `Not tried: ${titles(untried).join(', ')}.` : [],
+    fixed.length > 0 ? `Cannot be halved or doubled: ${titles(fixed).join(', ')}.` : [],
+  ].flat();
+}
+
+export function guessesText(work: Guesswork): string {
+  const rows = rowsOf(work).map(({ guess, isFirst }) => {
+    const changes = [guess.halved, guess.doubled].flatMap((is) =>
+      is ? variationWords(work, guess, is) : [],
+    );
+    const what = isFirst ? `Measure first: ${guess.title}` : capitalised(guess.title);
+    return `- ${what}, now ${valueWords(guess.value, guess)}. ${changes.join(' ')}`;
+  });
+  return [`${GUESSES_HEADING}: one at a time was changed`, ...work.says, ...rows, ...leftWords(work)].join(
+    '\n',
+  );
+}

@@ -1,0 +1,78 @@
+/** Holds what is said of guesses against whole reports on the changed systems. */
+import { setParam } from '../../builder/edits';
+import { setCount } from '../../builder/members';
+import { made } from '../../builder/testing/draw';
+import { builtIn as kinds } from '../../scenario/parts';
+import { COUNT, type Scenario } from '../../scenario/types';
+import { tryGuesses, type GuessOptions } from '../guessing/guesswork';
+import type { Guesswork, TriedGuess, Variation } from '../guessing/types';
+import { weakestOf } from '../guessing/weakest';
+import type { Report } from '../resilience/findings';
+import type { BreakingPlan } from '../resilience/jobs';
+import { makeReport, type ReportOptions } from '../resilience/report';
+import { askOf, planOf, resultOf } from './breaking';
+
+/** The search of a guess ends with a gap of a quarter, and has one seed. */
+const OFF = 1.25;
+
+export async function guessworkOf(plan: BreakingPlan, options: GuessOptions = {}, threads = 1) {
+  const ask = askOf(plan, threads);
+  const report = resultOf(await makeReport(plan, ask, options));
+  return { report, work: await tryGuesses(kinds, plan, report, ask, options) };
+}
+
+async function reportWith(scenario: Scenario, target: string, value: number, options: ReportOptions) {
+  const [name, param] = target.split('.');
+  const edit =
+    param === COUNT ? setCount(kinds, scenario, name, value) : setParam(kinds, scenario, name, param, value);
+  const plan = planOf(made(edit));
+  return resultOf(await makeReport(plan, askOf(plan), options));
+}
+
+function untrueOf({ weakest, tipsPerSec, isOverloaded }: Variation, whole: Report): string[] {
+  const { load, says } = whole;
+  const [low, high] = load?.tips ? load.perSec : [Infinity, Infinity];
+  const isNamed = weakest.length === 0 || weakest.includes(whole.weakest ?? '');
+  return [
+    (weakest.toSorted().join() !== weakestOf(whole).join() || !isNamed) &&
+      `the weakest are ${weakestOf(whole).join()}, not ${weakest.join()}: ${says}`,
+    tipsPerSec !== null &&
+      (tipsPerSec * OFF < low || tipsPerSec > high * OFF) &&
+      `it tips over at ${low}–${high}, not near ${tipsPerSec}`,
+    isOverloaded &&
+      !(load?.tips && load.times[0] < OFF * 1.1) &&
+      `it bears ${load?.times[0] ?? 0} times its load`,
+  ].filter((one) => one !== false);
+}
+
+const tippingOf = ({ load }: Report): number => (load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : NaN);
+
+/** The claims with which a whole report does not agree. */
+export async function untrueClaims(
+  scenario: Scenario,
+  report: Report,
+  work: Guesswork,
+  options: ReportOptions = {},
+): Promise<string[]> {
+  const untrue: string[] = [];
+  const swings: { guess: TriedGuess; swing: number }[] = [];
+  for (const guess of work.tried) {
+    const loads: number[] = [];
+    for (const is of [guess.halved, guess.doubled]) {
+      const whole = is ? await reportWith(scenario, guess.target, is.value, options) : report;
+      if (is) untrue.push(...untrueOf(is, whole).map((one) => `${guess.target} = ${is.value}: ${one}`));
+      loads.push(is?.tipsPerSec === null ? NaN : tippingOf(whole));
+    }
+    const swing = Math.max(...loads) / Math.min(...loads);
+    if (swing > 0) swings.push({ guess, swing });
+  }
+  const sentence = work.says.find((one) => one.includes('depends most on'));
+  if (sentence === undefined) return untrue;
+  const most = Math.max(...swings.map(({ swing }) => swing));
+  for (const { guess, swing } of swings) {
+    const isNamed = new RegExp(`${guess.title}(,| and |\\.$)`).test(sentence);
+    if (isNamed ? swing < Math.sqrt(most) : swing === most)
+      untrue.push(`${guess.target} moves the load by ${swing}, the most is ${most}: ${sentence}`);
+  }
+  return untrue;
+}
