@@ -12,6 +12,9 @@ export const OUTAGES = 'Outages that really happened';
 const LEFT_OUT = 'What the model leaves out';
 const SOURCE = 'The report';
 
+/** The words of buttons come with and without a full stop. */
+const sentence = (words: string): string => words.replace(/\.?$/, '.');
+
 export function OutagePage({ one, content }: { one: OutageContent; content: Content }) {
   const { outage, guide, steps } = one;
   const path = storyPath(OUTAGE_LAB + outage.id);
@@ -52,7 +55,12 @@ export function OutagePage({ one, content }: { one: OutageContent; content: Cont
           <Contents titles={[...STOP_NAMES, LEFT_OUT, SOURCE]} />
         </header>
         {guide.stops.map((stop, index) => (
-          <StopSection key={index} {...{ stop, index, root }} step={steps[index]} answer={steps.at(index + 1)?.answer} />
+          <StopSection
+            key={index}
+            {...{ stop, index, root }}
+            step={steps[index]}
+            answer={steps.at(index + 1)?.answer}
+          />
         ))}
         <Section title={LEFT_OUT}>
           <p>The model lacks these things, or does them in another way:</p>
@@ -99,7 +107,7 @@ function StopSection({ stop, step, answer, index, root }: StopProps) {
       {text !== undefined && <p>{text}</p>}
       {task && (
         <p>
-          <strong>The next move in the model:</strong> {task.says}.
+          <strong>The next move in the model:</strong> {sentence(task.says)}
         </p>
       )}
       {onCall && (
@@ -116,7 +124,7 @@ function StopSection({ stop, step, answer, index, root }: StopProps) {
       )}
       {answer !== undefined && (
         <p className="answer">
-          <strong>{onCall ? 'The cause:' : 'In the model:'}</strong> {answer.replace(/\.?$/, '.')}
+          <strong>{onCall ? 'The cause:' : 'In the model:'}</strong> {sentence(answer)}
         </p>
       )}
       {onCall && <Acts {...onCall} />}

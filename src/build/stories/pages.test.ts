@@ -190,6 +190,7 @@ it('the page of an outage has all words of its guide, its report and what is lef
       wanted.filter((words) => words !== undefined && !text.includes(words)),
       outage.id,
     ).toEqual([]);
+    expect(text, outage.id).not.toContain('..');
     expect(captionsOf(html), outage.id).toEqual(steps.map(({ says }) => says));
   }
 });
