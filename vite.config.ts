@@ -12,6 +12,7 @@ import { loadCatalogue } from './src/build/load-catalogue.ts';
 import { notices } from './src/build/notices.ts';
 import { site } from './src/build/site.ts';
 import { stories } from './src/build/stories/plugin.ts';
+import { storiesLater } from './src/build/stories/steps-later.ts';
 import { ADD_STYLES, stylesInTwo } from './src/build/styles.ts';
 
 const POLICY = [
@@ -280,7 +281,12 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     listsStayFresh(),
     exportsAreValues(),
     ...(isSsrBuild === true && mode !== 'package' ? [] : [ofPage()]),
-    ...(isSsrBuild === true ? [] : [site(process.env.SITE_URL), stories(process.env.SITE_URL)]),
+    ...(isSsrBuild === true
+      ? []
+      : [
+          site(process.env.SITE_URL),
+          storiesLater(process.env.FAULTLINE_UNFINISHED) ?? stories(process.env.SITE_URL),
+        ]),
   ],
   css: { modules: { generateScopedName: scopedName } },
   worker: {

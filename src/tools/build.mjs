@@ -6,6 +6,8 @@ import { checkWritable, diskProblem, Failure, reasonIn, root } from './failure.m
 
 export { root };
 
+export const VITE = join(root, 'node_modules', 'vite', 'bin', 'vite.js');
+
 /** On Windows a virus scanner can lock new files for a moment. */
 const LOCKED = { codes: ['EPERM', 'EACCES', 'EBUSY'], tries: 50, waitMs: 100 };
 
@@ -41,8 +43,7 @@ export function buildProblem(said) {
  */
 export function viteBuild(...words) {
   checkWritable();
-  const vite = join(root, 'node_modules', 'vite', 'bin', 'vite.js');
-  const { status, stderr } = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'error', ...words], {
+  const { status, stderr } = spawnSync(process.execPath, [VITE, 'build', '--logLevel', 'error', ...words], {
     cwd: root,
     stdio: ['ignore', 'ignore', 'pipe'],
     encoding: 'utf8',

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
 import { buildProblem, newestMs, root } from './build.mjs';
 import { checkWritable, Failure } from './failure.mjs';
+import { isUnfinished } from './finish.mjs';
 
 /** The port of `playwright.config.ts`. */
 const PORT = 4173;
@@ -112,7 +113,8 @@ export function deadCode() {
 export async function build() {
   const page = join(root, 'dist', 'index.html');
   const sources = ['src', 'public', 'index.html', 'docs/glossary.md', 'vite.config.ts', 'package-lock.json'];
-  if (existsSync(page) && sources.every((one) => newestMs(join(root, one)) < statSync(page).mtimeMs)) return;
+  const isWhole = existsSync(page) && !isUnfinished();
+  if (isWhole && sources.every((one) => newestMs(join(root, one)) < statSync(page).mtimeMs)) return;
   hasBuildFailed = !(await check(
     'Build',
     'vite/bin/vite.js',

@@ -137,6 +137,23 @@ onLinux('building and running', () => {
     expectSentence(node([`src/tools/${command}.mjs`]), /^The build failed \(Cannot find module 'gone'\): /);
   });
 
+  it('npm start serves the page before its stories are drawn, and adds them afterwards', () => {
+    const server = `exports.readServeOptions = () => ({});
+      exports.servePage = (folder) => console.log(require('fs').readFileSync(folder + '/story.html', 'utf8'));`;
+    put(
+      'node_modules/vite/bin/vite.js',
+      `const fs = require('fs'), at = process.argv.indexOf('--outDir'), mark = process.env.FAULTLINE_UNFINISHED;
+      const out = at < 0 ? 'dist' : process.argv[at + 1];
+      fs.mkdirSync(out, { recursive: true });
+      fs.writeFileSync(out + '/main.js', ${JSON.stringify(server)});
+      fs.writeFileSync(out + '/story.html', mark ? 'placeholder' : 'story');
+      if (mark) fs.writeFileSync(out + '/' + mark, '');`,
+    );
+    expect(node(['src/tools/start.mjs'])).toEqual({ status: 0, out: 'placeholder', err: '' });
+    expect(readFileSync(join(root, 'dist/story.html'), 'utf8')).toBe('story');
+    expect(existsSync(join(root, 'dist/unfinished.txt'))).toBe(false);
+  });
+
   it('a new folder that is locked for a moment is renamed later', () => {
     const locked = (times: number) =>
       put(

@@ -86,6 +86,8 @@ function unchanged(sources: string): Steps | null {
   return steps?.size === keys?.size ? steps : null;
 }
 
+export const areStepsCached = (): boolean => unchanged(fingerprint()) !== null;
+
 async function load(): Promise<Steps> {
   const sources = fingerprint();
   const known = unchanged(sources);
