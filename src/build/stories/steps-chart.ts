@@ -186,9 +186,11 @@ function keyMarks({ picture, right, isPhone }: Shown): Mark[] {
   const keys = [{ ...up, fill: 'acc' as Ink }, ...(down ? [{ ...down, fill: TONES[toneOf(picture)] }] : [])];
   const widthWith = (words: string): number => widthOf(words, type) + 20;
   const whole = keys.reduce((sum, { number, says }) => sum + widthWith(`= ${number} ${says}`), 0);
-  let x = 0;
-  return keys.flatMap(({ number, says, fill }) => {
-    const words = isPhone || isBare || whole > right + 20 ? `= ${number}` : `= ${number} ${says}`;
+  const hasWords = !isPhone && !isBare && whole <= right + 20;
+  const lead = hasWords || isPhone ? [] : [text('one brick:', { x: 0, y }, type)];
+  let x = lead.length > 0 ? widthOf(lead[0].text, type) + SPACE : 0;
+  const entries = keys.flatMap(({ number, says, fill }) => {
+    const words = hasWords ? `= ${number} ${says}` : `= ${number}`;
     const marks = [
       box({ x, y: y - 4, width: 8, height: 8 }, 0, { fill }),
       text(words, { x: x + 12, y }, type),
@@ -196,4 +198,5 @@ function keyMarks({ picture, right, isPhone }: Shown): Mark[] {
     x += widthWith(words);
     return marks;
   });
+  return [...lead, ...entries];
 }
