@@ -8,7 +8,7 @@ import { writeWhole } from '../bundled.ts';
 import { bundleSteps, fingerprint, keysOf, MAIN } from './steps-code.ts';
 import type { Illustrated } from './steps-types.ts';
 
-export type { Illustrated, StepPicture, StoryStep } from './steps-types.ts';
+export type { Illustrated, StoryStep } from './steps-types.ts';
 
 const CACHE = join(import.meta.dirname, '../../../node_modules/.cache/faultline-steps');
 /** What this build has no use for is deleted at this age. Until then it may belong to another build. */
