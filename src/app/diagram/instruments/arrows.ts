@@ -62,11 +62,12 @@ function heavy(from: Point, to: Point, ink: Ink): Mark[] {
   ];
 }
 
+const strokeOf = (arrow: Label): Ink => (arrow.look === 'dim' ? 'ink3' : inkOf(arrow));
 const reachOf = ({ fate, isCut }: Label): number => (isCut ? 0.5 : fate ? REACH[fate] : 1);
 
 function shaft(from: Point, to: Point, arrow: Label): Mark[] {
-  const { fate, look, isHeavy } = arrow;
-  const stroke = look === 'dim' ? 'ink3' : inkOf(arrow);
+  const { fate, isHeavy } = arrow;
+  const stroke = strokeOf(arrow);
   const [end, heading] = [along(from, to, reachOf(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
   if (isHeavy && !fate) return heavy(from, to, stroke);
   const drawn = line([leg(from), leg(end)], { stroke, thick: 2 });
@@ -116,7 +117,7 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
   const marks = shaft(from, to, arrow);
   if (length < PILL) {
     if (Math.hypot(length, to.y - from.y) < WORDLESS) return marks;
-    const type = { size: 12, ink: inkOf(arrow), isBold: true };
+    const type = { size: 12, ink: strokeOf(arrow), isBold: true };
     const words = fitted(arrow.text.split('|'), { x: middle.x + 14, y: middle.y }, room - 18, type);
     const x = middle.x + 22 + widthOf(words[0]?.text ?? '', type);
     return [...marks, ...words, ...noteOf(arrow, { x, y: middle.y }, middle.x + room - x - 8, 'start')];
@@ -130,7 +131,7 @@ export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.note
       ? [...badge(arrow.order ?? 0, along(from, to, (BADGE + 4) / length)), ...numbered]
       : label(2);
   const above = { x: middle.x, y: middle.y - 12 };
-  const type = { size: 12, ink: inkOf(arrow), isBold: true, align: 'middle' } as const;
+  const type = { size: 12, ink: strokeOf(arrow), isBold: true, align: 'middle' } as const;
   return [
     ...marks,
     ...(words.length > 0 ? words : fitted(arrow.text.split('|'), above, length - 4, type)),
@@ -179,7 +180,7 @@ function between(a: Box, b: Box, arrows: readonly (Shown & { isBack: boolean })[
   });
 }
 
-export function cardOf(cards: readonly Card[], id: string): Card | undefined {
+function cardOf(cards: readonly Card[], id: string): Card | undefined {
   return cards.find((card) => card.id === id || card.nodes.includes(id));
 }
 

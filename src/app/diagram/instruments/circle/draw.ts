@@ -127,7 +127,7 @@ function circleMarks({ members, arrows, lines }: Circle, { width, height }: Size
               ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
               : { fill: INKS[tone] },
         ),
-        ...fitted([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, type),
+        ...(radius < 7 ? [] : fitted([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, type)),
       ];
     }),
   ];

@@ -47,6 +47,7 @@ function arrow(from: Point, x: number, stroke: Ink): Mark[] {
 
 function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Mark[] {
   const hasPlaces = height >= 84;
+  const nameSize = hasPlaces && width >= 160 ? 15 : 13;
   const floor = height - (hasPlaces ? 43 : 17);
   const size = { width: Math.min(54, width * 0.22), height: floor - 6 };
   const [left, right, y] = [width * 0.2, width * 0.8, floor - size.height / 2];
@@ -61,7 +62,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
       text(
         name,
         { x: middle, y: floor + (hasPlaces ? 14 : 10) },
-        { ...BOLD, size: hasPlaces ? 15 : 13, align: 'middle' },
+        { ...BOLD, size: nameSize, align: 'middle' },
       ),
       ...(hasPlaces ? fitted(where, { x: middle, y: floor + 33 }, width * 0.4, type) : []),
     ];
@@ -72,7 +73,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
     const word = text(
       'lost',
       { x, y: floor + (hasPlaces ? 14 : 10) },
-      { ...BOLD, ink: 'bad', align: 'middle' },
+      { ...BOLD, size: nameSize, ink: 'bad', align: 'middle' },
     );
     return [...ends, coins, word];
   }

@@ -1,4 +1,5 @@
 /** The items of a screen. Each is drawn from 0, 0, and tells its height. */
+import type { Point } from '../../canvas/geometry';
 import type { Named } from '../drawers';
 import { box, disc, line, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../marks';
 import { tick } from '../signs';
@@ -24,19 +25,28 @@ function body({ state }: Item, width: number, height: number, x = 0): Mark {
   return box({ x, y: 0, width, height }, 10, state === 'harm' ? { fill: 'bad2', stroke: 'bad' } : plain);
 }
 
+/** Small words, in the smallest type where the screen is narrow. */
+function shrunk(words: string, at: Point, room: number, type: Type = {}): Mark[] {
+  return fitted([words], at, room, widthOf(words, type) <= room ? type : { ...type, size: 12 });
+}
+
 /** Small words in the colour of the item's state, after a tick when they are good news. */
 function remark(item: Item, words: string | undefined, y: number, width: number): Mark[] {
   if (!words) return [];
   const [isGood, ink] = [item.state === 'good', item.state ? inkOf(item) : 'ink2'];
   const x = PAD + (isGood ? 16 : 0);
-  const marks = fitted([words], { x, y }, width - x - 4, { ink });
+  const marks = shrunk(words, { x, y }, width - x - 4, { ink });
   return isGood && marks.length > 0 ? [tick({ x: PAD + 5, y }, 'ok'), ...marks] : marks;
 }
 
 function row(item: Item, width: number): Drawn {
   const height = item.small ? 50 : 34;
-  const type: Type = { size: 15, ink: 'ink', isBold: true };
-  const left = fitted([item.text], { x: PAD, y: 17 }, width - 2 * PAD, type);
+  const both = item.text + (item.end ?? '');
+  const size = [15, 13].find(
+    (one) => widthOf(both, { size: one, isBold: true }) <= width - 2 * PAD - (item.end ? 4 : 0),
+  );
+  const type: Type = { size: size ?? 12, ink: 'ink', isBold: true };
+  const left = fitted([item.text], { x: PAD, y: 17 }, width - PAD - 2, type);
   const endType: Type = { ...type, ink: inkOf(item), align: 'end' };
   const room = width - 2 * PAD - widthOf(item.text, type) - 4;
   const end = fitted([item.end ?? ''], { x: width - PAD, y: 17 }, room, endType);
@@ -66,7 +76,7 @@ function value(item: Item, width: number): Drawn {
   const type: Type = { size: size ?? 15, isBold: true, ink: item.state === 'good' ? 'ink' : inkOf(item) };
   const marks = [
     body(item, width, height),
-    ...fitted([item.small ?? ''], { x: PAD, y: 16 }, width - PAD - 4),
+    ...shrunk(item.small ?? '', { x: PAD, y: 16 }, width - PAD - 4),
     ...fitted([item.text], { x: PAD, y }, width - PAD - 4, type),
     ...(item.waited === undefined ? [] : timeBar(item.waited, y + more + 19, width)),
     ...remark(item, item.end, y + more + bar + 24, width),
