@@ -1,6 +1,5 @@
 /** The picture of a run at its playhead, drawn without a browser. */
 import { drawMarks, type Tokens } from '../../app/diagram/instruments/paint';
-import { openedNodes } from '../../app/diagram/layout/first';
 import { stillOf, type Moment, type Still } from '../../app/features/export/still';
 import { standings } from '../../kernel/invariant';
 import { givesPicture, glanceAt, showFace } from '../../run/cards/faces';
@@ -13,7 +12,7 @@ import { insidesOf } from '../../worker/insides';
 import { openedOf } from '../../worker/opened';
 
 export const ROOMS = {
-  wide: { width: 880, height: 400, isPhone: false },
+  wide: { width: 880, height: 420, isPhone: false },
   phone: { width: 343, height: 320, isPhone: true },
 };
 
@@ -22,17 +21,14 @@ export interface DrawnRun extends Still {
   draw: (pen: Pen, tokens: Tokens) => void;
 }
 
-async function momentOf(lab: Lab, session: Session): Promise<Moment> {
+function momentOf(lab: Lab, session: Session): Moment {
   const { sim, model, playheadUs: nowUs } = session;
-  const opened = openedOf(model, []);
-  const cards = openedNodes(opened.nodes, lab.opening?.opened ?? []);
-  const insides = await insidesOf(session, { cards, names: lab.names ?? {} }, () => undefined);
   const position = { branch: '', us: nowUs, events: sim.world.events };
   return {
     lab,
     position,
-    opened,
-    insides,
+    opened: openedOf(model, []),
+    insidesOf: (cards) => insidesOf(session, { cards, names: lab.names ?? {} }, () => undefined),
     faces: sim.world.nodes.map((node) => showFace(sim, node, nowUs)),
     clips: clipsOf(session.branch.inputs, session.marks),
     traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },
@@ -46,7 +42,7 @@ async function momentOf(lab: Lab, session: Session): Promise<Moment> {
 
 /** @param lab with the picture of the step or stop */
 export async function drawRun(lab: Lab, session: Session, room: keyof typeof ROOMS): Promise<DrawnRun> {
-  const still = await stillOf(await momentOf(lab, session), ROOMS[room]);
+  const still = await stillOf(momentOf(lab, session), ROOMS[room]);
   return {
     ...still,
     draw: (pen, tokens) => {

@@ -108,7 +108,6 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'types:app/charts/story-chart/shot',
     'types:app/diagram/canvas/geometry',
     'app/diagram/instruments/*',
-    'app/diagram/layout/first',
     'app/features/export/still',
     'app/features/export/svg-pen',
     'app/features/narration/key-names',

@@ -1,11 +1,12 @@
 /**
  * What holds for the insides of all labs. `PICTURES=FOLDER npx vitest run src/app/diagram/instruments/laws` also draws their
- * first pictures as SVG, to be looked at.
+ * still pictures as SVG, to be looked at.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import type { DrawnRun } from '../../../build/stories/picture';
 import { copyWorld } from '../../../kernel/world';
 import { loadBeats } from '../../../labs/beats';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
@@ -15,10 +16,11 @@ import { Session } from '../../../run/session';
 import { beatsOf } from '../../../scenario/beats';
 import { builtIn } from '../../../scenario/parts';
 import type { Lab } from '../../../scenario/types';
+import { SvgPen } from '../../features/export/svg-pen';
 import type { Room } from '../layout/types';
 import { drawInside, sayInside } from './card';
 import { flawsOfMarks } from './testing/flaws';
-import { askOf, insidesAt, lookAt } from './testing/look';
+import { askOf, insidesAt, lookAt, stillAt } from './testing/look';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, beats: await loadBeats(id) })),
@@ -54,37 +56,53 @@ function runsOf({ lab, beats }: (typeof labs)[number]): [string, Session, Lab][]
   ]);
 }
 
-describe.each(labs.filter(({ lab, beats }) => (beats?.picture ?? lab).opening?.opened))(
-  'the first picture of $id',
-  (entry) => {
-    const { id } = entry;
+const css = readFileSync(join(import.meta.dirname, '../../../ui/theme/tokens.css'), 'utf8');
 
-    it('fits every room at every beat, and nothing in it collides or is cut off', async () => {
-      const flaws: string[] = [];
-      const folder = process.env.PICTURES;
-      for (const [i, [beat, session, lab]] of runsOf(entry).entries()) {
-        const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
-        const moments = {
-          end: endUs,
-          early: pressUs + Math.round((endUs - pressUs) / 5),
-          ...(i === 0 && { calm: pressUs }),
-        };
-        for (const [moment, us] of Object.entries(moments)) {
-          session.seek(us);
-          const look = await lookAt(lab, session);
-          for (const [name, room] of roomsOf(lab)) {
-            const seen = look(room);
-            flaws.push(...seen.flaws.map((flaw) => `${beat}, ${moment}, ${name}: ${flaw}`));
-            if (folder === undefined) continue;
-            mkdirSync(folder, { recursive: true });
-            writeFileSync(join(folder, `${id}.${name}.${beat}-${moment}.svg`), seen.svg());
-          }
-        }
+function save(name: string, { draw, width, height, alt }: DrawnRun): void {
+  const folder = process.env.PICTURES;
+  if (folder === undefined) return;
+  const [pen, tokens] = [
+    new SvgPen(),
+    (token: string) => new RegExp(`--${token}: (.*);`).exec(css)?.[1] ?? '',
+  ];
+  pen.fillStyle = tokens('ground');
+  pen.fillRect(0, 0, width, height);
+  draw(pen, tokens);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `${name}.svg`), pen.file({ x: 0, y: 0, width, height }, alt));
+}
+
+describe.each(labs.filter(({ beats }) => beats))('the first picture of $id', (entry) => {
+  const hasOpened = (entry.beats?.picture ?? entry.lab).opening?.opened !== undefined;
+
+  it('fits every room at every beat, also as a still, and nothing in it collides or is cut off', async () => {
+    const flaws: string[] = [];
+    const stills: string[] = [];
+    for (const [i, [beat, session, lab]] of runsOf(entry).entries()) {
+      for (const room of ['wide', 'phone'] as const) {
+        const seen = await stillAt(lab, session, room);
+        flaws.push(...seen.flaws.map((flaw) => `${beat}, still, ${room}: ${flaw}`));
+        stills.push(JSON.stringify(seen.still.marks));
+        save(`${entry.id}.${room}.${beat}`, seen.still);
       }
-      expect(flaws).toEqual([]);
-    }, 120_000);
-  },
-);
+      if (!hasOpened) continue;
+      const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
+      const moments = {
+        end: endUs,
+        early: pressUs + Math.round((endUs - pressUs) / 5),
+        ...(i === 0 && { calm: pressUs }),
+      };
+      for (const [moment, us] of Object.entries(moments)) {
+        session.seek(us);
+        const look = await lookAt(lab, session);
+        for (const [name, room] of roomsOf(lab))
+          flaws.push(...look(room).map((flaw) => `${beat}, ${moment}, ${name}: ${flaw}`));
+      }
+    }
+    expect(flaws).toEqual([]);
+    expect(new Set(stills).size, 'each beat has a picture of its own').toBe(stills.length);
+  }, 120_000);
+});
 
 /** A card of two, a low one in a column, and one on a phone. */
 const SIZES = [

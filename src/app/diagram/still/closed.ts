@@ -10,7 +10,7 @@ import type { Card } from '../layout/types';
 import { stateWords } from './condition';
 import { GLYPH_SIZE, glyphMarks } from './glyphs';
 
-export interface Closed extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
+interface Closed extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
   face: ShownFace;
   glyph: Glyph;
   /** The user's fault on the node that its face does not show, in words; empty for none. */
@@ -78,19 +78,28 @@ function stacked(card: Closed): Mark[] {
   const { width, height, level } = card;
   const [at, room] = [{ x: width / 2, y: 0 }, width - 6];
   const [wordings, type] = stateWords(card.face, card.fault);
-  const [figure] = level === 'name' ? [] : figuresOf(card);
+  const [first] = figuresOf(card);
+  const { tally, life } = card.face;
+  const when = tally && life === 'up' && first?.unit !== 'overdue' ? ' in 10 s' : '';
+  const figure = level === 'name' ? undefined : first;
   const isTold =
     type.isBold === true || card.face.leads !== undefined || wordings[0]?.startsWith('×') === true;
-  const state = isTold ? fitted(wordings, at, room, { ...type, align: 'middle' }) : [];
-  const units = figure?.unit ? broken(figure.unit, room, SMALL) : [];
+  const counts =
+    !isTold && !figure && tally && first ? [when, ''].map((end) => `${first.value} ${first.unit}${end}`) : [];
+  const small = { ...type, align: 'middle', ...(!isTold && { ink: first?.ink, isBold: true }) } as const;
+  const state = fitted(isTold ? wordings : counts, at, room, small);
+  const unit = figure?.unit ?? '';
+  const timed = widthOf(unit + when, SMALL) <= room ? unit + when : unit;
+  const units = timed === '' ? [] : broken(timed, room, SMALL);
+  const size = Math.min(22, height - 36 - 12 * (state.length + units.length));
   const fits =
     units.every((one) => widthOf(one, SMALL) <= room) && 42 + 14 * (state.length + units.length) <= height;
   const lines = [
     ...state,
-    ...(figure && fits ? numberMarks(figure, at, room, 22, 'middle') : []),
+    ...(figure && fits ? numberMarks(figure, at, room, Math.max(14, size), 'middle') : []),
     ...(fits ? units.map((one) => text(one, at, { ...SMALL, align: 'middle' })) : []),
   ];
-  const needs = lines.reduce((sum, { size = 0 }) => sum + size, 15);
+  const needs = lines.reduce((sum, one) => sum + (one.size ?? 0), 15);
   const gap = Math.min(6, (height - needs) / (lines.length + 2));
   let y = (height - needs - gap * lines.length) / 2 + 15;
   return [

@@ -19,8 +19,9 @@ function hatch({ x, y, width, height }: Box, radius: number): Mark[] {
   };
   return Array.from({ length: Math.floor((width + height) / HATCH.pitch) }, (_, i) => {
     const sum = (i + 0.5) * HATCH.pitch;
-    const xs = Array.from({ length: Math.ceil(width) }, (__, px) => px).filter((px) => isIn(px, sum - px));
-    const [first = 0, last = 0] = [xs[0], xs.at(-1)];
+    let [first, last] = [Math.max(0, sum - height), Math.min(width, sum)];
+    while (first < last && !isIn(first, sum - first)) first++;
+    while (first < last && !isIn(last, sum - last)) last--;
     return first < last ? through([x + first, y + sum - first, x + last, y + sum - last], HATCH.paint) : [];
   }).flat();
 }

@@ -66,6 +66,17 @@ export function flattened(marks: readonly Mark[], at: Point = ORIGIN, turn = 0):
   });
 }
 
+/** A shape for a small file: in tenths of a pixel, and without the legs that lead nowhere. */
+export function shortened(mark: Flat): Flat {
+  const round = (value: number): number => Math.round(value * 10) / 10;
+  if (mark.is === 'text') return { ...mark, x: round(mark.x), y: round(mark.y) };
+  if (mark.is === 'dots') return { ...mark, places: mark.places.map(round) };
+  const all = mark.legs.map((leg) => leg.map(round) as [number, number]);
+  const legs = all.filter((leg, i) => leg.some((value, k) => value !== all[i - 1]?.at((k % 2) - 2)));
+  // A line without a length is a dot.
+  return { ...mark, legs: legs.length > 1 ? legs : all };
+}
+
 /** The box that holds all marks, without the width of their lines. */
 export function boundsOf(marks: readonly Mark[]): Box {
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];

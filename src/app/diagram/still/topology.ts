@@ -5,16 +5,17 @@ import { widthOf } from '../../../ui/text-width';
 import { faultOn, openClips } from '../../state/run/open-clips';
 import { stateOf } from '../canvas/card-words';
 import { drawLinks, drawMessages } from '../canvas/draw';
-import type { Box } from '../canvas/geometry';
+import { touch, type Box } from '../canvas/geometry';
 import { cardFace } from '../canvas/group-face';
 import { cutOf } from '../canvas/partition-line';
 import { sceneOf, type Scene } from '../canvas/scene';
-import { replacedLinks } from '../instruments/arrows';
+import { drawArrows, replacedLinks } from '../instruments/arrows';
 import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
 import { box, text, type Mark } from '../instruments/marks';
-import { fitted } from '../instruments/type';
+import { boxOf, fitted } from '../instruments/type';
 import { drawWires } from '../instruments/wires';
 import type { Card, Picture } from '../layout/types';
+import { grown } from '../sketch/boxes';
 import { cutOffBy, wallsAround } from '../sketch/walls';
 import { drawClosed, figuresOf } from './closed';
 import { bodyMarks, SPLIT, WALL } from './condition';
@@ -54,7 +55,7 @@ function faceOf({ faces }: Seen, { id, nodes }: Card): ShownFace | undefined {
   return face && nodes.length > 1 ? { ...face, id } : face;
 }
 
-function drawCard(seen: Seen, card: Card): Part {
+export function drawCard(seen: Seen, card: Card): Part {
   const { id, nodes, level, width, height } = card;
   const [face, node] = [faceOf(seen, card), seen.opened.nodes.find((one) => one.id === nodes[0])];
   if (!face || !node) return { marks: [], says: [] };
@@ -78,10 +79,14 @@ function drawCard(seen: Seen, card: Card): Part {
   const body = phone
     ? bodyMarks(card, 28, face, { fill: 'ground', stroke: 'link', thick: 3 })
     : bodyMarks(card, 14, face, { fill: 'panel', stroke: 'link', thick: 1 });
-  const [head, ...instruments] = sayInside(ask).map(([sentence = '']) => sentence);
+  const [[head = ''] = [], ...instruments] = sayInside(ask);
+  // A phone has no head, and the entries of a list say more than a sentence that only announces them.
+  const [sentence = '', ...entries] = instruments[0] ?? [];
+  const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
+  const told = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
     marks: [...body, ...flattened(phone ?? [...glyph, ...drawInside(ask)], card)],
-    says: [head ?? '', ...instruments].filter(Boolean).map((words) => `${id}: ${words}`),
+    says: [`${id}: ${[phone ? '' : head, told].filter(Boolean).join('; ')}`],
   };
 }
 
@@ -116,19 +121,34 @@ function wallMarks(seen: Seen, picture: Picture): Mark[] {
   });
 }
 
+/** Cards that tell of harm, a fault or a cure are told first. */
+function isTelling({ marks }: Part): number {
+  return Number(marks.some((mark) => mark.is === 'text' && ['bad', 'you', 'ok'].includes(mark.ink ?? '')));
+}
+
+function wordsIn(marks: readonly Mark[]): Box[] {
+  return flattened(marks).flatMap((mark) => (mark.is === 'text' ? boxOf(mark) : []));
+}
+
 export function drawTopology(seen: Seen, picture: Picture): Part {
   const { links } = seen.opened;
   const scene = sceneOf(links, picture);
   const cards = picture.cards.map((card) => drawCard(seen, card));
   const walls = wallMarks(seen, picture);
+  const arrows = wordsIn(drawArrows(seen.insides.arrows, picture.cards));
+  const covered = [...(scene.covered ?? []), ...arrows];
+  const wires = drawWires(seen.insides, links, { ...scene, covered }, picture);
+  // No link, wall or label may strike through the words of the followed case.
+  const words = wordsIn(wires);
+  const isClear = (mark: Mark): boolean =>
+    mark.is !== 'text' || !words.some((one) => touch(one, boxOf(mark)));
   const marks = [
     ...frameMarks(picture),
-    ...walls,
-    ...linkMarks(seen, picture, scene),
+    ...[...walls, ...linkMarks(seen, picture, scene)].filter(isClear),
+    ...words.map((place) => box(grown(place, 1), 0, { fill: 'ground' })),
     ...cards.flatMap((card) => card.marks),
-    ...drawWires(seen.insides, links, scene, picture),
+    ...wires,
   ];
-  const heads = cards.flatMap(({ says }) => says.slice(0, 1));
-  const more = cards.flatMap(({ says }) => says.slice(1));
-  return { marks, says: [...(walls.length > 0 ? [`The ${SPLIT}`] : []), ...heads, ...more] };
+  const says = cards.toSorted((a, b) => isTelling(b) - isTelling(a)).flatMap((card) => card.says);
+  return { marks, says: [...(walls.length > 0 ? [`The ${SPLIT}`] : []), ...says] };
 }

@@ -1,10 +1,12 @@
 /** The first picture of a lab at one moment of a run, as marks. Pure: it needs no browser. */
-import type { Lab } from '../../../scenario/types';
+import type { ShownInsides } from '../../../protocol/messages';
+import type { Lab, OpenedCard } from '../../../scenario/types';
 import { loadDrawers } from '../../diagram/instruments/drawers';
 import type { Mark } from '../../diagram/instruments/marks';
-import { pictureNodes, placeWished } from '../../diagram/layout/first';
+import { openedNodes, pictureNodes, placeWished } from '../../diagram/layout/first';
 import type { Room } from '../../diagram/layout/types';
-import { boundsOf, flattened, type Part, type ViewStill } from '../../diagram/still/part';
+import { boundsOf, flattened, shortened, type Part, type ViewStill } from '../../diagram/still/part';
+import { isScreen, taller } from '../../diagram/still/taller';
 import { drawTopology, type Seen } from '../../diagram/still/topology';
 import { boardStill } from '../../views/board/still';
 import { hashRingStill } from '../../views/hash-ring/still';
@@ -14,9 +16,10 @@ import { scheduleStill } from '../../views/schedule/still';
 import { transactionsStill } from '../../views/transactions/still';
 import type { Size } from '../../../ui/use-size';
 
-export interface Moment extends Seen {
+export interface Moment extends Omit<Seen, 'insides'> {
   /** With the picture of its step. */
   lab: Lab;
+  insidesOf: (cards: readonly OpenedCard[]) => Promise<ShownInsides>;
 }
 
 export interface Still extends Size {
@@ -29,7 +32,7 @@ export interface Still extends Size {
 /** Lines reach beyond their marks. */
 const EDGE = 2;
 /** Cards that do not fit get so much more height, one step after the other. */
-const HIGHER = [0, 80, 160, 280];
+const HIGHER = [80, 160, 280];
 const ALT_LETTERS = 400;
 const GAP = 20;
 
@@ -43,15 +46,38 @@ const VIEWS: Readonly<Partial<Record<string, ViewStill>>> = {
   transactions: transactionsStill,
 };
 
-function cardsOf(moment: Moment, room: Room): Part {
-  const { lab, opened, faces } = moment;
-  const { opening = {} } = lab;
+/** The cards with their places, and the insides of those that are in the picture. */
+async function placed(moment: Moment, room: Room, opened: readonly OpenedCard[]) {
+  const { lab, faces } = moment;
+  const [{ opening = {} }, { nodes, links }] = [lab, moment.opened];
   const absent = faces.flatMap(({ id, life }) => (life === 'absent' ? [id] : []));
-  const wish = { cards: opening.cards ?? null, opening, opened: opening.opened ?? [], absent };
-  const nodes = pictureNodes(lab, opened.nodes, wish);
-  const placed = (more: number) =>
-    placeWished(lab, nodes, opened.links, { ...room, height: room.height + more }, opening);
-  return drawTopology(moment, placed(HIGHER.find((more) => !placed(more).pans) ?? 0));
+  const wished = pictureNodes(lab, nodes, { cards: opening.cards ?? null, opening, opened, absent });
+  const place = (more: number) =>
+    placeWished(lab, wished, links, { ...room, height: room.height + more }, opening);
+  const picture = HIGHER.reduce((known, more) => (known.pans ? place(more) : known), place(0));
+  const cards = openedNodes(nodes, opened).filter(({ id }) => picture.cards.some((card) => card.id === id));
+  const insides = await moment.insidesOf(cards);
+  await loadDrawers(insides);
+  return { picture, insides };
+}
+
+async function cardsOf(moment: Moment, room: Room): Promise<Part> {
+  const opened = moment.lab.opening?.opened ?? [];
+  const first = await placed(moment, room, opened);
+  if (!room.isPhone) return drawTopology({ ...moment, insides: first.insides }, first.picture);
+  // Spare cards stay open where no other card shows the mechanism.
+  const isShown = first.picture.cards.some(
+    (card) => card.level === 'opened' && !isScreen(card, first.insides),
+  );
+  const { picture, insides } = isShown
+    ? first
+    : await placed(
+        moment,
+        room,
+        opened.map((card) => ({ ...card, isSpare: false })),
+      );
+  const seen = { ...moment, insides };
+  return drawTopology(seen, taller(seen, picture));
 }
 
 /** Parts side by side, or below one another, with their middles in line. */
@@ -67,7 +93,7 @@ function joined(parts: readonly Part[], isColumn: boolean): Part {
 }
 
 /** The view of the lab, and beside it the cards or a second view. On a phone they stand below one another. */
-function wholeOf(moment: Moment, room: Room): Part {
+async function wholeOf(moment: Moment, room: Room): Promise<Part> {
   const { view, beside = '', cards, isColumn } = moment.lab.opening ?? {};
   const { width, isPhone } = room;
   const own = isPhone || view?.share === 1 ? width : (width - GAP) * (view?.share ?? 0);
@@ -75,7 +101,7 @@ function wholeOf(moment: Moment, room: Room): Part {
   if (!shown) return cardsOf(moment, room);
   if (view.share === 1) return shown;
   const rest = { ...room, width: isPhone ? width : width - GAP - own, lane: isColumn ? cards : undefined };
-  const other = VIEWS[beside]?.(moment, rest.width) ?? cardsOf(moment, rest);
+  const other = VIEWS[beside]?.(moment, rest.width) ?? (await cardsOf(moment, rest));
   const whole = joined(view.isLeft ? [shown, other] : [other, shown], isPhone);
   return { ...whole, says: beside === '' ? [...shown.says, ...other.says] : [...other.says, ...shown.says] };
 }
@@ -90,11 +116,14 @@ function altOf(says: readonly string[]): string {
 }
 
 export async function stillOf(moment: Moment, room: Room): Promise<Still> {
-  await loadDrawers(moment.insides);
-  const { marks, says } = wholeOf(moment, { ...room, width: room.width - 2 * EDGE });
+  const inner = room.width - 2 * EDGE;
+  const whole = await wholeOf(moment, { ...room, width: inner });
+  // A wall stands around its cards, so they must leave room for it.
+  const excess = Math.round(boundsOf(whole.marks).width) - inner;
+  const { marks, says } = excess > 0 ? await wholeOf(moment, { ...room, width: inner - excess }) : whole;
   const { x, y, width, height } = boundsOf(marks);
   return {
-    marks: flattened(marks, { x: EDGE - x, y: EDGE - y }),
+    marks: flattened(marks, { x: EDGE - x, y: EDGE - y }).map(shortened),
     width: Math.round(width) + 2 * EDGE,
     height: Math.round(height) + 2 * EDGE,
     alt: altOf(says),

@@ -2,7 +2,7 @@
 import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/shown';
 import { widthOf } from '../../../ui/text-width';
 import { box, text, type Ink, type Mark, type Type } from '../../diagram/instruments/marks';
-import { fitted, paragraph } from '../../diagram/instruments/type';
+import { broken, fitted, paragraph } from '../../diagram/instruments/type';
 import { bodyMarks, headMarks, SPLIT, WALL } from '../../diagram/still/condition';
 import { MarksPen } from '../../diagram/still/marks-pen';
 import {
@@ -16,7 +16,7 @@ import {
 import { epochInk } from '../cluster/epochs';
 import { feedMarks } from './feed';
 import { layoutOf, regrouped, tableOf, type Layout, type Table } from './layout';
-import { paintBoard, paintMark } from './paint';
+import { paintBoard } from './paint';
 
 const INKS: Readonly<Record<BoardTone, Ink>> = {
   calm: 'ink',
@@ -26,10 +26,12 @@ const INKS: Readonly<Record<BoardTone, Ink>> = {
   muted: 'ink2',
 };
 const SMALL: Type = { size: 12 };
-const ROW = { plain: 56, inRounds: 68 };
+const BOLD: Type = { size: 13, ink: 'ink', isBold: true };
+const ROW = { plain: 62, inRounds: 76 };
 const HEAD = 50;
 
-const inkName = (token: string): string => token.slice('--'.length);
+/** The line of words above a row on a narrow board. */
+const ABOVE = 20;
 
 /** A bold line, and a small one below it where both fit. */
 function twoLines(
@@ -49,70 +51,110 @@ function twoLines(
 }
 
 function rowMarks(row: BoardRow, y: number, columns: number, layout: Layout, width: number): Mark[] {
-  const { nameW, valueW, left, cellW, tallyW, hasWords } = layout;
-  const { name, by, remark } = (hasWords && row.inFull) || row;
+  const { nameW, valueW, left, cellW, tallyW } = layout;
+  const { name, by, remark } = row.inFull ?? row;
   const [edgeX, { edge, values = [] }] = [left + columns * cellW + tallyW + 6, row];
   const value = values.map((one) => one.text).join(', ');
   return [
-    ...twoLines(name, by, hasWords ? 6 : 0, y, nameW - 6, 'ink'),
+    ...twoLines(name, by, 6, y, nameW - 6, 'ink'),
     ...twoLines(value, remark, nameW, y, valueW - 8, epochInk(values[0]?.colour ?? 0)),
     ...(edge ? twoLines(edge.text, edge.detail, edgeX, y, width - edgeX, INKS[edge.tone]) : []),
   ];
 }
 
-/** The heads of the columns, and what lies behind the marks: broken rows, nodes that are down, and the wall. */
-function groundMarks(
-  { faces }: Sight,
-  { frame, rows }: Table,
-  layout: Layout,
-  side: readonly string[],
-  width: number,
+interface Sheet {
+  sight: Sight;
+  table: Table;
+  /** The first side of a partition. */
+  side: readonly string[];
+  width: number;
+}
+
+/** Between two heights: the columns of nodes that are down, and the wall. */
+function faultMarks(
+  { sight, table, side }: Sheet,
+  { left, cellW }: Layout,
+  y: number,
+  height: number,
 ): Mark[] {
-  const { left, top, cellW, cellH } = layout;
-  const height = top + rows.length * cellH;
-  const broken = rows.flatMap(({ edge, inFull, name }) =>
-    edge?.tone === 'bad' ? (inFull?.name ?? name) : [],
+  const { columns } = table.frame;
+  const wallX = left + columns.filter((id) => side.includes(id)).length * cellW;
+  const down = columns.flatMap((id, i) => {
+    const face = sight.faces.find((one) => one.id === id && one.life === 'down');
+    return face ? bodyMarks({ x: left + i * cellW + 2, y, width: cellW - 4, height }, 10, face, {}) : [];
+  });
+  return [...down, ...(wallX > left ? [through([wallX, y, wallX, y + height], WALL)] : [])];
+}
+
+function nameMarks({ sight, table }: Sheet, { left, cellW }: Layout): Mark[] {
+  return table.frame.columns.flatMap((id, i) => {
+    const face = sight.faces.find((one) => one.id === id);
+    return face ? headMarks(face, { x: left + (i + 0.5) * cellW, y: 15 }, cellW - 2) : [];
+  });
+}
+
+/** A tint behind a row that takes part in breaking a promise. */
+function brokenMarks({ table, width }: Sheet, row: BoardRow, y: number, height: number): Mark[] {
+  const isBroken = table.rows.some(
+    ({ edge, inFull }) => edge?.tone === 'bad' && inFull?.name === row.inFull?.name,
   );
-  const wallX = left + frame.columns.filter((id) => side.includes(id)).length * cellW;
+  return isBroken ? [box({ x: 0, y: y + 1, width, height: height - 2 }, 8, { fill: 'bad2' })] : [];
+}
+
+function pillMarks(table: Table, layout: Layout): Mark[] {
+  const pen = new MarksPen();
+  paintBoard(pen, (token) => token.slice('--'.length), table, layout);
+  // The painter writes one line, however narrow a pill is.
+  return pen.marks.flatMap((mark): Mark | Mark[] => {
+    if (mark.is !== 'text') return mark;
+    const lines = broken(mark.text, layout.cellW - 8, mark);
+    return lines.map((one, i) => ({ ...mark, text: one, y: mark.y + 12 * (i - (lines.length - 1) / 2) }));
+  });
+}
+
+/** The words of each row stand beside its pills. */
+function wideMarks(sheet: Sheet, layout: Layout): Mark[] {
+  const { table, width } = sheet;
+  const { top, cellH } = layout;
   return [
-    ...rows.flatMap(({ inFull, name }, i) =>
-      broken.includes(inFull?.name ?? name)
-        ? box({ x: 0, y: top + i * cellH + 1, width, height: cellH - 2 }, 8, { fill: 'bad2' })
-        : [],
+    ...table.rows.flatMap((row, i) => brokenMarks(sheet, row, top + i * cellH, cellH)),
+    ...faultMarks(sheet, layout, 0, top + table.rows.length * cellH),
+    ...nameMarks(sheet, layout),
+    ...pillMarks(table, layout),
+    ...table.rows.flatMap((row, i) =>
+      rowMarks(row, top + (i + 0.5) * cellH, table.frame.columns.length, layout, width),
     ),
-    ...frame.columns.flatMap((id, i) => {
-      const face = faces.find((one) => one.id === id);
-      const column = { x: left + i * cellW + 1, y: 2, width: cellW - 2, height: height - 2 };
-      if (!face) return [];
-      return [
-        ...(face.life === 'down' ? bodyMarks(column, 10, face, {}) : []),
-        ...headMarks(face, { x: column.x + column.width / 2, y: 17 }, cellW - 2),
-      ];
-    }),
-    ...(wallX > left ? [through([wallX, 4, wallX, height], WALL)] : []),
+    ...feedMarks(table, layout),
   ];
 }
 
-/** The looks that are on a board without words. */
-function keyMarks({ frame, rows }: Table, top: number, width: number): Mark[] {
-  const pen = new MarksPen();
-  let [x, y] = [0, top];
-  for (const [letter, look] of Object.entries(frame.looks)) {
-    if (!rows.some(({ marks }) => marks.some((layer) => layer.includes(letter)))) continue;
-    const needs = 24 + widthOf(look.says, SMALL);
-    if (x > 0 && x + needs > width) [x, y] = [0, y + 20];
-    paintMark(
-      pen,
-      inkName,
-      look,
-      0,
-      { x: x - 4, y: y - (look.shape === 'bar' ? 4 : 16), width: 26, height: 28 },
-      6,
-    );
-    pen.marks.push(text(look.says, { x: x + 22, y }, SMALL));
-    x += needs + 12;
-  }
-  return pen.marks;
+/** The words of each row stand above its pills, which get the whole width. */
+function narrowMarks(sheet: Sheet, wide: Layout): Mark[] {
+  const { table, width } = sheet;
+  const cellH = wide.cellH - 14;
+  const layout = {
+    ...wide,
+    left: 0,
+    cellW: width / table.frame.columns.length,
+    cellH,
+    hasWords: true,
+    tallyW: 0,
+  };
+  const rows = table.rows.flatMap((row, i) => {
+    const y = HEAD + i * (cellH + ABOVE + 6);
+    const [{ name, by }, { values = [], edge }] = [row.inFull ?? row, row];
+    const what = [name, ...values.map((one) => one.text)].join(': ');
+    const end = { ...BOLD, ink: INKS[edge?.tone ?? 'calm'], align: 'end' } as const;
+    const room = width - 20 - widthOf(edge?.text ?? '', end);
+    return [
+      ...brokenMarks(sheet, row, y - 2, cellH + ABOVE + 6),
+      ...fitted([`${what}, ${by ?? ''}`, what], { x: 4, y: y + ABOVE / 2 }, room, BOLD),
+      text(edge?.text ?? '', { x: width - 4, y: y + ABOVE / 2 }, end),
+      ...faultMarks(sheet, layout, y + ABOVE, cellH),
+      ...pillMarks({ ...table, rows: [row] }, { ...layout, top: y + ABOVE }),
+    ];
+  });
+  return [...faultMarks(sheet, layout, 0, HEAD - 6), ...nameMarks(sheet, layout), ...rows];
 }
 
 export const boardStill: ViewStill = (sight, width) => {
@@ -122,21 +164,12 @@ export const boardStill: ViewStill = (sight, width) => {
   );
   if (!all) return null;
   const [side = []] = splitOf(sight);
-  const ordered = regrouped({ ...all, frame: { ...all.frame, leastRows: 1 } }, side);
-  const { frame, rows } = ordered;
+  const table = regrouped({ ...all, frame: { ...all.frame, leastRows: 1 } }, side);
+  const { frame, rows } = table;
   const height =
     HEAD + Math.max(1, rows.length) * (rows.some(({ rounds }) => rounds) ? ROW.inRounds : ROW.plain);
-  const layout = layoutOf(ordered, width, height);
-  const pen = new MarksPen();
-  paintBoard(pen, inkName, ordered, layout);
-  const board = [
-    ...groundMarks(sight, ordered, layout, side, width),
-    ...pen.marks,
-    ...rows.flatMap((row, i) =>
-      rowMarks(row, layout.top + (i + 0.5) * layout.cellH, frame.columns.length, layout, width),
-    ),
-    ...(layout.hasWords ? feedMarks(ordered, layout) : keyMarks(ordered, height + 14, width)),
-  ];
+  const layout = layoutOf(table, width, height);
+  const board = (layout.hasWords ? wideMarks : narrowMarks)({ sight, table, side, width }, layout);
   const note = [frame.note ?? '', side.length > 0 ? `The ${SPLIT}.` : ''].join(' ').trim();
   const { text: verdict = frame.title, tone = 'calm' } = frame.verdict ?? {};
   const [first, middle] = sentenceMarks(verdict, { x: 0, y: 0 }, width, { ink: INKS[tone] });
@@ -147,7 +180,7 @@ export const boardStill: ViewStill = (sight, width) => {
   });
   const down = sight.faces.flatMap(({ id, life }) => (life === 'down' ? `${id} is down` : []));
   return {
-    marks: [...first, ...second, ...flattened(board, { x: 0, y: top + 8 })],
+    marks: [...first, ...second, ...flattened(board, { x: 0, y: top + 10 })],
     says: [frame.title, verdict, note, ...down],
   };
 };

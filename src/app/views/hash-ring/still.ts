@@ -56,10 +56,15 @@ export const hashRingStill: ViewStill = (sight, width) => {
     } as const;
     return text(one, { x: 0, y: isOff ? y : y + (isNumber ? -6 : 4) }, type);
   });
-  const [title] = sentenceMarks(sayScheme(picture), { x: 0, y: -width / 2 - 20 }, width, {
-    size: 13,
-    align: 'middle',
-  });
+  const [title] = sentenceMarks(
+    sayScheme(picture),
+    { x: 0, y: -(isOff ? OUTER + 16 : REACH) * scale - 20 },
+    width,
+    {
+      size: 13,
+      align: 'middle',
+    },
+  );
   return {
     marks: [
       ...title,

@@ -87,14 +87,23 @@ export const logsStill: ViewStill = (sight, width) => {
     .filter(({ length }) => length > 0);
   const entriesOf = (log: NodeLog): ShownEntry[] => {
     const leader = logs.find(({ id }) => id === clashes.find((one) => one.id === log.id)?.skipped?.leader);
-    return withHoles(shownLog(log, indices, logs, word).entries, log, leader);
+    // The colours of the terms show how the logs part, so only the place of the clash is marked.
+    return withHoles(shownLog(log, indices, logs, word).entries, log, leader).map((entry) =>
+      entry.state === 'rival' && clashes.length > 0 && entry.at !== kept
+        ? { ...entry, state: 'settled' }
+        : entry,
+    );
   };
   const drawn = sides.map((some): Rows => {
     const rows = some.map((log) => ({
       name: log.id,
-      entries: entriesOf(log).map((entry) => ({ ...entry, state: STATES[entry.state] })),
+      entries: entriesOf(log).map((entry) => ({
+        ...entry,
+        state: STATES[entry.state],
+        isFollowed: entry.state === 'rival',
+      })),
     }));
-    return { is: 'log', form: 'row', group: 'logs', rows, keep: [kept] };
+    return { is: 'log', form: 'row', group: 'logs', rows, keep: [kept, kept - 1] };
   });
   const election =
     sight.pictures<Election>(

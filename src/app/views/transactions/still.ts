@@ -48,11 +48,11 @@ export const transactionsStill: ViewStill = (sight, width) => {
     const lock: Cell = holder
       ? { ...holder, says: `for ${holder.name}` }
       : { standing: 'none', says: 'all free' };
-    const head = { x: x - gap / 2 + 1, y: 0, width: gap - 2, height: HEAD - 6 };
+    const head = { x: x - gap / 2 - 3, y: 0, width: gap + 6, height: HEAD - 6 };
     const marks = [
       ...(face && !up ? bodyMarks(head, 10, face, {}) : []),
       ...(face
-        ? headMarks(up ? { ...face, chip: null, meters: [] } : face, { x, y: up ? 28 : 14 }, gap - 2)
+        ? headMarks(up ? { ...face, chip: null, meters: [] } : face, { x, y: up ? 28 : 14 }, gap + 8)
         : []),
       ...(cell?.says ? cellMarks(cell, x, stateY, gap - 4) : []),
       ...(participant >= 0 && up ? cellMarks(lock, x, locksY, gap - 4) : []),

@@ -1,34 +1,25 @@
-/** The picture of a run with opened cards, without a page: its flaws, and its drawing as SVG. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** The picture of a run with opened cards, without a page: its flaws, and those of its still picture. */
 import type { InsidesAsk } from '../../../../protocol/messages';
+import { drawRun, ROOMS } from '../../../../build/stories/picture';
 import { showFace } from '../../../../run/cards/faces';
 import type { Session } from '../../../../run/session';
 import type { Lab, OpenedCard } from '../../../../scenario/types';
-import { packLinks, packMessages } from '../../../../worker/frame';
 import { insidesOf } from '../../../../worker/insides';
 import { openedOf } from '../../../../worker/opened';
-import { drawLinks, drawMessages } from '../../canvas/draw';
 import { cardFace } from '../../canvas/group-face';
-import { paletteOf } from '../../../../ui/colours';
 import { sceneOf } from '../../canvas/scene';
-import { drawInsides } from '../../../features/export/cards';
-import { drawMarks, type Tokens } from '../paint';
-import { SvgPen } from '../../../features/export/svg-pen';
 import { openedNodes, pictureNodes, placeWished } from '../../layout/first';
 import { loadForPrograms } from '../../../state/programs/load';
 import { flawsOf } from '../../layout/testing/flaws';
 import type { Room } from '../../layout/types';
+import { holds } from '../../sketch/boxes';
+import { boundsOf } from '../../still/part';
 import { drawInside } from '../card';
 import { loadDrawers } from '../drawers';
-import { box, text } from '../marks';
 import { drawWires } from '../wires';
 import { flawsOfMarks } from './flaws';
 
 await loadForPrograms();
-
-const css = readFileSync(join(import.meta.dirname, '../../../../ui/theme/tokens.css'), 'utf8');
-const tokens: Tokens = (name) => new RegExp(`--${name}: (.*);`).exec(css)?.[1] ?? '';
 
 export function askOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): InsidesAsk {
   return { cards: openedNodes(openedOf(session.model, []).nodes, opened), names: lab.names ?? {} };
@@ -40,19 +31,18 @@ export async function insidesAt(session: Session, ask: InsidesAsk) {
   return insides;
 }
 
-/** The first picture of a lab at the playhead. @returns a function that tells its flaws in a room, and draws it */
+/** The first picture of a lab at the playhead. @returns a function that tells its flaws in a room */
 export async function lookAt(lab: Lab, session: Session) {
   const { sim, playheadUs, model } = session;
   const { opening = {} } = lab;
   const { nodes, links } = openedOf(model, []);
   const insides = await insidesAt(session, askOf(lab, session, opening.opened ?? []));
   const faces = sim.world.nodes.map((node) => showFace(sim, node, playheadUs));
-  const idsOf = (life: string): string[] => faces.filter((face) => face.life === life).map(({ id }) => id);
   const wish = {
     cards: opening.cards ?? null,
     opening,
     opened: opening.opened ?? [],
-    absent: idsOf('absent'),
+    absent: faces.flatMap(({ id, life }) => (life === 'absent' ? [id] : [])),
   };
   return (room: Room) => {
     const picture = placeWished(lab, pictureNodes(lab, nodes, wish), links, room, opening);
@@ -69,37 +59,47 @@ export async function lookAt(lab: Lab, session: Session) {
         : [];
     });
     const onWires = flawsOfMarks(drawWires(insides, links, scene, picture), picture);
-    const flaws = [
+    return [
       ...(picture.pans ? ['it pans'] : []),
       ...flawsOf(picture, room, new Map()),
       ...inCards,
       ...onWires,
     ];
-    const svg = (): string => {
-      const pen = new SvgPen();
-      const frame = { x: -10, y: 0, width: picture.width + 20, height: picture.height };
-      const position = { branch: '', us: playheadUs, events: 0 };
-      const traffic = { position, links: packLinks(sim), ...packMessages(sim, playheadUs, 0) };
-      const down = new Set(idsOf('down'));
-      const view = {
-        palette: paletteOf(tokens),
-        rates: new Float64Array(0),
-        paused: false,
-        chosen: null,
-        down,
-        zoom: 1,
-        lit: null,
-      };
-      drawLinks(pen, scene, traffic, view);
-      drawMessages(pen, scene, traffic, view);
-      // Only a browser lays out the words of a closed card.
-      for (const card of picture.cards) {
-        const name = card.level === 'opened' ? [] : [text(card.id, { x: card.x + 8, y: card.y + 16 })];
-        drawMarks(pen, [box(card, 14, { fill: 'panel', stroke: 'link', thick: 1 }), ...name], tokens);
-      }
-      drawInsides(pen, { picture, scene, links }, { faces, insides, faultOn: () => '' }, tokens);
-      return pen.file(frame, lab.scenario.title);
-    };
-    return { flaws, svg };
   };
+}
+
+/** The nodes that are down and have a card, a row or a column of their own in the first picture. */
+function downIn({ opening = {}, folded = [] }: Lab, { sim, model }: Session): string[] {
+  const asOne = (opening.opened ?? []).flatMap((card) => (card.asOne ? card.id : []));
+  const joined = [...folded, ...(opening.folded ?? []), ...asOne];
+  return sim.world.nodes.flatMap(({ id, index, present, up }) => {
+    const { group } = model.nodes[index];
+    const isShown = opening.cards?.some((one) => one === id || one === group) ?? true;
+    return present && !up && isShown && !joined.includes(group) ? id : [];
+  });
+}
+
+/** The still picture of a run at the playhead, and its flaws. */
+export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROOMS) {
+  const still = await drawRun(lab, session, room);
+  const { marks, width, alt } = still;
+  const dead = marks
+    .filter((mark) => mark.is === 'shape' && mark.fill === 'panel' && mark.stroke === 'you' && mark.dash)
+    .map((mark) => boundsOf([mark]));
+  const isDrawnDead = (id: string): boolean =>
+    marks.some(
+      (mark) =>
+        mark.is === 'text' && mark.text.split(' ').at(-1) === id && dead.some((body) => holds(body, mark)),
+    );
+  const isHit = session.sim.world.nodes.some(
+    (node) => (node.present && !node.up) || showFace(session.sim, node, session.playheadUs).isolated,
+  );
+  const flaws = [
+    ...flawsOfMarks(marks, still),
+    ...downIn(lab, session).flatMap((id) => (isDrawnDead(id) ? [] : `${id} is down, and looks alive`)),
+    ...(dead.length > 0 && !isHit ? ['all nodes run, and one looks dead'] : []),
+    ...(width > ROOMS[room].width ? [`it is ${width} px wide`] : []),
+    ...(alt === '' || /NaN|undefined|null/.test(alt) ? [`its words are “${alt}”`] : []),
+  ];
+  return { still, flaws };
 }
