@@ -232,7 +232,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'types:nodes/own-code/shown',
   ],
   'app/state': ['types:exercises/*'],
-  'app/diagram/sketch': ['kernel/input', 'types:nodes/own-code/shown'],
+  'app/diagram/layout': ['kernel/input'],
+  'app/diagram/sketch': ['types:nodes/own-code/shown'],
   'app/state/programs': ['nodes/own-code/guest/watchdog'],
   // Instruments know no system: only the data that all rooms share.
   'app/diagram/instruments': ['types:nodes/serving/shown'],

@@ -3,7 +3,7 @@ import { curvePoint, touch, type Box, type Curve, type Point } from '../canvas/g
 import type { Size } from '../../../ui/use-size';
 import { around } from '../instruments/marks';
 import { bent, middleOf, straight } from '../layout/curves';
-import { cheapest, contains, grown, holds } from './boxes';
+import { cheapest, contains, grown, holds } from '../layout/boxes';
 
 /** Points a few pixels apart. */
 export type Way = readonly Point[];

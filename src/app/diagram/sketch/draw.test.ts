@@ -5,10 +5,10 @@ import { boxOf } from '../instruments/type';
 import { placeCrowd } from '../layout/crowd';
 import { placeFacing } from '../layout/facing';
 import type { PictureNode } from '../layout/types';
-import { contains, holds } from './boxes';
+import { contains, holds } from '../layout/boxes';
 import { drawSketch } from './draw';
 import { quieted } from './quiet';
-import { againstWhom } from './walls';
+import { againstWhom } from '../layout/walls';
 
 const nodesOf = (ids: readonly string[], areOpened: boolean): PictureNode[] =>
   ids.map((id) => ({

@@ -18,8 +18,8 @@ import { widthOf } from '../../../ui/text-width';
 import { middleOf } from '../layout/curves';
 import type { Picture } from '../layout/types';
 import { Board, directWay, PILL, type Way } from './board';
-import { cheapest, holds } from './boxes';
-import { againstWhom, cutOffBy, faultWords, wallsAround, type Fault } from './walls';
+import { cheapest, holds } from '../layout/boxes';
+import { againstWhom, cutOffBy, faultWords, wallsAround, type Fault } from '../layout/walls';
 
 const WORDS: Type = { isBold: true, align: 'middle' };
 /** A narrower picture has no room for the messages that went well. */

@@ -14,7 +14,7 @@ import { useLab } from '../../state/run/store';
 import { useCode } from '../../state/exercise';
 import { drawSketch, saySketch, upTo } from './draw';
 import { quieted } from './quiet';
-import { cutOffBy } from './walls';
+import { cutOffBy } from '../layout/walls';
 
 /** The sketch of the failure, while the run stands at one of its moments. */
 function useSketch(): Sketch | null {

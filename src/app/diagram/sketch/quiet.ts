@@ -4,7 +4,7 @@ import type { Point } from '../canvas/geometry';
 import { around } from '../instruments/marks';
 import { middleOf } from '../layout/curves';
 import type { Card, Picture } from '../layout/types';
-import { cutOffBy, type Fault } from './walls';
+import { cutOffBy, type Fault } from '../layout/walls';
 
 const SMALL = { width: 44, height: 26 };
 const NAMED = { width: 92, height: 44 };

@@ -3,7 +3,7 @@ import type { ShownInsides } from '../../../protocol/messages';
 import type { Box, Curve, Point } from '../canvas/geometry';
 import type { Mark } from '../instruments/marks';
 import type { Card, Picture } from '../layout/types';
-import { cheapest } from '../sketch/boxes';
+import { cheapest } from '../layout/boxes';
 import { drawCard, type Seen } from './topology';
 
 /** A gap between rows grows by a factor, up to the height in which arrows have their words. */

@@ -12,7 +12,7 @@ import { openedNodes, pictureNodes, placeWished } from '../../layout/first';
 import { loadForPrograms } from '../../../state/programs/load';
 import { flawsOf } from '../../layout/testing/flaws';
 import type { Room } from '../../layout/types';
-import { holds } from '../../sketch/boxes';
+import { holds } from '../../layout/boxes';
 import { boundsOf } from '../../still/part';
 import { drawInside } from '../card';
 import { loadDrawers } from '../drawers';

@@ -3,7 +3,7 @@ import { parseSides } from '../../../kernel/input';
 import { US_PER_S } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
 import { touch, type Box } from '../canvas/geometry';
-import type { Picture } from '../layout/types';
+import type { Picture } from './types';
 import { grown, joined } from './boxes';
 
 export type Fault = Pick<Clip, 'input' | 'endsAtUs'>;
