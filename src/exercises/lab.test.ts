@@ -1,6 +1,6 @@
 /** What a learner sees of a run: the laws of the labs' steps, letters, cards and *Why?*, on every exercise. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askOf, insidesAt, lookAt } from '../app/diagram/instruments/testing/look';
+import { askOf, insidesAt, lookAt, stillAt, svgOf } from '../app/diagram/instruments/testing/look';
 import type { Message } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { inputsOf } from '../labs/testing/runs';
@@ -53,7 +53,7 @@ async function flawsOf({ lab, session }: Run): Promise<string[]> {
   // A variable of a program may well be null.
   return ROOMS.flatMap((room) =>
     look(room)
-      .flaws.filter((flaw) => !flaw.endsWith('“null” is no word'))
+      .filter((flaw) => !flaw.endsWith('“null” is no word'))
       .map((flaw) => `${room.width}: ${flaw}`),
   );
 }
@@ -214,7 +214,7 @@ it('keeps all that code names as short, plain text', async () => {
   expect(json).toContain('"__proto__": 1,\n  "$shared": true');
   session.advance(1_500_000);
   expect(await flawsOf(run)).toEqual([]);
-  expect((await lookAt(run.lab, session))(ROOMS[0]).svg()).not.toMatch(/<b>|\0/);
+  expect(svgOf((await stillAt(run.lab, session, 'wide')).still)).not.toMatch(/<b>|\0/);
   expect(JSON.stringify(await insidesOf(run)).length).toBeLessThan(5_000);
   expect(textOf(tell(session)?.parts ?? [])).toMatch(/^n1 crashed/);
   const [shown, disk, log] = inspectNode(session.sim, session.sim.world.nodes[1], 0).texts ?? [];

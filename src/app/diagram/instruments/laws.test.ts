@@ -2,7 +2,7 @@
  * What holds for the insides of all labs. `PICTURES=FOLDER npx vitest run src/app/diagram/instruments/laws` also draws their
  * still pictures as SVG, to be looked at.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
@@ -16,11 +16,10 @@ import { Session } from '../../../run/session';
 import { beatsOf } from '../../../scenario/beats';
 import { builtIn } from '../../../scenario/parts';
 import type { Lab } from '../../../scenario/types';
-import { SvgPen } from '../../features/export/svg-pen';
 import type { Room } from '../layout/types';
 import { drawInside, sayInside } from './card';
 import { flawsOfMarks } from './testing/flaws';
-import { askOf, insidesAt, lookAt, stillAt } from './testing/look';
+import { askOf, insidesAt, lookAt, stillAt, svgOf } from './testing/look';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, beats: await loadBeats(id) })),
@@ -56,20 +55,11 @@ function runsOf({ lab, beats }: (typeof labs)[number]): [string, Session, Lab][]
   ]);
 }
 
-const css = readFileSync(join(import.meta.dirname, '../../../ui/theme/tokens.css'), 'utf8');
-
-function save(name: string, { draw, width, height, alt }: DrawnRun): void {
+function save(name: string, still: DrawnRun): void {
   const folder = process.env.PICTURES;
   if (folder === undefined) return;
-  const [pen, tokens] = [
-    new SvgPen(),
-    (token: string) => new RegExp(`--${token}: (.*);`).exec(css)?.[1] ?? '',
-  ];
-  pen.fillStyle = tokens('ground');
-  pen.fillRect(0, 0, width, height);
-  draw(pen, tokens);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, `${name}.svg`), pen.file({ x: 0, y: 0, width, height }, alt));
+  writeFileSync(join(folder, `${name}.svg`), svgOf(still));
 }
 
 describe.each(labs.filter(({ beats }) => beats))('the first picture of $id', (entry) => {

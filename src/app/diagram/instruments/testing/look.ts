@@ -1,6 +1,8 @@
 /** The picture of a run with opened cards, without a page: its flaws, and those of its still picture. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { InsidesAsk } from '../../../../protocol/messages';
-import { drawRun, ROOMS } from '../../../../build/stories/picture';
+import { drawRun, ROOMS, type DrawnRun } from '../../../../build/stories/picture';
 import { showFace } from '../../../../run/cards/faces';
 import type { Session } from '../../../../run/session';
 import type { Lab, OpenedCard } from '../../../../scenario/types';
@@ -8,6 +10,7 @@ import { insidesOf } from '../../../../worker/insides';
 import { openedOf } from '../../../../worker/opened';
 import { cardFace } from '../../canvas/group-face';
 import { sceneOf } from '../../canvas/scene';
+import { SvgPen } from '../../../features/export/svg-pen';
 import { openedNodes, pictureNodes, placeWished } from '../../layout/first';
 import { loadForPrograms } from '../../../state/programs/load';
 import { flawsOf } from '../../layout/testing/flaws';
@@ -20,6 +23,17 @@ import { drawWires } from '../wires';
 import { flawsOfMarks } from './flaws';
 
 await loadForPrograms();
+
+const css = readFileSync(join(import.meta.dirname, '../../../../ui/theme/tokens.css'), 'utf8');
+const tokens = (name: string): string => new RegExp(`--${name}: (.*);`).exec(css)?.[1] ?? '';
+
+export function svgOf({ draw, width, height, alt }: DrawnRun): string {
+  const pen = new SvgPen();
+  pen.fillStyle = tokens('ground');
+  pen.fillRect(0, 0, width, height);
+  draw(pen, tokens);
+  return pen.file({ x: 0, y: 0, width, height }, alt);
+}
 
 export function askOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): InsidesAsk {
   return { cards: openedNodes(openedOf(session.model, []).nodes, opened), names: lab.names ?? {} };
