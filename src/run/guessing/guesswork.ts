@@ -136,8 +136,9 @@ async function loadOf(
   const times = load?.tips ? (room * (load.times[0] + load.times[1])) / 2 : 1;
   const near = await loadNear(survey, calm, run, times);
   const mayBeBehind = calm.backlog !== null || (near?.fallsBehind && near.times[0] < NEARLY_BEHIND);
-  if (!mayBeBehind) return near;
-  // Workers that fall behind are the weakest part, so that is decided as a report does it.
+  if (!mayBeBehind && (near || !isOver(calm))) return near;
+  // The search of a report decides at the very limit, and with all seeds whether workers are the weakest part.
   const sudden: Survey = { ...survey, scalingUs: null };
-  return (await raiseLoad(sudden, await Promise.all(trials.map((_, nth) => calmOf(nth))), run)).load;
+  const calms = mayBeBehind ? await Promise.all(trials.map((_, nth) => calmOf(nth))) : [calm];
+  return (await raiseLoad(sudden, calms, run)).load;
 }

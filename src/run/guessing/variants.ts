@@ -17,7 +17,7 @@ export interface Variant {
   room: number;
 }
 
-export interface Candidate extends Guess {
+interface Candidate extends Guess {
   value: number;
   unit: string;
   halved: Variant | null;

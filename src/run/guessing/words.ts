@@ -100,7 +100,7 @@ function tippingOf({ load, slowRise }: Report, { tried, untried }: Found) {
   if (swings.length === 1) return { guesses, says: [`The ${what} depends on ${guesses[0].title}.`] };
   const among =
     swings.length < tried.length
-      ? 'Where it was found, the'
+      ? 'Of those with a tipping load below, the'
       : untried.length > 0
         ? 'Of those tried, the'
         : 'The';
@@ -143,7 +143,7 @@ export function variationWords({ weakest }: Guesswork, guess: TriedGuess, is: Va
     tipsPerSec === null ? [] : `tips over near ${amounts([tipsPerSec, tipsPerSec])} /s`,
     is.isOverloaded ? 'near or over its limit' : [],
   ].flat();
-  return `At ${valueWords(is.value, guess)}: ${news.join('; ') || 'as weak as before'}.`;
+  return `At ${valueWords(is.value, guess)}: ${news.join('; ') || 'no other part becomes the weakest'}.`;
 }
 
 /** Those to measure first come first. */
@@ -151,6 +151,10 @@ export function rowsOf({ tried, measureFirst }: Guesswork): { guess: TriedGuess;
   const first = measureFirst.flatMap((target) => tried.filter((one) => one.target === target));
   return [...new Set([...first, ...tried])].map((guess) => ({ guess, isFirst: first.includes(guess) }));
 }
+
+/** The sentences that the rows do not repeat. */
+export const mainWords = ({ says }: Guesswork): string =>
+  says.filter((one, i) => i === 0 || !one.startsWith('With ')).join(' ');
 
 export const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 

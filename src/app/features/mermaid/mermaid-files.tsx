@@ -34,7 +34,7 @@ export function openMermaid(text: string): string | null {
     root.render(<Guesses text={text} guessed={read.value} onBack={close} onDrawn={close} />);
   } else {
     openSystem(scenario, { isEditing: true });
-    afterRun(() => notify(['Each box names its part, so nothing was guessed.', ...notes].join(' ')));
+    afterRun(() => notify(['Each box names its part. Guessed numbers are marked.', ...notes].join(' ')));
   }
   return null;
 }

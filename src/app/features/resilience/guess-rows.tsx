@@ -5,6 +5,7 @@ import {
   capitalised,
   GUESSES_HEADING,
   leftWords,
+  mainWords,
   rowsOf,
   valueWords,
   variationWords,
@@ -33,7 +34,9 @@ export function RestsOnGuesses({ report }: { report: Report }) {
         size="small"
         className={styles.more}
         onClick={() => {
-          document.getElementById(SECTION)?.focus();
+          const section = document.getElementById(SECTION);
+          section?.focus({ preventScroll: true });
+          section?.scrollIntoView({ block: 'start' });
         }}
       >
         See what holds anyway
@@ -69,7 +72,7 @@ export function GuessRows({ plan, report }: { plan: BreakingPlan; report: Report
       <div aria-live="polite" aria-busy={standing.is === 'working'} className={styles.mends}>
         {standing.is === 'stopped' && <p className={styles.rest}>{standing.says}</p>}
         <Progress standing={standing} toggle={toggle} />
-        {guessed?.guesses && <p className={styles.holds}>{guessed.guesses.says.join(' ')}</p>}
+        {guessed?.guesses && <p className={styles.holds}>{mainWords(guessed.guesses)}</p>}
       </div>
       {guessed?.guesses && <Rows work={guessed.guesses} />}
     </section>
