@@ -30,8 +30,11 @@ const WEIGHT = { spare: 0.9, timeoutOfSpread: 0.5, timeout: 0.1, otherPart: 0.5 
 
 function titleOf({ card, owner, spec }: GuessedValue): string {
   const isOfOne = card.members.length > 1 && card.members.some(({ id }) => id === owner);
+  const of = isOfOne ? owner : card.name;
+  // Only the titles of numbers are nouns.
+  if (spec && spec.type !== 'number') return `“${spec.title}” of ${of}`;
   const what = spec?.title.replace(/^\p{Lu}(?!\p{Lu})/u, (letter) => letter.toLowerCase());
-  return `the ${what ?? `number of ${unitOf(card.part)[1]}`} of ${isOfOne ? owner : card.name}`;
+  return `the ${what ?? `number of ${unitOf(card.part)[1]}`} of ${of}`;
 }
 
 const fullest = (kinds: Kinds, scenario: Scenario): number => loadsOf(kinds, scenario).at(0)?.share ?? 0;
