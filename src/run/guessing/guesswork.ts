@@ -13,7 +13,7 @@ import { Search, weakestOf } from './weakest';
 import { findingsOf, NEAR_LIMIT } from './words';
 
 /** The runs of the guesses may have so many times the events of the report, whose mends come on top. */
-const BUDGET_TIMES = 1.3;
+const BUDGET_TIMES = 2.5;
 /** The runs of a seed that are near the tipping load. */
 const LOAD_RUNS = 5;
 /** Workers that keep up with less than this times the load may fall behind with other seeds. */

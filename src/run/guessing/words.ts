@@ -77,11 +77,19 @@ function changedWords(found: Found): string[] {
   return [...byFinding].map(([finding, changes]) => `With ${some(changes, 'or')}, ${finding}.`);
 }
 
-/** The factor between its two tipping loads. The report stands in for a side that is not possible. */
+/**
+ * The factor between its two tipping loads. The report stands in for a side that is not possible, or whose load was not
+ * found; the true factor can then be larger.
+ */
 function swingOf({ halved, doubled }: TriedGuess, usual: number): number | null {
-  const [one, other] = [halved, doubled].map((is) => (is ? is.tipsPerSec : usual));
-  return one && other ? Math.max(one / other, other / one) : null;
+  const [one, other] = [halved, doubled].map((is) => is?.tipsPerSec ?? usual);
+  return (halved?.tipsPerSec ?? doubled?.tipsPerSec ?? null) === null
+    ? null
+    : Math.max(one / other, other / one);
 }
+
+const isWhole = ({ halved, doubled }: TriedGuess): boolean =>
+  halved?.tipsPerSec !== null && doubled?.tipsPerSec !== null;
 
 /** Several guesses can tie, as workers and their time do. So all are named that come near the first. */
 function tippingOf({ load, slowRise }: Report, { tried, untried }: Found) {
@@ -98,12 +106,11 @@ function tippingOf({ load, slowRise }: Report, { tried, untried }: Found) {
   if (guesses.length === 0) return { guesses, says: [] };
   const what = slowRise ? 'tipping load after a sudden step' : 'tipping load';
   if (swings.length === 1) return { guesses, says: [`The ${what} depends on ${guesses[0].title}.`] };
-  const among =
-    swings.length < tried.length
-      ? 'Of those with a tipping load below, the'
-      : untried.length > 0
-        ? 'Of those tried, the'
-        : 'The';
+  const among = tried.some((guess) => !isWhole(guess) && !guesses.includes(guess))
+    ? 'As far as it was found, the'
+    : untried.length > 0
+      ? 'Of those tried, the'
+      : 'The';
   return { guesses, says: [`${among} ${what} depends most on ${listed(titles(guesses), 'and')}.`] };
 }
 
@@ -143,7 +150,7 @@ export function variationWords({ weakest }: Guesswork, guess: TriedGuess, is: Va
     tipsPerSec === null ? [] : `tips over near ${amounts([tipsPerSec, tipsPerSec])} /s`,
     is.isOverloaded ? 'near or over its limit' : [],
   ].flat();
-  return `At ${valueWords(is.value, guess)}: ${news.join('; ') || 'no other part becomes the weakest'}.`;
+  return `At ${valueWords(is.value, guess)}: ${news.join('; ') || 'the weakest stays, and no tipping load was found'}.`;
 }
 
 /** Those to measure first come first. */

@@ -61,7 +61,7 @@ export async function untrueClaims(
     for (const is of [guess.halved, guess.doubled]) {
       const whole = is ? await reportWith(scenario, guess.target, is.value, options) : report;
       if (is) untrue.push(...untrueOf(is, whole).map((one) => `${guess.target} = ${is.value}: ${one}`));
-      loads.push(is?.tipsPerSec === null ? NaN : tippingOf(whole));
+      loads.push(tippingOf(is?.tipsPerSec === null ? report : whole));
     }
     const swing = Math.max(...loads) / Math.min(...loads);
     if (swing > 0) swings.push({ guess, swing });
