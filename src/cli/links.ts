@@ -1,5 +1,6 @@
 /** `--link` and `--base`: the way from a result to the same moment in the playground. */
 import type { Input } from '../kernel/input';
+import { US_PER_S } from '../kernel/time';
 import type { Host } from '../library/host';
 import { momentAtEnd } from '../library/link';
 import { readBase } from '../library/options';
@@ -8,7 +9,7 @@ import { NO_WAY, wayLines, wayTo, type Way } from '../library/way-to';
 import type { RunSummary } from '../run/metrics/view';
 import { Sweeper } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import { checkMoment } from '../scenario/moment';
+import { checkMoment, MOMENT_LIMITS, type Moment } from '../scenario/moment';
 import { writeMoment } from '../scenario/write-moment';
 import { PLAYGROUND_COMMAND } from './command';
 
@@ -19,6 +20,21 @@ export interface LinkWords {
 
 /** A run that is still to be made. */
 type Run = Pick<SweepPlan, 'knobs' | 'inputs' | 'untilUs'> & { seed: number };
+
+/** The page's own chart shows about so much of the past. */
+const SHOWN_US = 15 * US_PER_S;
+const CHART = { margin: 0.12, columns: 90, leastColumnUs: 100_000 };
+
+/** A chart that begins before the first fault, so that it counts the same requests as the line above it. */
+function chartFor(inputs: readonly Input[], untilUs: number): Moment['chart'] {
+  const firstUs = Math.min(...inputs.map(({ atUs }) => atUs));
+  if (untilUs - firstUs <= SHOWN_US) return undefined;
+  const marginUs = CHART.margin * (untilUs - firstUs);
+  const [fromUs, toUs] = [Math.max(0, firstUs - marginUs), untilUs + 2 * marginUs];
+  const columnUs = Math.ceil((toUs - fromUs) / CHART.columns / CHART.leastColumnUs) * CHART.leastColumnUs;
+  const whole = (us: number): number => Math.floor(us / columnUs) * columnUs;
+  return toUs > MOMENT_LIMITS.us ? undefined : { fromUs: whole(fromUs), toUs: whole(toUs), columnUs };
+}
 
 export class Links {
   private readonly host: Host;
@@ -41,7 +57,7 @@ export class Links {
 
   /** @param folder where a recording goes */
   async toEnd(found: Subject, inputs: readonly Input[], summary: RunSummary, folder = '.'): Promise<Way> {
-    const moment = momentAtEnd(found, inputs, summary);
+    const moment = { ...momentAtEnd(found, inputs, summary), chart: chartFor(inputs, summary.untilUs) };
     const checked = checkMoment(writeMoment(moment));
     if (checked.ok) return wayTo(moment, this.base, folder);
     this.host.note(`This run can be neither a link nor a recording: ${checked.problem}`);
