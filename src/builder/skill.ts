@@ -79,7 +79,7 @@ ${EXAMPLE.join(',\n')}]}
 \`\`\`
 
 2. **Run** it calmly. Mend each mistake and warning, and each request that fails without a fault. Exit code 2 means wrong input.
-3. **Report**: it breaks each part, raises the load, and tries mends.
+3. **Report**: it breaks each part, raises the load, and tries mends. A request is *harmed* when it fails or takes over twice the calm p99. A dead worker harms none, so read its note on waiting messages.
 4. **Link**: give the user the link of the worst failure. With \`--json\` it is \`failures[0].link\`; where that is null, \`recording\` names a file to drop on the page.
 
 \`\`\`sh
@@ -99,13 +99,14 @@ part|kind|params|further params|references
 -|-|-|-|-
 ${PALETTE.map(rowOf).join('\n')}
 
-- A service or worker calls \`calls\` (other services; also \`callsOnRead\`, \`callsOnWrite\`), then \`data\` (cache first, and stores), and after a write \`events\` (queues, topics). These take several ids, with spaces between.
-- A failed call fails the request, except to a cache. So Redis that holds sessions or data is a \`database\` with times of 1 ms.
-- Beside \`params\`, \`"callSettings":{"ads":{"optional":true,"share":0.3,"timeoutMs":200}}\` changes the call to ads. With \`"routing":{"ads":{"share":0.4}}\` a balancer sends 40 % to ads, and the rest to its \`servers\`.
+- A service or worker calls \`calls\` (other services; also \`callsOnRead\`, \`callsOnWrite\`), then \`data\` (cache first, and stores), and after a write \`events\` (queues, topics). These take several ids, with spaces between. Calls go one after the other, each with a timeout of 1 s.
+- A failed call fails the request, unless it is optional or goes to a cache. Even those wait for their timeout. Redis that holds sessions or data is a \`database\` with times of 1 ms.
+- One server in several roles is several nodes with the same \`"zone":"host1"\` beside \`params\`: the report also fails them together.
+- Beside \`params\`, \`"callSettings":{"ads":{"optional":true,"share":0.3,"timeoutMs":200,"sideBySide":true}}\` changes the call to ads. With \`"routing":{"ads":{"share":0.4}}\` a balancer sends 40 % to ads, and the rest to its \`servers\`.
 - \`count\` makes a group: api1, api2. Ids have letters, digits and dashes. At most ${LIMITS.nodes} nodes.
-- \`workers\` are requests at one time: threads, processes or connections. A worker is held while it waits for a call. \`serviceTimeMs\` is only the part's own work.
+- \`workers\` are requests at one time: threads, processes or connections. A worker is held while it waits for a call. \`serviceTimeMs\` is only the part's own work. For Node.js or Go, set 100 workers or more, and \`cores\`.
 - Draw the ways of requests, not \`depends_on\`. Leave out monitoring, migrations and build tools. Calls must form no circle. A worker needs a service that sends \`events\`, and clients whose \`writeRatio\` is above 0.
-- List in \`guessed\` each rate, time and number of workers that no source gave you. The report halves and doubles them.
+- List in \`guessed\` each param that no source gave you, and \`count\`. The report halves and doubles those that matter most, and names the rest.
 
 ## What it cannot tell
 
