@@ -59,6 +59,7 @@ export default defineConfig<object, { engineName: string }>({
     command: `${BUILD}npx vite preview --host 127.0.0.1 --port ${PORT} --strictPort`,
     url: `http://127.0.0.1:${PORT}`,
     reuseExistingServer: false,
-    timeout: 120_000,
+    // The first build draws the pictures of all stories.
+    timeout: 400_000,
   },
 });

@@ -11,7 +11,7 @@ const ENTRIES = [
   /^bench\/main\.ts$/,
   /^tools\/[a-z]+\.mjs$/,
   /^build\/[a-z-]+\.ts$/,
-  /^build\/stories\/(plugin|steps-thread)\.ts$/,
+  /^build\/stories\/(plugin|steps-later|steps-thread)\.ts$/,
   /^offline\/service-worker\.ts$/,
   /^cli\/serve\.ts$/,
   /^nodes\/[^/]+\/[^/]+\/(index|inside)\.ts$/,

@@ -78,6 +78,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   tidy: [],
   // Plugins of the build.
   build: [
+    'builder/skill',
     'nodes/index',
     'labs/index',
     'labs/guides',

@@ -78,6 +78,15 @@ function keyMarks(
   return [marks, y + 18];
 }
 
+/** The line between the two sides of a partition. */
+function wallMarks(y: number, width: number): Mark[] {
+  const type = { size: 12, ink: 'you', isBold: true } as const;
+  return [
+    text(SPLIT, { x: PAD, y }, type),
+    through([PAD + widthOf(SPLIT, type) + 8, y, width - PAD, y], WALL),
+  ];
+}
+
 export const logsStill: ViewStill = (sight, width) => {
   const { logs, clashes, kept, indices } = gather(sight);
   if (logs.length === 0) return null;
@@ -117,11 +126,7 @@ export const logsStill: ViewStill = (sight, width) => {
   let y = top + 8;
   for (const [i, rows] of drawn.entries()) {
     if (i > 0) {
-      const [type, middle] = [{ size: 12, ink: 'you', isBold: true } as const, y + WALL_ROOM / 2];
-      marks.push(
-        text(SPLIT, { x: PAD, y: middle }, type),
-        through([PAD + widthOf(SPLIT, type) + 8, middle, width - PAD, middle], WALL),
-      );
+      marks.push(...wallMarks(y + WALL_ROOM / 2, width));
       y += WALL_ROOM;
     }
     for (const [k, { name }] of rows.rows.entries()) {
