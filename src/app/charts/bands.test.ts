@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Clip } from '../../protocol/messages';
 import { inputWords } from '../../scenario/words';
-import { bandsFor, layoutBands } from './bands';
+import { bandsFor, layoutBands, titledClips } from './bands';
 
 const S = 1_000_000;
 const MINUTE = { fromUs: 0, toUs: 60 * S };
@@ -13,6 +13,15 @@ function clip(id: string, fromSec: number, toSec: number | null, action = 'crash
 }
 
 describe('fault bands', () => {
+  it('call an action by its title, where the node has one', () => {
+    const one = clip('a', 1, 1, 'do');
+    const action = { ...one, input: { ...one.input, args: ['forceTimeout'] } };
+    const actions = [{ name: 'forceTimeout', title: 'Start an election', help: '' }];
+    const titled = titledClips([action, clip('b', 2, 3)], [{ id: 's2', actions }]);
+    expect(titled.map(({ words }) => words)).toEqual(['s2: Start an election', 's2 crash']);
+    expect(titledClips([action], [{ id: 's1', actions }])).toEqual([action]);
+  });
+
   it('lie where their faults were', () => {
     const [band] = layoutBands([clip('a', 10, 20)], MINUTE, 600, 60 * S, 1);
     expect(band).toMatchObject({

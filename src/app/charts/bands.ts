@@ -1,5 +1,6 @@
 /** Computes the position of fault bands in a chart, and which of their labels have enough space. */
 import type { Clip } from '../../protocol/messages';
+import type { OpenedNode } from '../../protocol/opened';
 import { isMoment } from './slider/range';
 import { pixelOf, type Range } from './time-axis';
 
@@ -76,6 +77,19 @@ export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
   return clips.filter(
     (clip) => !isMoment(clip) || clip.input.action === 'set' || !ended.has(clip.input.atUs),
   );
+}
+
+/** The clips, in which an action of a node has the title of its button in place of its name. */
+export function titledClips(
+  clips: readonly Clip[],
+  nodes: readonly Pick<OpenedNode, 'id' | 'actions'>[] = [],
+): Clip[] {
+  return clips.map((clip) => {
+    const { action, target, args } = clip.input;
+    const actions = nodes.find(({ id }) => action === 'do' && id === target)?.actions;
+    const title = actions?.find(({ name }) => name === args[0])?.title;
+    return title ? { ...clip, words: `${target}: ${title}` } : clip;
+  });
 }
 
 /** Only the clips that have a name, by the id of their input, each with that name. */

@@ -5,6 +5,7 @@ import { useOpenedRun } from '../../state/resilience/opened';
 import { useSize } from '../../../ui/use-size';
 import { useLab } from '../../state/run/store';
 import { useMedia } from '../../../ui/use-media';
+import { titledClips } from '../bands';
 import { feedStory } from './feed';
 import { cachesOf } from './lanes';
 import { LOW, SLIM, TALL } from './layout';
@@ -42,7 +43,7 @@ export function StoryChart({ children, isBare = false, isSlim = false, Flags }: 
   const shot = useStoryChart((state) => state.shot);
   const cursorUs = useStoryChart((state) => state.cursorUs);
   const flag = useStoryChart(({ focus }) => (isSlim ? focus?.flag : undefined));
-  const clips = useLab((state) => state.clips);
+  const untitled = useLab((state) => state.clips);
   const headUs = useLab((state) => state.headUs);
   const marks = useLab((state) => (state.step === null ? undefined : state.marks));
   const told = useLab((state) => state.told);
@@ -54,6 +55,7 @@ export function StoryChart({ children, isBare = false, isSlim = false, Flags }: 
   const beats = useBeats((state) => (state.lab === lab && !isPlain ? state.beats : null));
   const left = useLab((state) => Math.max(0, state.spec ? (beatNumber() ?? 0) - 1 : 0));
   const opened = useLab((state) => state.opened);
+  const clips = useMemo(() => titledClips(untitled, opened?.nodes), [untitled, opened]);
   const mend = useOpenedRun((state) => state.opened?.mend);
   const unmended = useLab((state) => mend && mendOnScreen(state)?.ghost);
   const subject = useMemo(
