@@ -46,7 +46,7 @@ export const beats: CureBeats = {
       now: 'with one',
       during: 'The same ring, but each node has only one part of it.',
       outcome:
-        'The pitfall: few parts make uneven shares. Keys on the fullest node: {#figure.before with 20 parts each}, {#figure with one}.',
+        'The pitfall: few parts make uneven shares. Keys on the fullest node: {#figure.before with 20 parts per node}, {#figure with one part}.',
       atSec: 3,
     },
   },

@@ -35,7 +35,7 @@ export const beats: CureBeats = {
       during:
         'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
       outcome:
-        'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
+        'Each read waited until the user’s own change had come. Not seen: {#total.before without waiting}, {#total with it}.',
       atSec: 3.5,
     },
   },

@@ -39,10 +39,10 @@ export const beats: CureBeats = {
     words: {
       breaks: 'each-gets-its-own',
       trouble: 'api trusts the order',
-      now: 'matched by order',
+      now: 'with them',
       during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',
       outcome:
-        'The price: {api} trusts the order of a batch, and mixes its rows up. Wrong pages: {#total.before without batches}, {#total matched by order}.',
+        'The price is a new bug: {api} mixes up the rows of a batch. Wrong pages: {#total.before without batches}, {#total with them}.',
     },
   },
 };

@@ -36,7 +36,7 @@ export const beats: CureBeats = {
       during:
         'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
       outcome:
-        '{west} is live, and takes over sooner, without {#lost uncopied write|uncopied writes}. Requests failed: {#total.before with slow failover}, {#total with fast}.',
+        '{west} is live and takes over sooner, with {#lost write|writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
     },
   },
   price: {

@@ -25,7 +25,7 @@ export const beats: CureBeats = {
       during:
         '{api} stalls for 2 s, and {clients} try again after each timeout. So far: {#tries try|tries} at {api}, {#total request|requests} failed.',
       outcome:
-        '{api} is well again, but the retries keep it down. It works for callers who have gone: {#total requests} failed.',
+        '{api} is well again, but the retries keep it down. It answers callers who have gone: {#total requests} failed.',
     },
   },
   harm: {

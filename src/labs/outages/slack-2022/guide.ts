@@ -73,7 +73,7 @@ export const guide: Guide = {
       clock: 'before 6 am Pacific Time',
       caption:
         'A client that starts must boot: it loads its data. The cache has that data, so the database has little to do.',
-      text: 'Slack was restarting its Consul agents, host by host. A cache node whose agent restarted was replaced by an empty one.',
+      text: 'Slack was restarting the agents of its service registry, Consul, host by host. A cache node whose agent restarted was replaced by an empty one.',
       look: { chart: 'loop' },
       task: { says: 'Empty the first cache node', does: 'do cache1 empty' },
       inputs: ['4.8s do cache2 empty', '5.6s do cache3 empty'],
@@ -161,7 +161,7 @@ export const guide: Guide = {
       atSec: 48,
       clock: 'later in the incident',
       caption:
-        'Slack throttled boots, made the query cheaper, and raised the limit in small steps. Here one step is left.',
+        'Slack throttled boots, made the query cheaper, and raised the limit in small steps. The model ends before the last step.',
       text: 'A first, large step had overloaded the database again. Afterwards Slack moved the query to a table that is sharded by channel, and changed how it rolls out Consul.',
       look: { chart: 'loop' },
       // The limit lets in 14 of 16 boots a second.
