@@ -10,15 +10,10 @@ import { labLink, outageLink } from './links';
 import { anchorOf, Contents, Figure, Further, Section } from './parts';
 import { ALL_EXPERIMENTS, experiments, prose, withoutTerms, type Setting } from './prose';
 
-/** The sections below which the three beats stand. The calm system, which is step 0, stands above all sections. */
-const BEATS_BELOW = ['The problem', 'The idea', 'Trade-offs'];
-
-/** The index of the section below which a step stands; -1 for the introduction. A story may lack a section. */
-function sectionFor(step: number, sections: readonly StorySection[]): number {
-  if (step === 0) return -1;
-  const own = sections.findIndex(({ name }) => name === BEATS_BELOW[step - 1]);
-  return Math.max(own, sectionFor(step - 1, sections));
-}
+const WALK = 'A walk-through';
+/** The one section that speaks of views, knobs and keys has another title than in the playground itself. */
+const TRY_IT = 'Try it';
+const titleOf = (name: string): string => (name === TRY_IT ? 'Try it in the playground' : name);
 
 export function labPage(one: LabContent, content: Content, terms: Setting['terms']): ReactElement {
   const { card, lab, story, steps } = one;
@@ -26,15 +21,6 @@ export function labPage(one: LabContent, content: Content, terms: Setting['terms
   const root = rootFrom(path);
   const setting = { root, lab: { id: card.id, experiments: lab.experiments }, terms };
   const family = FAMILIES.find(({ id }) => id === card.family)?.title ?? '';
-  const figuresBelow = (section: number): ReactNode =>
-    steps.map((step, index) => {
-      const label = index === 0 ? step.title : `Step ${index} of ${steps.length - 1}: ${step.title}`;
-      return (
-        sectionFor(index, story.sections) === section && (
-          <Figure key={index} {...{ step, index, label, root }} />
-        )
-      );
-    });
   return (
     <Frame
       path={path}
@@ -56,30 +42,63 @@ export function labPage(one: LabContent, content: Content, terms: Setting['terms
               Open the lab
             </a>
           </p>
-          <Contents titles={[...story.sections.map(({ name }) => name), ALL_EXPERIMENTS]} />
+          <Contents titles={[WALK, ...story.sections.map(({ name }) => titleOf(name)), ALL_EXPERIMENTS]} />
         </header>
+        <Walk steps={steps} root={root} />
         {prose(story.intro, setting)}
-        {figuresBelow(-1)}
-        {story.sections.map((section, index) => (
-          <Section key={section.name} title={section.name}>
+        {story.sections.map((section) => (
+          <Section
+            key={section.name}
+            title={titleOf(section.name)}
+            className={section.name === TRY_IT ? 'playground' : undefined}
+          >
             {sectionBody(section, setting)}
-            {figuresBelow(index)}
           </Section>
         ))}
-        <Section title={ALL_EXPERIMENTS}>{experiments(lab.experiments, setting)}</Section>
+        <Section title={ALL_EXPERIMENTS}>
+          <p className="note">
+            Each experiment is a run of its own in the playground, with its own settings.
+          </p>
+          {experiments(lab.experiments, setting)}
+        </Section>
       </article>
       <FurtherFromLab {...{ card, content, root, family }} />
     </Frame>
   );
 }
 
+/** The steps stand together and apart from the story: they have their own knobs, and so other numbers than its text. */
+function Walk({ steps, root }: Pick<LabContent, 'steps'> & { root: string }) {
+  return (
+    <>
+      <Section title={WALK} className="walk">
+        {steps.map((step, index) => (
+          <Fragment key={index}>
+            {index > 0 && <h3>{`Step ${index}: ${step.title}`}</h3>}
+            <p>{step.setup}</p>
+            <Figure
+              {...{ step, index, root }}
+              label={index === 0 ? step.title : `The result of step ${index}`}
+            />
+          </Fragment>
+        ))}
+      </Section>
+      <p className="walk-end">
+        <b>The walk-through ends here.</b> The text below tells of other runs of this lab, so its settings and
+        numbers can differ from the pictures. A link with a triangle starts such a run in the playground.
+      </p>
+    </>
+  );
+}
+
 function sectionBody({ name, body, questions }: StorySection, setting: Setting): ReactNode {
   return (
     <>
-      {name === 'Try it' && (
+      {name === TRY_IT && (
         <p className="note">
-          A link with a triangle starts its experiment in the playground. The charts, knobs and keys that the
-          text names are there too.
+          The views, charts, knobs and keys of this section are not on this page.{' '}
+          <a href={`${setting.root}#/${setting.lab?.id ?? ''}`}>Open the lab</a> to use them. It needs
+          JavaScript.
         </p>
       )}
       {prose(body, setting)}

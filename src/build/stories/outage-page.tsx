@@ -116,19 +116,34 @@ function StopSection({ stop, step, answer, index, root }: StopProps) {
           <List items={onCall.symptoms} />
         </>
       )}
-      {question && (
-        <>
-          <h3>{question.asks}</h3>
-          <List items={question.answers.map((one) => one.text)} />
-        </>
-      )}
-      {answer !== undefined && (
-        <p className="answer">
-          <strong>{onCall ? 'The cause:' : 'In the model:'}</strong> {sentence(answer)}
-        </p>
-      )}
+      {question && <Quiz question={question} answer={answer} isCause={onCall !== undefined} />}
       {onCall && <Acts {...onCall} />}
     </Section>
+  );
+}
+
+interface QuizProps {
+  question: NonNullable<Stop['question']>;
+  answer: string | undefined;
+  /** The question asks for the cause, and not for what the model does next. */
+  isCause: boolean;
+}
+
+/** Each answer has its verdict before it, so that nobody takes a wrong one for a fact. */
+function Quiz({ question: { asks, answers }, answer, isCause }: QuizProps) {
+  const [right, wrong] = isCause ? ['The cause:', 'Not the cause:'] : ['Right in the model:', 'Wrong:'];
+  return (
+    <>
+      <h3>{asks}</h3>
+      <ul className="quiz">
+        {answers.map(({ text }) => (
+          <li key={text} className={text === answer ? 'right' : undefined}>
+            <span className={text === answer ? 'good' : 'bad'}>{text === answer ? right : wrong}</span>{' '}
+            {sentence(text)}
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 

@@ -14,13 +14,15 @@ import { termFinder } from './terms';
 const ROOT = join(import.meta.dirname, '../../..');
 const SITE = 'https://example.org/a&b/faultline/';
 
-function standIn(id: string, length: number): Illustrated {
+/** @param answers the right answer at each step */
+function standIn(id: string, length: number, answers: readonly (string | undefined)[] = []): Illustrated {
   const picture = { svg: '<svg/>', width: 960, height: 540 };
   const steps = Array.from({ length }, (_, index) => ({
     title: `Title ${index}`,
+    setup: `Setup ${index}.`,
     says: `Sentence ${index}.`,
     href: `#/${id}/m/${index}`,
-    answer: index > 2 ? `Answer ${index}` : undefined,
+    answer: answers.at(index),
     alt: `Picture ${index}.`,
     wide: picture,
     phone: picture,
@@ -37,7 +39,10 @@ beforeAll(async () => {
   const all = await catalogue();
   const steps = new Map([
     ...all.labs.map(({ card }) => [card.id, standIn(card.id, 4)] as const),
-    ...all.outages.map(({ labId, guide }) => [labId, standIn(labId, guide.stops.length)] as const),
+    ...all.outages.map(({ labId, guide }) => {
+      const second = guide.stops.map(({ question }) => question?.answers[1].text);
+      return [labId, standIn(labId, guide.stops.length, [undefined, ...second])] as const;
+    }),
   ]);
   const storyIn = (file: string) => Promise.resolve(storyOf(readFileSync(file, 'utf8')));
   content = await contentOf({ catalogue: all, steps, storyIn, fonts: '', site: SITE });
@@ -139,7 +144,7 @@ describe('all pages', () => {
   });
 });
 
-it('the page of a lab has every line and source of its story, every experiment, and its steps in order', () => {
+it('the page of a lab has every line and source of its story, every experiment, and its steps together', () => {
   for (const { card, lab, steps } of content.labs) {
     const html = pageOf(card.id);
     const markdown = readFileSync(join(ROOT, 'src/labs', card.id, 'story.md'), 'utf8');
@@ -164,7 +169,16 @@ it('the page of a lab has every line and source of its story, every experiment, 
       wanted.filter((href) => !links.includes(href)),
       card.id,
     ).toEqual([]);
-    expect(captionsOf(html), card.id).toEqual(steps.map(({ says }) => says));
+    const [walk = ''] = /<section id="a-walk-through".*?<\/section>/s.exec(html) ?? [];
+    expect(captionsOf(walk), card.id).toEqual(steps.map(({ says }) => says));
+    expect(all(walk, /<p>([^<]*)<\/p><figure>/g), card.id).toEqual(steps.map(({ setup }) => setup));
+  }
+});
+
+it('a story names views and keys of the playground only in its section about it', () => {
+  for (const { card } of content.labs) {
+    const rest = textOf(pageOf(card.id).replace(/<section id="(try-it|all-experiments).*?<\/section>/gs, ''));
+    expect(rest.match(/\b([Tt]he views? [A-Z]\w+|Press \w+|Click \w+)/g), card.id).toBeNull();
   }
 });
 
@@ -178,19 +192,17 @@ it('the page of an outage has all words of its guide, its report and what is lef
       ...(onCall?.acts.flatMap(({ title, says, inReport }) => [title, says, inReport]) ?? []),
     ]);
     const text = textOf(html);
-    const wanted = [
-      ...said,
-      ...outage.leftOut,
-      outage.source,
-      'In the model: Answer 3.',
-      'The cause: Answer 4.',
-      'Ends the outage',
-    ];
+    const wanted = [...said, ...outage.leftOut, outage.source, 'Ends the outage'];
     expect(
       wanted.filter((words) => words !== undefined && !text.includes(words)),
       outage.id,
     ).toEqual([]);
     expect(text, outage.id).not.toContain('..');
+    const verdicts = guide.stops.flatMap(({ question, onCall }) => {
+      const [right, wrong] = onCall ? ['The cause', 'Not the cause'] : ['Right in the model', 'Wrong'];
+      return question?.answers.map((one, index) => `${index === 1 ? right : wrong}: ${one.text}.`) ?? [];
+    });
+    expect(all(html, /<li[^>]*>(<span class="(?:good|bad)">.*?)<\/li>/g).map(textOf)).toEqual(verdicts);
     expect(captionsOf(html), outage.id).toEqual(steps.map(({ says }) => says));
   }
 });

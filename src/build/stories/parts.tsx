@@ -17,9 +17,15 @@ export const anchorOf = (words: string): string =>
     .match(/[a-z0-9]+/g)
     ?.join('-') ?? 'section';
 
-export function Section({ title, children }: { title: string; children: ReactNode }) {
+interface SectionProps {
+  title: string;
+  className?: string;
+  children: ReactNode;
+}
+
+export function Section({ title, className, children }: SectionProps) {
   return (
-    <section id={anchorOf(title)}>
+    <section id={anchorOf(title)} className={className}>
       <h2>{title}</h2>
       {children}
     </section>
@@ -72,7 +78,7 @@ export function Figure({ step: { wide, phone, alt, says, href }, index, label, r
           <b>{label}</b> {says}
         </p>
         <a className="button" href={root + href}>
-          Open this moment
+          Open in the playground
         </a>
       </figcaption>
     </figure>

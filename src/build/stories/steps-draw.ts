@@ -37,6 +37,7 @@ export async function illustrate(id: string): Promise<Illustrated> {
     });
     steps.push({
       title: run.title,
+      setup: run.setup,
       says: run.says,
       href: run.href,
       answer: run.answer,

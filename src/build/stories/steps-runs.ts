@@ -24,6 +24,7 @@ import { OUTAGE_LAB, type Lab } from '../../scenario/types';
 
 export interface StepRun {
   title: string;
+  setup?: string;
   says: string;
   href: string;
   answer?: string;
@@ -63,9 +64,8 @@ export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): A
   const invitation = beats ? beats.invitation : lab.invitation;
   yield {
     title: 'Before the trouble',
-    says: invitation
-      ? `${invitation.is} ${invitation.try}`
-      : (labEntries.find((one) => one.id === id)?.summary ?? ''),
+    setup: invitation?.is ?? labEntries.find((one) => one.id === id)?.summary,
+    says: beats ? 'Each step below plays the run again from this time.' : 'Nothing is broken yet.',
     href: await linkTo(id, calm, beats ? { beat: 0 } : {}),
     lab: { ...lab, opening },
     session: calm,
@@ -84,6 +84,7 @@ export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): A
     const session = runTo(past.spec, staged.now.inputs, staged.toldUs, past);
     yield {
       title: beat.button,
+      setup: withKeyNames(setupOf(beats, staged), lab.names?.keys),
       says: withKeyNames(textOf(line.parts), lab.names?.keys),
       href: await linkTo(id, session, { beat: index + 1, pressUs }),
       lab: { ...lab, opening: beat.words?.picture?.opening ?? opening },
@@ -91,6 +92,16 @@ export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): A
       of: { beats, staged },
     };
   }
+}
+
+/** The line at the start of a beat, without its sentences that count: their numbers are still zero. */
+function setupOf(beats: Beats, staged: StagedBeat): string {
+  const parts = beatLine(beats, staged, staged.now.atUs)?.parts ?? [];
+  const count = '{#}';
+  return textOf(parts.map((part) => (part.mark === undefined ? part : { text: count })))
+    .split(/(?<=\.) /)
+    .filter((sentence) => !sentence.includes(count))
+    .join(' ');
 }
 
 /** A link cannot name a stop of a guide, so it opens the run at the moment of the stop. */

@@ -8,6 +8,8 @@ export interface StepPicture {
 export interface StoryStep {
   /** The words on the button of a beat; for a stop of an outage its clock. */
   title: string;
+  /** For a lab: what the system is at first, or what a beat does to it. */
+  setup?: string;
   /** The sentence that the page says at that moment, with the numbers of this run. */
   says: string;
   /** A fragment that opens that moment in the playground: `#/retries/m/…`. */

@@ -39,7 +39,10 @@ it.each(IDS)('each step of %s has a whole sentence, and a link to the run that i
   const lab = await labOf(id);
   const runs = await all(runsOfSteps(id));
   expect(runs).toHaveLength(id.startsWith(OUTAGE_LAB) ? 5 : 4);
-  for (const { title, says, href, session: drawn } of runs) {
+  for (const { title, setup, says, href, session: drawn, of } of runs) {
+    if ('beats' in of) expect(setup).toMatch(/^[^{}$#]+\.$/);
+    if ('guide' in of && of.index > 0 && of.guide.stops[of.index - 1].question)
+      expect(runs[of.index].answer).toBeDefined();
     expect(`${title} ${says}`).toMatch(/^\S.* .*[.?!”]$/);
     expect(`${title} ${says}`).not.toMatch(UNFILLED);
     const read = await readLink(id, codeOf(href, id) ?? '');
