@@ -19,6 +19,21 @@ it('names the first input of the trigger, its last one, and the first of an act'
   expect(marksOf(guide, inputs, false).get('at20')).toBe('What they did');
 });
 
+it('names the end of a trigger that is over before the second stop, unless it is one moment', () => {
+  const namesOf = (...secs: number[]) => [
+    ...marksOf(
+      guide,
+      secs.map((sec, i) => ({ id: `i${i}`, atUs: sec * 1e6 })),
+      false,
+    ),
+  ];
+  expect(namesOf(4, 5, 6)).toEqual([
+    ['i0', 'Trigger'],
+    ['i2', 'Trigger ends'],
+  ]);
+  expect(namesOf(4, 4)).toEqual([['i0', 'Trigger']]);
+});
+
 it('names the steps of the cure, but not in an act of the visitor', () => {
   const call = {
     inputs: ['20.1s do db pause', '25s heal', '30s..32s do db grow'],

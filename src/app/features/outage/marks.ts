@@ -28,9 +28,10 @@ export function marksOf(
   const between = (fromUs: number, toUs: number) =>
     inputs.filter(({ atUs }) => atUs >= fromUs && atUs < toUs).toSorted((a, b) => a.atUs - b.atUs);
   const steps = isOwnAct ? [] : stops.flatMap(stepsOf);
+  const first = between(calm, trigger).at(0);
   const named = [
-    [between(calm, trigger).at(0), 'Trigger'],
-    [between(trigger, gone).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
+    [first, 'Trigger'],
+    [between(first ? first.atUs + 1 : trigger, gone).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],
     [between(call, Infinity).at(0), isOwnAct ? 'Your act' : 'What they did'],
     ...steps.map(({ atUs, name }) => [between(atUs, atUs + 1).at(0), name] as const),
   ] as const;

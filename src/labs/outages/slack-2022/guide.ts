@@ -130,7 +130,13 @@ export const guide: Guide = {
           { text: 'One broken shard holds up all the other shards', when: [{ isRight: false }] },
         ],
       },
-      cure: { limiter: 'Throttle', '25s': 'Limit too high', 'vitess.calls': 'Fix the query' },
+      cure: {
+        limiter: 'Throttle',
+        '25s': 'Limit too high',
+        '29s': 'Limit lowered',
+        'vitess.calls': 'Fix the query',
+        '33s': 'Small steps',
+      },
       onCall: {
         symptoms: [
           'Boots are slow or fail',
