@@ -1,202 +1,181 @@
-/** The story chart of a step, by the code that paints it on the page. */
+/** The story chart of a step. The page's code paints its bricks and curves, and each plot has its own legend. */
+import { bandsFor, layoutBands } from '../../app/charts/bands';
 import { beatAxis, clientsAmong, ghostAsk, storyAsk } from '../../app/charts/story-chart/ask';
 import { axisFor, type Axis } from '../../app/charts/story-chart/axis';
 import { askedPerSec } from '../../app/charts/story-chart/columns';
-import { cachesOf } from '../../app/charts/story-chart/lanes';
-import { laneBox, LOW, TALL } from '../../app/charts/story-chart/layout';
-import { paint } from '../../app/charts/story-chart/paint';
+import { cachesOf, highest, laneAt, type Lane } from '../../app/charts/story-chart/lanes';
+import { squares, TALL } from '../../app/charts/story-chart/layout';
+import { paintCurves, paintRuns } from '../../app/charts/story-chart/paint';
+import { depthOf } from '../../app/charts/story-chart/paint-squares';
 import { pictureOf, type Picture } from '../../app/charts/story-chart/picture';
-import {
-  figureReading,
-  keyReading,
-  rateReading,
-  timeReading,
-  toneOf,
-  totalReading,
-} from '../../app/charts/story-chart/readings';
 import type { StoryShot } from '../../app/charts/story-chart/shot';
 import { subjectOf } from '../../app/charts/story-chart/subject';
 import { pixelOf } from '../../app/charts/time-axis';
-import { box, line, text, type Ink, type Mark, type Type } from '../../app/diagram/instruments/marks';
+import { box, type Mark } from '../../app/diagram/instruments/marks';
 import { drawMarks } from '../../app/diagram/instruments/paint';
-import { broken, fitted } from '../../app/diagram/instruments/type';
+import { namesOf } from '../../app/state/beats/line';
 import type { StagedBeat } from '../../run/beats/stage';
 import { clipsOf } from '../../run/history/log';
-import type { Beats } from '../../scenario/beats';
+import { beatsOf, type Beats } from '../../scenario/beats';
 import { paletteOf } from '../../ui/colours';
 import { formatSince } from '../../ui/format';
-import { widthOf } from '../../ui/text-width';
 import { ghostOf } from '../../worker/beats';
 import { storyOf } from '../../worker/glances';
 import { openedOf } from '../../worker/opened';
+import { flagsOf, legendOf, STEM, stroke, timesOf, type Chart } from './steps-labels';
+import { isNarrow, laneLegend, lowerLegend, upperLegend } from './steps-legends';
 import type { StepRun } from './steps-runs';
-import type { Drawing } from './steps-svg';
 
-/** The width of the numbers left of the plot, and the gap behind them. */
-const SIDE = { wide: { width: 242, gap: 14 }, phone: { width: 92, gap: 10 } };
-const TONES: Readonly<Record<ReturnType<typeof toneOf>, Ink>> = { usual: 'ink3', cost: 'warn', harm: 'bad' };
+/** Both widths have the columns of a live chart of this width, and so the same numbers. */
+const COLUMNS_OF = 432;
+const LANE = 26;
+const GAP = 4;
 
-interface Shown {
-  picture: Picture;
-  shot: StoryShot;
-  /** The right edge of the numbers, and the left edge of the plot. */
-  right: number;
-  left: number;
-  isPhone: boolean;
+/** What the chart of a step shows, at any width. */
+interface StepShot extends StoryShot {
+  clips: Picture['clips'];
+  /** The name of the other run. */
+  other: string;
 }
 
-export function storyChart(
-  run: StepRun,
-  beats: Beats | null,
-  staged: StagedBeat | null,
-  width: number,
-  isPhone: boolean,
-): Drawing {
-  const { branch, marks, playheadUs } = run.session;
-  const side = SIDE[isPhone ? 'phone' : 'wide'];
-  const left = side.width + side.gap;
-  const shot = shotOf(run, beats, staged, width - left);
-  const heights = isPhone ? LOW : TALL;
-  const picture = pictureOf({
-    shot,
-    width: width - left,
-    heights,
-    clips: clipsOf(branch.inputs, marks),
-    headUs: playheadUs,
-    shownUs: playheadUs,
-    told: null,
-    showsLosses: false,
-  });
-  const shown = { picture, shot, right: side.width, left, isPhone };
-  const x = left + pixelOf(shot.axis, picture.width, playheadUs);
-  const playhead = line(
-    [
-      [x, heights.band],
-      [x, heights.foot],
-    ],
-    { stroke: 'ink' },
-  );
-  const [rate, total] = [rateReading(picture, shot, playheadUs), totalReading(picture, shot, playheadUs)];
-  return {
-    width,
-    height: heights.all,
-    alt: `The chart at ${formatSince(playheadUs)}: ${rate.number} ${rate.says}, ${total.number} ${total.says}.`,
-    draw(pen, tokens) {
-      pen.within({ x: left, y: 0, width: picture.width, height: heights.all }, () => {
-        paint(pen, picture, { ...paletteOf(tokens), you2: tokens('youbg') });
-      });
-      drawMarks(pen, [playhead, ...countMarks(shown), ...laneMarks(shown), ...keyMarks(shown)], tokens);
-    },
-  };
+/** The axis of the live chart, without its room for the future. */
+function until({ fromUs, columnUs }: Axis, us: number): Axis {
+  return { fromUs, toUs: Math.ceil((us - 1) / columnUs) * columnUs, columnUs };
 }
 
-function shotOf(
+export function shotOfStep(
   { lab, session }: StepRun,
   beats: Beats | null,
   staged: StagedBeat | null,
-  width: number,
-): StoryShot {
-  const { playheadUs, model } = session;
+): StepShot {
+  const { playheadUs, model, branch, marks } = session;
   const opened = openedOf(model, []);
   const subject = subjectOf(lab, cachesOf(opened), beats, staged);
   const askFor = (axis: Axis) => storyAsk(axis, subject, clientsAmong(opened.nodes, lab.opening?.cards));
+  const where = { playheadUs, width: COLUMNS_OF };
   const plainAxis = (perSec: number | null): Axis =>
-    axisFor({ playheadUs, headUs: playheadUs, width, speed: lab.scenario.pace, perSec }, null);
+    axisFor({ ...where, headUs: playheadUs, speed: lab.scenario.pace, perSec }, null);
   // The right width of columns is known only when their requests are.
-  const axis =
-    beatAxis(subject, { playheadUs, width }) ??
-    plainAxis(askedPerSec(storyOf(session, askFor(plainAxis(null))).columns));
-  const ask = askFor(axis);
-  const other = subject.ghost && ghostOf(session, subject.ghost.ask, () => undefined);
-  const ghost = other && storyOf(other, ghostAsk(ask, subject));
-  return { axis, subject, story: storyOf(session, ask), ghost, atUs: playheadUs, ahead: null };
-}
-
-/** The rate above the axis, and the harm below it. */
-function countMarks({ picture, shot, right: x, isPhone }: Shown): Mark[] {
-  const { axis } = picture.heights;
-  const [rate, total] = [rateReading(picture, shot, shot.atUs), totalReading(picture, shot, shot.atUs)];
-  const ink = total.isSome ? TONES[toneOf(picture)] : picture.subject.beat === 'cure' ? 'ink' : 'ink2';
-  const bold: Type = { align: 'end', isBold: true, size: 12 };
-  const [above, below] = [rate.says, total.says + (total.isLately && !isPhone ? ', lately' : '')].map(
-    (words) => broken(words, x, bold),
+  const axis = until(
+    beatAxis(subject, where) ?? plainAxis(askedPerSec(storyOf(session, askFor(plainAxis(null))).columns)),
+    playheadUs,
   );
-  const [size, top] = [isPhone ? 20 : 28, axis - 12 - 13 * (above.length - 1)];
-  return [
-    ...(isPhone ? [] : [text(`at ${formatSince(shot.atUs)}`, { x: 0, y: 16 }, { ink: 'ink3' })]),
-    text(rate.number, { x, y: top - 16 }, { ...bold, size: 15, ink: 'ink' }),
-    ...above.map((row, i) => text(row, { x, y: top + 13 * i }, { ...bold, ink: 'acc' })),
-    text(total.number, { x, y: axis + 2 + size / 2 }, { ...bold, size, ink }),
-    ...below.map((row, i) => text(row, { x, y: axis + size + 9 + 12 * i }, { ...bold, ink })),
-  ];
-}
-
-type Piece = readonly [words: string, type?: Type];
-const SPACE = 4;
-
-/** Pieces of text in a row that ends at `right`. @returns them, and where they begin */
-function rowUntil(pieces: readonly Piece[], right: number, y: number): { marks: Mark[]; left: number } {
-  let x = right;
-  const marks = pieces.toReversed().flatMap(([words, type = { size: 12 }]) => {
-    if (words === '') return [];
-    x -= widthOf(words, type) + SPACE;
-    return [text(words, { x: x + SPACE, y }, type)];
-  });
-  return { marks, left: x };
-}
-
-function laneMarks({ picture, shot, right, left, isPhone }: Shown): Mark[] {
-  const { lanes, heights } = picture;
-  const large: Type = { size: 15, isBold: true, ink: 'ink' };
-  const piecesOf = ({ spec, now }: Picture['lanes'][number], i: number): Piece[] => {
-    if (i > 0) {
-      const figure = figureReading(spec, now, shot.atUs);
-      return figure
-        ? [[figure.number, large], [isPhone && figure.isLong ? '' : figure.unit]]
-        : [['–', large]];
-    }
-    const time = timeReading(picture, shot, now, shot.atUs);
-    if (typeof time === 'string') return [[time]];
-    return [
-      [isPhone ? '' : time.name],
-      [time.value, { ...large, ink: time.isHurting ? 'warn' : 'ink' }],
-      [time.unit],
-    ];
+  // Before the trouble the total counts all that is asked for, which must be what is drawn.
+  const ask = { ...askFor(axis), ...(!staged && { fromUs: axis.fromUs }) };
+  const other = subject.ghost && ghostOf(session, subject.ghost.ask, () => undefined);
+  return {
+    axis,
+    subject,
+    story: storyOf(session, ask),
+    ghost: other && storyOf(other, ghostAsk(ask, subject)),
+    atUs: playheadUs,
+    ahead: null,
+    clips: clipsOf(branch.inputs, marks),
+    other: beats && staged ? namesOf(beats, beatsOf(beats)[staged.index]).before : '',
   };
-  return lanes.flatMap((lane, i) => {
-    const y = laneBox(i, lanes.length, heights).foot - 9;
-    const row = rowUntil(piecesOf(lane, i), right, y);
-    const { title } = lane.spec;
-    const beside = isPhone ? [] : fitted([title], { x: 0, y }, row.left, { size: 12 });
-    if (beside.length > 0) return [...row.marks, ...beside];
-    // There is no room beside the number, so the name stands on its lane.
-    const ground = { x: left, y: y - 7, width: widthOf(title, { size: 12 }) + SPACE, height: 14 };
-    return [
-      ...row.marks,
-      box(ground, 0, { fill: 'panel', tint: 0.85 }),
-      text(title, { x: left, y }, { size: 12 }),
-    ];
-  });
 }
 
-function keyMarks({ picture, right, isPhone }: Shown): Mark[] {
-  const { isBare, up, down } = keyReading(picture);
-  const y = picture.heights.times - 4;
-  const type: Type = { size: 12, ink: 'ink3' };
-  const keys = [{ ...up, fill: 'acc' as Ink }, ...(down ? [{ ...down, fill: TONES[toneOf(picture)] }] : [])];
-  const widthWith = (words: string): number => widthOf(words, type) + 20;
-  const whole = keys.reduce((sum, { number, says }) => sum + widthWith(`= ${number} ${says}`), 0);
-  const hasWords = !isPhone && !isBare && whole <= right + 20;
-  const lead = hasWords || isPhone ? [] : [text('one brick:', { x: 0, y }, type)];
-  let x = lead.length > 0 ? widthOf(lead[0].text, type) + SPACE : 0;
-  const entries = keys.flatMap(({ number, says, fill }) => {
-    const words = hasWords ? `= ${number} ${says}` : `= ${number}`;
-    const marks = [
-      box({ x, y: y - 4, width: 8, height: 8 }, 0, { fill }),
-      text(words, { x: x + 12, y }, type),
-    ];
-    x += widthWith(words);
-    return marks;
+/** A dashed line is left out where it is close to its curve, and on a phone that of the response time. */
+function stillPicture(shot: StepShot, width: number): Picture {
+  const { clips, atUs, axis } = shot;
+  const moment = { clips, headUs: atUs, shownUs: atUs, told: null, showsLosses: false };
+  const picture = pictureOf({ shot, width, heights: TALL, ...moment });
+  const differs = ({ line, edge, top }: Lane, ghost: Lane): boolean =>
+    ghost.line.filter(({ sec, value }) => {
+      const own = laneAt(edge.length > 0 ? edge : line, sec)?.value ?? 0;
+      return Math.abs(value - own) > Math.max(top, ghost.top) / 5;
+    }).length >
+    ghost.line.length / 5;
+  const lanes = picture.lanes.map((lane, i) =>
+    lane.ghost && (i > 0 || !isNarrow(picture)) && differs(lane.now, lane.ghost)
+      ? lane
+      : { ...lane, ghost: null },
+  );
+  // The last column is drawn whole.
+  return { ...picture, lanes, playheadUs: axis.toUs };
+}
+
+/** How far bricks, level and ghost reach above and below the axis. */
+function reachOf(picture: Picture): { up: number; down: number } {
+  const { now, ghost, stack, level, subject, heights } = picture;
+  const isGhostUp = subject.ghost?.counted === null;
+  const above = [
+    ...now.map((bar) => [bar.up, bar.beside, bar.undecided]),
+    ...(isGhostUp ? ghost.map(({ up }) => [up]) : []),
+  ].map((counts) => counts.reduce((sum, count) => sum + squares(count, stack.up), 0));
+  const below = [...now, ...(isGhostUp ? [] : ghost)].map(({ down }) => squares(down, stack.down));
+  return {
+    up: Math.max(1, ...above) * stack.unit + GAP,
+    down:
+      GAP +
+      (level
+        ? depthOf(highest([...level.now, ...level.ghost]), picture) - heights.axis
+        : Math.max(0, ...below) * stack.deep),
+  };
+}
+
+/** The bands of the trouble, and the moments that have a name. */
+function troubleOf({ acts, clips, axis, width, subject, level, sinceUs }: Picture) {
+  const xOf = (us: number): number => Math.max(1, pixelOf(axis, width, us));
+  if (acts.length > 0)
+    return { bands: [], names: acts.map(({ atUs, text }) => ({ x: xOf(atUs), words: text })) };
+  const bands = layoutBands(bandsFor(clips), axis, width, axis.toUs, 0).map((band) =>
+    // A knob that a beat turns is its trouble, and lasts.
+    clips.some(({ input, endsAtUs }) => input.id === band.id && endsAtUs === null)
+      ? { ...band, width: width - band.x }
+      : band,
+  );
+  const first = bands.at(0);
+  if (first) return { bands, names: [{ x: Math.max(1, first.x), words: subject.trouble || first.words }] };
+  return { bands, names: subject.staged && !level ? [{ x: xOf(sinceUs), words: 'counted from here' }] : [] };
+}
+
+export function storyChart(shot: StepShot, width: number): Chart {
+  const picture = stillPicture(shot, width);
+  const { bands, names } = troubleOf(picture);
+  const groundOf = (y: number, height: number, axisY: number): Mark[] => [
+    ...bands.map(({ x, width: wide }, i) => {
+      // The tint is translucent, so no two bands may overlap.
+      const from = Math.max(x, ...bands.slice(0, i).map((other) => other.x + other.width));
+      return box({ x: from, y, width: Math.max(0, x + wide - from), height }, 0, { fill: 'youbg' });
+    }),
+    ...[...new Set([...names, ...bands].map(({ x }) => Math.max(1, x)))].map((x) =>
+      stroke({ x, y }, { x, y: y + height }, STEM),
+    ),
+    stroke({ x: 0, y: axisY + 0.5 }, { x: width, y: axisY + 0.5 }, { stroke: 'line2', thick: 1 }),
+  ];
+  const [above, below] = [upperLegend(picture, shot), lowerLegend(picture, shot)];
+  const upper = legendOf(above, 0, width);
+  const flags = flagsOf(names, upper.bottom + GAP, width);
+  const { up, down } = reachOf(picture);
+  const axisY = Math.round(flags.bottom + up);
+  const lower = legendOf(below, axisY + down + 2, width);
+  const marks = [...upper.marks, ...flags.marks, ...groundOf(flags.bottom, up + down, axisY), ...lower.marks];
+  let bottom = lower.bottom;
+  const lanes = picture.lanes.flatMap((lane, i) => {
+    if (![...lane.now.line, ...lane.now.edge].some(({ value }) => value >= 0)) return [];
+    const legend = legendOf(laneLegend(picture, shot, i, shot.other), bottom + 2 * GAP, width);
+    bottom = Math.round(legend.bottom + 2 + LANE);
+    marks.push(...legend.marks, ...groundOf(bottom - LANE, LANE, bottom));
+    return [{ lane, foot: bottom }];
   });
-  return [...lead, ...entries];
+  const times = timesOf(shot.axis, shot.atUs, bottom, width);
+  marks.push(...times.marks);
+  const readings = [above, below].map(([{ number, words }, ...rest]) =>
+    [number, words, ...rest.filter(({ isJoined }) => isJoined).map((period) => period.words)].join(' '),
+  );
+  return {
+    width,
+    height: times.bottom,
+    marks,
+    alt: `The chart at ${formatSince(shot.atUs)}: ${readings.join(', ')}.`,
+    draw(pen, tokens) {
+      const ink = { ...paletteOf(tokens), you2: tokens('youbg') };
+      drawMarks(pen, marks, tokens);
+      pen.at({ x: 0, y: axisY - TALL.axis }, () => {
+        paintRuns(pen, picture, ink);
+      });
+      for (const { lane, foot } of lanes) paintCurves(pen, lane, { foot, rise: LANE }, picture, ink);
+    },
+  };
 }

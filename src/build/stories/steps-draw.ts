@@ -4,7 +4,8 @@ import { outageCards } from '../../labs/outages/cards';
 import { OUTAGE_LAB } from '../../scenario/types';
 import { drawRun, ROOMS } from './picture';
 import type { Illustrated, StepPicture, StoryStep } from './steps-types';
-import { storyChart } from './steps-chart';
+import { shotOfStep, storyChart } from './steps-chart';
+import type { Chart } from './steps-labels';
 import { lineChart } from './steps-lines';
 import { previewOf } from './steps-preview';
 import { runsOfSteps, type StepRun } from './steps-runs';
@@ -13,10 +14,10 @@ import { themedSvg, type Drawing } from './steps-svg';
 const PADDING = { wide: 16, phone: 8 };
 const GAP = 10;
 
-/** The preview shows the break of a lab, and the stop at which an outage does not recover. */
+/** The preview shows the break of a lab, and the call of an outage, where its harm lasts. */
 function cardOf(id: string): { title: string; question: string; step: number } {
   const outage = outageCards.find((one) => OUTAGE_LAB + one.id === id);
-  if (outage) return { title: outage.title, question: outage.summary, step: 2 };
+  if (outage) return { title: outage.title, question: outage.summary, step: 3 };
   const lab = labEntries.find((one) => one.id === id);
   if (!lab) throw new Error(`src/labs/${id} has no card.ts.`);
   return { title: lab.title, question: lab.question, step: 1 };
@@ -28,8 +29,9 @@ export async function illustrate(id: string): Promise<Illustrated> {
   const pictures: Drawing[] = [];
   for await (const run of runsOfSteps(id)) {
     const picture = await drawRun(run.lab, run.session, 'wide');
-    const wide = withChart(run, picture, 'wide');
-    const phone = withChart(run, await drawRun(run.lab, run.session, 'phone'), 'phone');
+    const chartAt = chartOf(run);
+    const wide = withChart(chartAt, picture, 'wide');
+    const phone = withChart(chartAt, await drawRun(run.lab, run.session, 'phone'), 'phone');
     const fileOf = (one: Drawing): StepPicture => ({
       svg: themedSvg(one, `${title}: ${run.title}`),
       width: one.width,
@@ -50,14 +52,20 @@ export async function illustrate(id: string): Promise<Illustrated> {
   return { steps, preview: await previewOf(title, question, pictures[pictures.length - 1]) };
 }
 
+type ChartAt = (width: number) => Chart | null;
+
+export function chartOf(run: StepRun): ChartAt {
+  const { of } = run;
+  if ('guide' in of) return (width) => lineChart(run, of.guide, of.index, width);
+  const shot = shotOfStep(run, of.beats, of.staged);
+  return (width) => storyChart(shot, width);
+}
+
 /** The picture above its chart. The file has its own ground, so it can be read where a browser gives it the other theme. */
-function withChart(run: StepRun, picture: Drawing, room: keyof typeof ROOMS): Drawing {
+function withChart(chartAt: ChartAt, picture: Drawing, room: keyof typeof ROOMS): Drawing {
   const padding = PADDING[room];
   const width = Math.max(ROOMS[room].width + 2 * padding, Math.ceil(picture.width));
-  const chart =
-    'guide' in run.of
-      ? lineChart(run, run.of.guide, run.of.index, width - 2 * padding)
-      : storyChart(run, run.of.beats, run.of.staged, width - 2 * padding, room === 'phone');
+  const chart = chartAt(width - 2 * padding);
   const top = Math.ceil(picture.height) + 2 * GAP;
   const height = top + (chart ? Math.ceil(chart.height) + 2 * GAP : 0);
   return {

@@ -9,8 +9,8 @@ import { GroupPen, tokenOf, type Drawing } from './steps-svg';
 
 const FRAME = { x: 0, y: 0, width: 1200, height: 630 };
 const MARGIN = 48;
-const HEAD = 150;
-const ROOM = { width: FRAME.width - MARGIN, height: FRAME.height - HEAD - 24 };
+const HEAD = 158;
+const ROOM = { width: FRAME.width - 2 * MARGIN, height: FRAME.height - HEAD - 24 };
 const LARGEST_SCALE = 1.6;
 /** The line of `public/mark.svg`. */
 const BRAND = [

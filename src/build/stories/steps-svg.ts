@@ -99,16 +99,6 @@ export class GroupPen extends SvgPen implements PathPen {
     this.restore();
   }
 
-  /** Draws as on a canvas of its own, which cuts off what lies outside. */
-  within(frame: Box, draw: () => void): void {
-    this.at(frame, () => {
-      this.beginPath();
-      this.rect(0, 0, frame.width, frame.height);
-      this.clip();
-      draw();
-    });
-  }
-
   private open(attributes: string): void {
     this.parts.push(`<g ${attributes}>`);
     this.groups++;

@@ -5,6 +5,7 @@ import { loadBeats } from '../../labs/beats';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
 import { outageCards } from '../../labs/outages/cards';
+import { flawsOfMarks } from '../../app/diagram/instruments/testing/flaws';
 import { readLink } from '../../app/features/share/read-link';
 import { codeOf } from '../../app/features/share/link';
 import { Session } from '../../run/session';
@@ -13,8 +14,9 @@ import type { Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { labRevision } from '../../scenario/revision';
 import { OUTAGE_LAB, type Lab } from '../../scenario/types';
+import { ROOMS } from './picture';
 import { bundleSteps, keysOf } from './steps-code';
-import { illustrate } from './steps-draw';
+import { chartOf, illustrate } from './steps-draw';
 import { runsOfBeats, runsOfSteps, runsOfStops, type StepRun } from './steps-runs';
 
 const ALL = [...labEntries.map(({ id }) => id), ...outageCards.map(({ id }) => OUTAGE_LAB + id)];
@@ -52,6 +54,17 @@ it.each(IDS)('each step of %s has a whole sentence, and a link to the run that i
     opened.returnTo(events, us);
     expect([revision, us, hash]).toEqual([labRevision(lab), drawn.playheadUs, drawn.sim.hashHex()]);
     expect([opened.playheadUs, opened.sim.hashHex()]).toEqual([us, hash]);
+  }
+});
+
+it.each(IDS)('in the charts of %s no text covers another or stands outside', async (id) => {
+  for await (const run of runsOfSteps(id)) {
+    const chartAt = chartOf(run);
+    for (const { width } of Object.values(ROOMS)) {
+      const chart = chartAt(width);
+      if (!chart) throw new Error(`“${run.title}” has no chart.`);
+      expect(flawsOfMarks(chart.marks, chart), `${run.title}, ${width} px`).toEqual([]);
+    }
   }
 });
 

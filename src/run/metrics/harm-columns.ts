@@ -44,7 +44,7 @@ export interface HarmColumns {
 }
 
 /** Before any input, a time or a level is that of the last moments, and not that of the start of the run. */
-const LATELY_US = 3 * US_PER_S;
+export const LATELY_US = 3 * US_PER_S;
 
 const FAILURES = /^(.+)\.requests\.\{failed,rejected,timedOut,dropped\}$/;
 

@@ -103,7 +103,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'app/charts/time-axis',
     'app/charts/panel/shot',
     'app/charts/panel/ticks',
-    ...'ask axis columns lanes layout paint picture readings subject'
+    ...'ask axis columns lanes layout paint paint-squares picture readings subject'
       .split(' ')
       .map((name) => `app/charts/story-chart/${name}`),
     'types:app/charts/story-chart/shot',

@@ -17,7 +17,7 @@ const WIDEST = 40;
 const ROW = 14;
 
 /** The colour of what is counted downwards: grey before any fault, amber for a cost, and else that of harm. */
-function harmInk({ sinceUs, subject }: Picture, ink: Palette): string {
+export function harmInk({ sinceUs, subject }: Picture, ink: Palette): string {
   return sinceUs === Infinity ? ink.ink3 : subject.isCost ? ink.warn : ink.bad;
 }
 
@@ -78,12 +78,20 @@ function levelPath(points: readonly LanePoint[], picture: Picture): Path2D {
   return path;
 }
 
-function depthOf(value: number, { level, heights }: Picture): number {
+export function depthOf(value: number, { level, heights }: Picture): number {
   const share = level && level.top > 0 ? (value / level.top) * (level.isDuration ? 0.5 : 1) : 0;
   return heights.axis + 1 + share * (heights.bottom - heights.axis - 12);
 }
 
-/** A level as an area in the colour of its number: grey before the trouble. In a cure it is amber if it rose from 0, else grey. */
+/** The colour of a level is that of its number. In a cure it is amber if it rose from 0, else grey. */
+export function levelInk(picture: Picture, ink: Palette): string {
+  const { level, axis, sinceUs, subject } = picture;
+  if (subject.beat !== 'cure') return harmInk(picture, ink);
+  const isUsual = level?.now.some(({ sec, value }) => value > 0 && sec * 1e6 < sinceUs - axis.columnUs);
+  return isUsual ? ink.ink2 : ink.warn;
+}
+
+/** A level as an area, which is grey before the trouble. */
 export function paintLevel(
   to: PathPen,
   points: readonly LanePoint[],
@@ -101,8 +109,7 @@ export function paintLevel(
   to.save();
   to.clip(path);
   to.globalAlpha = 0.9 * alpha;
-  const isUsual = level.now.some(({ sec, value }) => value > 0 && sec * 1e6 < sinceUs - axis.columnUs);
-  to.fillStyle = subject.beat === 'cure' ? (isUsual ? ink.ink2 : ink.warn) : harmInk(picture, ink);
+  to.fillStyle = levelInk(picture, ink);
   to.fillRect(x, heights.axis, width - x, heights.all);
   to.restore();
   to.globalAlpha = 1;

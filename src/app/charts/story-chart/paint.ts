@@ -31,14 +31,10 @@ export function paint(to: PathPen, picture: Picture, ink: Ink): void {
   paintLines(to, [heights.axis, ...boxes.map(({ foot }) => foot)], width, ink);
   paintRuns(to, picture, ink);
   (picture.marks ? paintMarks : paintAnswer)(to, picture, ink);
-  for (const [i, { spec, now: lane, ahead: later, ghost: other }] of lanes.entries()) {
-    const box = laneBox(i, lanes.length, heights);
-    const top = topOf(lane, later, other);
-    if (top > 0) paintScale(to, { ...lane, top }, box.foot - box.rise + 1, picture, ink);
-    if (other) dashed(to, linePath(other.line, placeIn(box, top, picture), other.steps), ink.ink2);
-    const colour = spec === FAILED ? ink.bad : ink.acc;
-    paintLane(to, { ...lane, top }, box, picture, colour, 1);
-    if (later) paintLane(to, { ...later, top }, box, picture, colour, FAINT);
+  for (const [i, lane] of lanes.entries()) {
+    const [box, top] = [laneBox(i, lanes.length, heights), topOf(lane.now, lane.ahead, lane.ghost)];
+    if (top > 0) paintScale(to, { ...lane.now, top }, box.foot - box.rise + 1, picture, ink);
+    paintCurves(to, lane, box, picture, ink);
   }
   paintSlowest(to, picture, ink);
   paintCountStart(to, picture, ink);
@@ -47,8 +43,24 @@ export function paint(to: PathPen, picture: Picture, ink: Ink): void {
   paintTimes(to, picture, ink);
 }
 
+/** The curves of one lane: the other run, this one, and what has been seen of its future. */
+export function paintCurves(
+  to: PathPen,
+  lane: Picture['lanes'][number],
+  box: Box,
+  picture: Picture,
+  ink: Ink,
+): void {
+  const { spec, now, ahead, ghost } = lane;
+  const top = topOf(now, ahead, ghost);
+  if (ghost) dashed(to, linePath(ghost.line, placeIn(box, top, picture), ghost.steps), ink.ink2);
+  const colour = spec === FAILED ? ink.bad : ink.acc;
+  paintLane(to, { ...now, top }, box, picture, colour, 1);
+  if (ahead) paintLane(to, { ...ahead, top }, box, picture, colour, FAINT);
+}
+
 /** The ghost lies behind the run on screen. A price would hide it, so there its outline is drawn on top. */
-function paintRuns(to: PathPen, picture: Picture, ink: Ink): void {
+export function paintRuns(to: PathPen, picture: Picture, ink: Ink): void {
   const { axis, width, heights, now, ahead, level, playheadUs, subject } = picture;
   const ghost = ghostPath(picture);
   // The last column is only begun.

@@ -40,6 +40,8 @@ export function totalReading({ subject, isOwn, now }: Picture, shot: StoryShot, 
   return {
     number: total < 1e6 ? written(total) : formatNumber(total),
     says: afterNumber(written(total), says),
+    /** Otherwise the number is the sum of the columns in view. */
+    isCounted,
     isSome: total > 0 && subject.beat !== 'cure' && (!isOwn || harm.sinceUs <= playheadUs),
     // Before a trouble the slowest is that of the last seconds, and the chart may show a slower one earlier.
     isLately: isOwn && counted?.stat === 'max' && harm.sinceUs > playheadUs,
