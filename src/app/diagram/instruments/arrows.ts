@@ -38,17 +38,19 @@ function head(tip: Point, heading: number, stroke: Ink): Mark {
   return line([wing(-0.55), leg(tip), wing(0.55)], { stroke, thick: 2 });
 }
 
-/** A wall at the receiver, and the arrow's way back from it. */
+/** A wall at the receiver, and the arrow's way back from it, on the side without words. */
 function bounce(to: Point, heading: number, stroke: Ink): Mark[] {
   const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
-  const at = (back: number, aside: number): Point => ({
-    x: to.x - back * cos - aside * sin,
-    y: to.y - back * sin + aside * cos,
+  const side = Math.sign(cos + sin);
+  const at = (before: number, aside: number): Point => ({
+    x: to.x - before * cos - aside * sin,
+    y: to.y - before * sin + aside * cos,
   });
+  const back = at(20, 11 * side);
   return [
     line([leg(at(3, -12)), leg(at(3, 12))], { stroke: 'ink', thick: 4 }),
-    line([leg(at(6, 0)), leg(at(20, -11))], { stroke, thick: 2 }),
-    head(at(20, -11), heading + Math.PI + 0.67, stroke),
+    line([leg(at(6, 0)), leg(back)], { stroke, thick: 2 }),
+    head(back, heading + Math.PI - 0.67 * side, stroke),
   ];
 }
 

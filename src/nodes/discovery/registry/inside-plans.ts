@@ -99,6 +99,8 @@ export function plans(seen: Watched): Lent {
   const { node, world } = seen;
   const state = stateOf(node, REGISTRY);
   if (!state) return { instruments: [] };
+  const steps = stepsOf((world.notes.get(deedsName(node.id)) as Deed[] | undefined) ?? []);
+  const isRepaired = steps.some(({ does }) => does === 'repairs');
   return {
     said: NO_NUMBER,
     setting: 'a plan is a list of addresses; a higher number is newer',
@@ -112,9 +114,9 @@ export function plans(seen: Watched): Lent {
         lanes: [
           { name: ['enactor A', 'A'], note: 'writes plans' },
           { name: ['DNS record', 'record'], note: 'the active plan' },
-          { name: ['enactor B', 'B'], note: 'also writes plans' },
+          { name: ['enactor B', 'B'], note: isRepaired ? 'and later an operator' : 'also writes plans' },
         ],
-        steps: stepsOf((world.notes.get(deedsName(node.id)) as Deed[] | undefined) ?? []),
+        steps,
       },
     ],
     arrows: arrowsOf(seen, state.plans.active?.instances.length ?? 0),

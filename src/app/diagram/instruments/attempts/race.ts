@@ -14,7 +14,7 @@ type Placed = Step & { x: number; width: number };
 const LOOKS: Readonly<Record<Step['does'], { lane: 0 | 2; wide: number; ink: Ink }>> = {
   writes: { lane: 0, wide: 1, ink: 'acc' },
   fails: { lane: 0, wide: 1.05, ink: 'warn' },
-  deletes: { lane: 0, wide: 1.4, ink: 'bad' },
+  deletes: { lane: 0, wide: 1.6, ink: 'bad' },
   skips: { lane: 0, wide: 0.3, ink: 'ink2' },
   waits: { lane: 2, wide: 0, ink: 'you' },
   overwrites: { lane: 2, wide: 1.5, ink: 'bad' },
@@ -48,7 +48,12 @@ function tile(
   const shown = lines.slice(0, height >= 38 ? 2 : 1);
   const words = shown.flatMap((says, i) => {
     const at = { x: x + width / 2, y: y + height / 2 + (i - (shown.length - 1) / 2) * (size + 3) };
-    return fitted(says, at, width - 3, { size, ink, isBold: true, align: 'middle' });
+    const type = { ink, isBold: true, align: 'middle' } as const;
+    // A smaller type is better than a shorter wording, and the shortest may fill its tile.
+    const roomy = says.flatMap((one) =>
+      [size, 12].flatMap((own) => fitted([one], at, width - 6, { ...type, size: own })),
+    );
+    return [...roomy, ...fitted(says, at, width - 2, { ...type, size: 12 })].slice(0, 1);
   });
   return [box(place, 6, paint), ...words];
 }

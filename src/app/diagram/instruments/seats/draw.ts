@@ -22,7 +22,7 @@ const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 function titlesOf({ word, count, taken, seats, note }: Seats): string[] {
   if (count === 1) return [`1 ${word}`];
   const busy = `${formatNumber(taken)} of ${formatNumber(count)}`;
-  const usual = [`${busy} ${word}s busy`, `${busy} busy`, busy];
+  const usual = [`${busy} ${word}s busy`, `${busy} busy`, `${formatNumber(taken)} busy`];
   const callees = seats.flatMap((seat) => seat?.waitsFor ?? []);
   const waiting = (id: string): number => callees.filter((one) => one === id).length;
   const most = callees.find((id) => waiting(id) > Math.max(taken / 2, Math.min(4, count / 8)));

@@ -27,7 +27,7 @@ const LEAD = 4;
 const PADLOCK = 52;
 /** From this height on, a long name is broken into lines. */
 const TWO_LINES = 46;
-const DOT = { most: 16, least: 5 };
+const DOT = { most: 16, least: 3 };
 /** The last part of a life is amber. */
 const NEARLY_OVER = 0.2;
 

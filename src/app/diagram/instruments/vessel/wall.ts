@@ -20,7 +20,7 @@ export function wall({ x, y, width, height }: Box, paint: Paint): Mark {
 
 export function lacking(name: string, body: Box): Mark[] {
   const type = { align: 'middle', ink: 'you', size: 15, isBold: true } as const;
-  const [words, room] = [`no ${name}`, body.width - 8];
+  const [words, room] = [`no ${name}`, body.width * 0.88];
   const at = {
     x: body.x + body.width / 2,
     y: body.y + body.height / 2 - 9 * (broken(words, room, type).length - 1),
