@@ -24,6 +24,8 @@ const PAD = 13;
 const GAP = 8;
 /** A lower card has its number beside its name. */
 const LOW = 64;
+/** A source counts over so many seconds, or since the start. */
+const TALLY_SEC = 10;
 
 interface Figure {
   value: string;
@@ -49,6 +51,12 @@ export function figuresOf({ face, nowUs }: Pick<Closed, 'face' | 'nowUs'>): Figu
   return [...harms.filter(([count]) => count > 0), [tally.answered, 'answered', 'ink'] as const].map(
     ([count, unit, ink]) => ({ value: formatNumber(count), unit, ink }),
   );
+}
+
+/** The period of the count of a source. */
+function periodOf({ face, nowUs }: Closed, figure?: Figure): string {
+  const isCounted = face.tally && face.life === 'up' && figure?.unit !== 'overdue';
+  return isCounted ? ` in ${Math.min(TALLY_SEC, Math.round(nowUs / 1e6))} s` : '';
 }
 
 /** The name, with its glyph where that has room. @param align of both together */
@@ -79,8 +87,7 @@ function stacked(card: Closed): Mark[] {
   const [at, room] = [{ x: width / 2, y: 0 }, width - 6];
   const [wordings, type] = stateWords(card.face, card.fault);
   const [first] = figuresOf(card);
-  const { tally, life } = card.face;
-  const when = tally && life === 'up' && first?.unit !== 'overdue' ? ' in 10 s' : '';
+  const [{ tally }, when] = [card.face, periodOf(card, first)];
   const figure = level === 'name' ? undefined : first;
   const isTold =
     type.isBold === true || card.face.leads !== undefined || wordings[0]?.startsWith('×') === true;
@@ -119,9 +126,17 @@ function inLine(card: Closed): Mark[] {
   const [wordings, type] = stateWords(card.face, card.fault);
   const [figure] = figuresOf(card);
   const free = room - widthOf(id, NAME);
-  const unit = fitted([figure?.unit ?? ''], { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
   const below = { x: pad, y: y + 11 };
-  const beside = fitted(wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), type);
+  // A word in place of a number would be read as a part of the name.
+  const sentence =
+    /^[a-z]/i.test(figure?.value ?? '') && !type.isBold ? `${figure?.value} ${figure?.unit}` : '';
+  const told = fitted([sentence], below, room, { ...SMALL, ink: 'ink' });
+  if (told.length > 0) return [...nameMarks(card, { x: pad, y: y - 7 }, room, 'start'), ...told];
+  const units = [periodOf(card, figure), ''].map((end) => (figure?.unit ?? '') + end);
+  const unit = fitted(units, { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
+  // The unit of a source names its period already.
+  const isSaid = !type.isBold && card.face.tally && wordings[0]?.startsWith('last ');
+  const beside = fitted(isSaid ? [] : wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), type);
   // A fault matters more than a number.
   const state = beside.length === 0 && type.isBold ? fitted(wordings, below, room, type) : beside;
   const hasNumber = figure && state.length === beside.length && (unit.length > 0 || figure.unit === '');

@@ -1,5 +1,6 @@
 /** The parts of a still picture: what they are drawn from, and how they are put together. Pure. */
 import type { Clip, Glance, Opened, Shown, ShownFace, Traffic } from '../../../protocol/messages';
+import { widthOf } from '../../../ui/text-width';
 import { openClips } from '../../state/run/open-clips';
 import type { Box, Point } from '../canvas/geometry';
 import {
@@ -102,6 +103,44 @@ export function boundsOf(marks: readonly Mark[]): Box {
   return left > right
     ? { ...ORIGIN, width: 0, height: 0 }
     : { x: left, y: top, width: right - left, height: bottom - top };
+}
+
+/** A drawing may be so many pixels higher for each bold letter that it shows more. */
+const PX_A_LETTER = 7;
+
+/** In bold letters. A count of things that are left out is a loss. */
+function worthOf(mark: Flat): number {
+  if (mark.is === 'shape') return 0.3;
+  if (mark.is === 'dots') return 1.5 * Math.sqrt(mark.places.length);
+  return /^\+ \d/.test(mark.text) ? -4 : mark.text.length * (mark.isBold ? 1 : 0.6);
+}
+
+/** The lower, the better a drawing uses its height. */
+export function costOf(marks: readonly Mark[], height: number): number {
+  return flattened(marks).reduce((cost, mark) => cost - worthOf(mark), height / PX_A_LETTER);
+}
+
+/** A sign around the origin, and its meaning. */
+export interface Key {
+  sign: readonly Mark[];
+  says: string;
+}
+
+/** A key in lines below a corner. @returns its marks, and their lower edge */
+export function keyMarks(keys: readonly Key[], corner: Point, room: number): [Mark[], bottom: number] {
+  const [type, pitch, indent] = [{ size: 12 }, 18, 20];
+  let [x, y] = [0, corner.y - pitch / 2];
+  const marks = keys.flatMap(({ sign, says }, i) => {
+    const needs = indent + widthOf(says, type);
+    if (i === 0 || x + needs > room) [x, y] = [0, y + pitch];
+    const [left, top, lines] = [corner.x + x, y, broken(says, room - indent, type)];
+    [x, y] = [x + needs + 14, y + (lines.length - 1) * 15];
+    return [
+      ...flattened(sign, { x: left + 7, y: top }),
+      ...lines.map((one, k) => text(one, { x: left + indent, y: top + k * 15 }, type)),
+    ];
+  });
+  return [marks, y + pitch / 2];
 }
 
 /** A line through points, which are given as pairs of x and y. */

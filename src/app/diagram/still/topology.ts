@@ -10,8 +10,10 @@ import { cardFace } from '../canvas/group-face';
 import { cutOf } from '../canvas/partition-line';
 import { sceneOf, type Scene } from '../canvas/scene';
 import { drawArrows, replacedLinks } from '../instruments/arrows';
-import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
-import { box, text, type Mark } from '../instruments/marks';
+import { drawPhone, headY, sayInside } from '../instruments/card';
+import { instrumentsOf } from '../instruments/drawers';
+import { box, ORIGIN, text, type Mark } from '../instruments/marks';
+import { diamond } from '../instruments/signs';
 import { boxOf, fitted } from '../instruments/type';
 import { drawWires } from '../instruments/wires';
 import type { Card, Picture } from '../layout/types';
@@ -21,7 +23,8 @@ import { drawClosed, figuresOf } from './closed';
 import { bodyMarks, SPLIT, WALL } from './condition';
 import { glyphMarks } from './glyphs';
 import { MarksPen } from './marks-pen';
-import { flattened, through, type Part, type Sight } from './part';
+import { drawOpened } from './opened';
+import { boundsOf, flattened, keyMarks, through, type Part, type Sight } from './part';
 
 export interface Seen extends Sight {
   insides: ShownInsides;
@@ -85,7 +88,7 @@ export function drawCard(seen: Seen, card: Card): Part {
   const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
   const told = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
-    marks: [...body, ...flattened(phone ?? [...glyph, ...drawInside(ask)], card)],
+    marks: [...body, ...flattened(phone ?? [...glyph, ...drawOpened(ask)], card)],
     says: [`${id}: ${[phone ? '' : head, told].filter(Boolean).join('; ')}`],
   };
 }
@@ -117,7 +120,13 @@ function wallMarks(seen: Seen, picture: Picture): Mark[] {
     const { x1, y1, x2, y2 } = cut.line;
     const wall = through([Math.max(0, x1), y1, Math.min(picture.width, x2), y2], WALL);
     const type = { ink: 'you', isBold: true, align: 'middle' } as const;
-    return cut.isLevel ? [wall] : [wall, text(SPLIT, { x: x2, y: y2 + 12 }, type)];
+    const above = { x: x2 - 30, y: y2 - 10 };
+    return [
+      wall,
+      cut.isLevel
+        ? text(SPLIT, above, { ...type, size: 12, align: 'end' })
+        : text(SPLIT, { x: x2, y: y2 + 12 }, type),
+    ];
   });
 }
 
@@ -130,18 +139,40 @@ function wordsIn(marks: readonly Mark[]): Box[] {
   return flattened(marks).flatMap((mark) => (mark.is === 'text' ? boxOf(mark) : []));
 }
 
-export function drawTopology(seen: Seen, picture: Picture): Part {
+/** A reader cannot point at a diamond to learn what it means. */
+function diamondKeys({ insides }: Seen, marks: readonly Mark[]): Mark[] {
+  const rows = instrumentsOf(insides).flatMap((one) =>
+    one.is === 'attempts' && 'rows' in one ? [...one.rows] : [],
+  );
+  const [why] = rows.flatMap((row) => ('why' in row ? (row.why ?? []) : []));
+  const keys = [
+    { sign: diamond(ORIGIN, false, 6), says: 'failed' },
+    {
+      sign: diamond(ORIGIN, true, 6),
+      says: why === undefined ? 'refused' : `not tried again: ${why} was left`,
+    },
+  ];
+  const lookOf = (mark?: Mark): string =>
+    mark?.is === 'shape' ? [mark.legs.length, mark.fill, mark.stroke].join() : '';
+  const looks = new Set(flattened(marks).map(lookOf));
+  const { x, y, width, height } = boundsOf(marks);
+  const used = keys.filter(({ sign }) => looks.has(lookOf(sign[0])));
+  return keyMarks(used, { x: x + 8, y: y + height + 6 }, width - 8)[0];
+}
+
+/** @param own arrows that the caller has placed */
+export function drawTopology(seen: Seen, picture: Picture, own: readonly Mark[] = []): Part {
   const { links } = seen.opened;
   const scene = sceneOf(links, picture);
   const cards = picture.cards.map((card) => drawCard(seen, card));
   const walls = wallMarks(seen, picture);
-  const arrows = wordsIn(drawArrows(seen.insides.arrows, picture.cards));
+  const arrows = wordsIn([...own, ...drawArrows(seen.insides.arrows, picture.cards)]);
   const covered = [...(scene.covered ?? []), ...arrows];
-  const wires = drawWires(seen.insides, links, { ...scene, covered }, picture);
+  const wires = [...own, ...drawWires(seen.insides, links, { ...scene, covered }, picture)];
   // No link, wall or label may strike through the words of the followed case.
   const words = wordsIn(wires);
   const isClear = (mark: Mark): boolean =>
-    mark.is !== 'text' || !words.some((one) => touch(one, boxOf(mark)));
+    mark.is !== 'text' || !words.some((one) => touch(grown(one, 5), boxOf(mark)));
   const marks = [
     ...frameMarks(picture),
     ...[...walls, ...linkMarks(seen, picture, scene)].filter(isClear),
@@ -150,5 +181,8 @@ export function drawTopology(seen: Seen, picture: Picture): Part {
     ...wires,
   ];
   const says = cards.toSorted((a, b) => isTelling(b) - isTelling(a)).flatMap((card) => card.says);
-  return { marks, says: [...(walls.length > 0 ? [`The ${SPLIT}`] : []), ...says] };
+  return {
+    marks: [...marks, ...diamondKeys(seen, marks)],
+    says: [...(walls.length > 0 ? [`The ${SPLIT}`] : []), ...says],
+  };
 }

@@ -3,10 +3,11 @@ import type { ShownInsides } from '../../../protocol/messages';
 import type { Lab, OpenedCard } from '../../../scenario/types';
 import { loadDrawers } from '../../diagram/instruments/drawers';
 import type { Mark } from '../../diagram/instruments/marks';
+import { cheapest } from '../../diagram/layout/boxes';
 import { openedNodes, pictureNodes, placeWished } from '../../diagram/layout/first';
 import type { Room } from '../../diagram/layout/types';
-import { boundsOf, flattened, shortened, type Part, type ViewStill } from '../../diagram/still/part';
-import { isScreen, taller } from '../../diagram/still/taller';
+import { drawColumn } from '../../diagram/still/column';
+import { boundsOf, costOf, flattened, shortened, type Part, type ViewStill } from '../../diagram/still/part';
 import { drawTopology, type Seen } from '../../diagram/still/topology';
 import { boardStill } from '../../views/board/still';
 import { hashRingStill } from '../../views/hash-ring/still';
@@ -31,8 +32,10 @@ export interface Still extends Size {
 
 /** Lines reach beyond their marks. */
 const EDGE = 2;
-/** Cards that do not fit get so much more height, one step after the other. */
-const HIGHER = [80, 160, 280];
+/** The cards may get so much more height, when they do not fit or show more with it. */
+const HIGHER = [0, 80, 160, 280];
+/** A phone shows the cards of the picture in this room. */
+const DESK: Room = { width: 1216, height: 504, isPhone: false };
 const ALT_LETTERS = 400;
 const GAP = 20;
 
@@ -46,38 +49,26 @@ const VIEWS: Readonly<Partial<Record<string, ViewStill>>> = {
   transactions: transactionsStill,
 };
 
-/** The cards with their places, and the insides of those that are in the picture. */
-async function placed(moment: Moment, room: Room, opened: readonly OpenedCard[]) {
+async function cardsOf(moment: Moment, room: Room): Promise<Part> {
   const { lab, faces } = moment;
   const [{ opening = {} }, { nodes, links }] = [lab, moment.opened];
+  const { opened = [], cards = null } = opening;
   const absent = faces.flatMap(({ id, life }) => (life === 'absent' ? [id] : []));
-  const wished = pictureNodes(lab, nodes, { cards: opening.cards ?? null, opening, opened, absent });
-  const place = (more: number) =>
-    placeWished(lab, wished, links, { ...room, height: room.height + more }, opening);
-  const picture = HIGHER.reduce((known, more) => (known.pans ? place(more) : known), place(0));
-  const cards = openedNodes(nodes, opened).filter(({ id }) => picture.cards.some((card) => card.id === id));
-  const insides = await moment.insidesOf(cards);
-  await loadDrawers(insides);
-  return { picture, insides };
-}
-
-async function cardsOf(moment: Moment, room: Room): Promise<Part> {
-  const opened = moment.lab.opening?.opened ?? [];
-  const first = await placed(moment, room, opened);
-  if (!room.isPhone) return drawTopology({ ...moment, insides: first.insides }, first.picture);
-  // Spare cards stay open where no other card shows the mechanism.
-  const isShown = first.picture.cards.some(
-    (card) => card.level === 'opened' && !isScreen(card, first.insides),
-  );
-  const { picture, insides } = isShown
-    ? first
-    : await placed(
-        moment,
-        room,
-        opened.map((card) => ({ ...card, isSpare: false })),
-      );
-  const seen = { ...moment, insides };
-  return drawTopology(seen, taller(seen, picture));
+  const wished = pictureNodes(lab, nodes, { cards, opening, opened, absent });
+  const rooms = room.isPhone
+    ? [{ ...DESK, lane: room.lane }]
+    : HIGHER.map((more) => ({ ...room, height: room.height + more }));
+  const pictures = rooms.map((one) => placeWished(lab, wished, links, one, opening));
+  const isShown = ({ id }: OpenedCard): boolean =>
+    pictures.some((one) => one.cards.some((card) => card.id === id));
+  const seen = { ...moment, insides: await moment.insidesOf(openedNodes(nodes, opened).filter(isShown)) };
+  await loadDrawers(seen.insides);
+  const fitting = pictures.filter(({ pans }, i) => !pans || i === pictures.length - 1);
+  const tries = fitting.slice(0, 2).map((picture) => {
+    const part = room.isPhone ? drawColumn(seen, picture, room.width) : drawTopology(seen, picture);
+    return { ...part, cost: costOf(part.marks, picture.height) };
+  });
+  return cheapest(tries) ?? { marks: [], says: [] };
 }
 
 /** Parts side by side, or below one another, with their middles in line. */

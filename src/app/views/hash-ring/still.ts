@@ -1,16 +1,22 @@
 /** The ring in a still picture. The parts of the nodes that matter stand out. Pure. */
 import type { HashRing, RingPicture } from '../../../nodes/placement/shown';
 import { formatNumber } from '../../../ui/format';
-import { disc, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/instruments/marks';
+import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/instruments/marks';
+import { broken } from '../../diagram/instruments/type';
 import { arcLegs } from '../../diagram/still/marks-pen';
-import { sentenceMarks, type ViewStill } from '../../diagram/still/part';
+import { keyMarks, sentenceMarks, through, type Key, type ViewStill } from '../../diagram/still/part';
 import { openClips } from '../../state/run/open-clips';
 import { outOfReach } from '../cluster/reach';
-import { angleOf, arcsOf, INNER, keyPlaces, OUTER } from './geometry';
+import { angleOf, arcsOf, INNER, keyPlaces, OUTER, placeAt, type Place } from './geometry';
 import { movedFrom, ownerOf, sayFormula, sayScheme, spotOf, type Spot } from './picture';
 
 /** The radius of the whole drawing in the units of its geometry. */
 const REACH = 234;
+/** So few points are discs with the numbers of their nodes. */
+const FEW = 12;
+const DISC = 9;
+const BOLD = { size: 15, isBold: true };
+const RULE = 'A key belongs to the next point clockwise';
 
 function arcMarks({ points, pointOwners, ids }: RingPicture, spot: Spot, scale: number): Mark[] {
   if (!points || !pointOwners)
@@ -26,7 +32,7 @@ function arcMarks({ points, pointOwners, ids }: RingPicture, spot: Spot, scale: 
   });
 }
 
-function keyMarks(picture: RingPicture, spot: Spot, scale: number): Mark[] {
+function dotMarks(picture: RingPicture, spot: Spot, scale: number): Mark[] {
   const inkOf = (key: number): Ink =>
     movedFrom(picture, key) !== '' ? 'bad' : spot.nodes.includes(ownerOf(picture, key)) ? spot.tone : 'acc';
   const keys = keyPlaces(picture.positions).map((place, key) => ({ ...place, ink: inkOf(key) }));
@@ -38,6 +44,54 @@ function keyMarks(picture: RingPicture, spot: Spot, scale: number): Mark[] {
   }));
 }
 
+const numberOf = (id = ''): string => id.replace(/^\D+(?=\d)/, '');
+
+function numbered(at: Place, id?: string): Mark[] {
+  const type = { size: 12, ink: 'ground', isBold: true, align: 'middle' } as const;
+  return [disc(at, DISC, { fill: 'ink' }), text(numberOf(id), at, type)];
+}
+
+/** A stroke across the ring for each point. A disc that would cover another stands further inside. */
+function pointMarks({ points, pointOwners, ids }: RingPicture, scale: number): Mark[] {
+  const taken: Place[] = [];
+  const isFree = ({ x, y }: Place): boolean =>
+    taken.every((one) => Math.hypot(one.x - x, one.y - y) > 2 * DISC);
+  return [...(points ?? [])].flatMap((position, i, all) => {
+    const [inner, outer] = [placeAt(position, INNER * scale - 4), placeAt(position, OUTER * scale)];
+    const stroke = through([inner.x, inner.y, outer.x, outer.y], {
+      stroke: 'ink',
+      thick: all.length > FEW ? 1 : 2,
+    });
+    const at = [1, 3].map((step) => placeAt(position, INNER * scale - step * DISC - 2)).find(isFree);
+    if (all.length > FEW || !at) return [stroke];
+    taken.push(at);
+    return [stroke, ...numbered(at, ids[pointOwners?.[i] ?? -1])];
+  });
+}
+
+/** An arrow in the direction in which a key looks for its point. */
+function wayMarks(scale: number): Mark[] {
+  const [radius, half] = [INNER * scale - 28, 0.4];
+  const [x, y] = [radius * Math.sin(half), -radius * Math.cos(half)];
+  const paint = { stroke: 'ink2', thick: 2 } as const;
+  return [
+    line(arcLegs(0, 0, radius, -Math.PI / 2 - half, half - Math.PI / 2), paint),
+    through([x - 5, y - 7, x, y, x - 9, y + 1], paint),
+  ];
+}
+
+function keysOf({ points, pointOwners, ids }: RingPicture): Key[] {
+  const first = ids[pointOwners?.[0] ?? -1] ?? '';
+  const point =
+    (points?.length ?? 0) > FEW
+      ? {
+          sign: [through([0, -7, 0, 7], { stroke: 'ink' })],
+          says: 'a point of a node; it owns the part before it',
+        }
+      : { sign: numbered(ORIGIN, first), says: `the point of ${first}; it owns the part before it` };
+  return [point, { sign: [disc(ORIGIN, 3.5, { fill: 'acc' })], says: 'a key' }];
+}
+
 export const hashRingStill: ViewStill = (sight, width) => {
   const [router] = sight.pictures<HashRing>('hash-ring', null);
   if (!router?.picture) return null;
@@ -45,7 +99,11 @@ export const hashRingStill: ViewStill = (sight, width) => {
   const faults = openClips(sight).map(({ input }) => input);
   const spot = spotOf(picture, outOfReach(sight.faces, faults, router.id));
   const [scale, isOff] = [width / 2 / REACH, !picture.points && spot.tone !== 'bad'];
-  const lines = isOff ? sayFormula(picture).split('\n') : [formatNumber(spot.count), ...spot.lines];
+  // The discs of few points stand inside the ring.
+  const room = (picture.points?.length ?? 0) > FEW ? width : 110;
+  const lines = isOff
+    ? sayFormula(picture).split('\n')
+    : [formatNumber(spot.count), ...spot.lines.flatMap((one) => broken(one, room, BOLD))];
   const words = lines.map((one, i) => {
     const [y, isNumber] = [20 * (i - (lines.length - 1) / 2), !isOff && i === 0];
     const type = {
@@ -56,22 +114,25 @@ export const hashRingStill: ViewStill = (sight, width) => {
     } as const;
     return text(one, { x: 0, y: isOff ? y : y + (isNumber ? -6 : 4) }, type);
   });
-  const [title] = sentenceMarks(
-    sayScheme(picture),
-    { x: 0, y: -(isOff ? OUTER + 16 : REACH) * scale - 20 },
-    width,
-    {
-      size: 13,
-      align: 'middle',
-    },
+  const scheme = picture.points ? RULE : sayScheme(picture);
+  const [key] = keyMarks(
+    picture.points ? keysOf(picture) : [],
+    { x: 6 - width / 2, y: REACH * scale },
+    width - 6,
   );
+  const [title] = sentenceMarks(scheme, { x: 0, y: -(isOff ? OUTER + 16 : REACH) * scale - 20 }, width, {
+    size: 13,
+    align: 'middle',
+  });
   return {
     marks: [
       ...title,
       ...arcMarks(picture, spot, scale),
-      ...(isOff ? [] : keyMarks(picture, spot, scale)),
+      ...(isOff
+        ? []
+        : [...dotMarks(picture, spot, scale), ...pointMarks(picture, scale), ...wayMarks(scale), ...key]),
       ...words,
     ],
-    says: [sayScheme(picture), lines.join(' ')],
+    says: [scheme, lines.join(' ')],
   };
 };

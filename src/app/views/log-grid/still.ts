@@ -1,36 +1,37 @@
-/** The logs in a still picture, drawn by the instrument *log*. Pure. */
+/** The logs in a still picture, with numbered places, and below them the votes. Pure. */
 import type { Clash, Election, ReplicatedLog, ShownEntry } from '../../../nodes/serving/shown';
 import { widthOf } from '../../../ui/text-width';
-import { cellOf, type Entry, type Rows } from '../../diagram/instruments/log/cell';
-import { drawRows } from '../../diagram/instruments/log/rows';
-import { box, text, type Mark } from '../../diagram/instruments/marks';
+import type { Box } from '../../diagram/canvas/geometry';
+import { cellOf } from '../../diagram/instruments/log/cell';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/instruments/log/columns';
+import { box, text, type Ink, type Mark } from '../../diagram/instruments/marks';
+import { grown } from '../../diagram/layout/boxes';
 import { bodyMarks, SPLIT, WALL } from '../../diagram/still/condition';
 import {
   flattened,
+  keyMarks,
   sentenceMarks,
   splitOf,
   through,
+  type Key,
   type Sight,
   type ViewStill,
 } from '../../diagram/still/part';
+import { epochInk } from '../cluster/epochs';
 import { epochWord } from '../ring/still';
 import { withHoles } from './clash';
 import { leaderOf, logsOf, sayLog, shownLog, STATE_WORDS, type NodeLog } from './logs';
+import { votesPart } from './still-votes';
 import { verdictOf } from './verdict';
 
 const PAD = 14;
-const PITCH = 44;
+const PITCH = 42;
+const CELL = { height: 30, gap: 7 };
+const NAMES = 32;
 const WALL_ROOM = 24;
-/** So many entries before the end of the shortest log, or before a clash, can be in sight. */
-const BEFORE = 8;
-const AFTER_CLASH = 2;
-const STATES: Readonly<Record<ShownEntry['state'], Entry['state']>> = {
-  settled: 'settled',
-  tentative: 'tentative',
-  due: 'due',
-  gap: 'gap',
-  rival: 'harm',
-};
+/** So many entries before the end of the shortest log, or around a clash, can be in sight. */
+const REACH = 8;
+const KEY_WORDS = { ...STATE_WORDS, rival: 'in conflict: another entry is committed here too' };
 
 /** The logs from a little before what matters: a clash, or else the end of the shortest. */
 function gather(sight: Sight) {
@@ -41,41 +42,93 @@ function gather(sight: Sight) {
     .flatMap(({ id, picture }) => (picture ? { ...picture, id } : []));
   const ends = ask(null, 1).map(({ lastIndex }) => lastIndex);
   const [clash] = clashes;
-  const kept = clash?.at ?? Math.min(...ends);
-  const [first, last] = [Math.max(1, kept - BEFORE), clash ? kept + AFTER_CLASH : Math.max(0, ...ends)];
-  const indices = Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
-  return { logs: ask(first, indices.length + BEFORE), clashes, kept, indices };
+  const [kept, last] = [clash?.at ?? Math.min(...ends), Math.max(0, ...ends)];
+  const [first, end] = [Math.max(1, kept - REACH), clash ? kept + REACH : last];
+  const indices = Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => first + i);
+  const [logs, word] = [ask(first, indices.length + REACH), epochWord(sight)];
+  const rows = logs.map((log) => {
+    const leader = logs.find(({ id }) => id === clashes.find((one) => one.id === log.id)?.skipped?.leader);
+    const entries = withHoles(shownLog(log, indices, logs, word).entries, log, leader);
+    return { log, entries };
+  });
+  return { logs, rows, clashes, kept, last, indices, word };
 }
 
-/** The meaning of the colours and outlines. */
-function keyMarks(
-  entries: readonly ShownEntry[],
-  word: string,
-  top: number,
-  width: number,
-): [Mark[], bottom: number] {
-  const terms = [...new Set(entries.flatMap(({ term, state }) => (state === 'settled' ? (term ?? []) : [])))];
-  const states = (['tentative', 'gap', 'rival', 'due'] as const).filter((one) =>
-    entries.some(({ state }) => state === one),
+type Gathered = ReturnType<typeof gather>;
+
+/** The places from where the logs part, or else the end of the shortest and that of the longest. */
+function columnsOf({ rows, clashes, kept, last }: Gathered, count: number): Column[] {
+  // The numbers tell that the logs begin earlier.
+  if (clashes.length === 0) {
+    const [first, ...rest] = columnsFor({ last, end: last, keep: [kept] }, count + 1);
+    return first && isFold(first) ? rest : columnsFor({ last, end: last, keep: [kept, kept - 1] }, count);
+  }
+  const rivals = rows.flatMap(({ entries }) =>
+    entries.flatMap(({ at, state }) => (state === 'rival' ? at : [])),
   );
-  const keys = [
-    ...terms
-      .sort((a, b) => a - b)
-      .map((term) => ({ term, state: 'settled' as const, says: `${word} ${term}` })),
-    ...states.map((state) => ({ state: STATES[state], says: STATE_WORDS[state] })),
-  ];
-  let [x, y] = [PAD, top];
-  const marks = keys.flatMap((key) => {
-    const needs = 18 + widthOf(key.says, { size: 12 });
-    if (x + needs > width - PAD) [x, y] = [PAD, y + 18];
-    const [swatch, at] = [
-      { x, y: y - 6, width: 13, height: 13 },
-      { x: x + 18, y },
-    ];
-    x += needs + 14;
-    return [...cellOf(key, swatch).marks, text(key.says, at, { size: 12 })];
+  const from = Math.max(1, kept - count + 2, Math.min(kept - 1, ...rivals, last - count + 1));
+  return Array.from({ length: Math.min(count, last - from + 1) }, (_, i) => ({
+    from: from + i,
+    to: i === count - 1 ? last : from + i,
+  }));
+}
+
+/** Every entry has the colour of its term, unless it is a gap or still to come. */
+function bodyOf(
+  { state, term = 0 }: Pick<ShownEntry, 'state' | 'term'>,
+  place: Box,
+): { marks: Mark[]; ink: Ink } {
+  if (state === 'gap' || state === 'due') return cellOf({ state }, place);
+  const ink = epochInk(term);
+  if (state === 'tentative') return { marks: [box(place, 6, { stroke: ink, dash: [4, 3] })], ink };
+  const ring = state === 'rival' ? [box(grown(place, 2), 8, { stroke: 'bad', thick: 2 })] : [];
+  return { marks: [box(place, 6, { fill: ink }), ...ring], ink: 'on-acc' };
+}
+
+function linesIn({ x, y, width, height }: Box, lines: readonly string[], ink: Ink): Mark[] {
+  const type = { size: lines.length > 1 || width < 50 ? 12 : 14, ink, align: 'middle' } as const;
+  return lines.map((one, i) => {
+    const at = { x: x + width / 2, y: y + height / 2 + 12 * (i - (lines.length - 1) / 2) };
+    return text(one, at, { ...type, isBold: i === 0 });
   });
-  return [marks, y + 18];
+}
+
+function cellMarks(
+  log: NodeLog,
+  entries: readonly ShownEntry[],
+  column: Column,
+  place: Box,
+  word: string,
+): Mark[] {
+  if (isFold(column)) {
+    const folded = Math.min(log.lastIndex, column.to) - column.from + 1;
+    return folded > 0 ? linesIn(place, [String(folded), 'more'], 'ink2') : [];
+  }
+  const entry = entries.find(({ at }) => at === column.from);
+  if (!entry) return [];
+  const { marks, ink } = bodyOf(entry, place);
+  const lines = entry.text === 'no-op' ? [`${word} ${entry.term ?? ''}`, 'begins'] : [entry.text ?? ''];
+  return [...marks, ...linesIn(place, lines, ink)];
+}
+
+/** The colours and outlines of the entries in sight. */
+function keysOf(entries: readonly ShownEntry[], word: string): Key[] {
+  const swatch = { x: -6.5, y: -6.5, width: 13, height: 13 };
+  const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
+  const states = (['tentative', 'gap', 'rival', 'due'] as const).flatMap(
+    (one) => entries.find(({ state }) => state === one) ?? [],
+  );
+  return [
+    ...terms.map((term) => ({
+      sign: bodyOf({ state: 'settled', term }, swatch).marks,
+      says: `${word} ${term}`,
+    })),
+    ...states.map((entry) => ({
+      sign:
+        entry.state === 'rival' ? [box(swatch, 4, { stroke: 'bad', thick: 2 })] : bodyOf(entry, swatch).marks,
+      says: KEY_WORDS[entry.state],
+    })),
+  ];
 }
 
 /** The line between the two sides of a partition. */
@@ -87,72 +140,70 @@ function wallMarks(y: number, width: number): Mark[] {
   ];
 }
 
-export const logsStill: ViewStill = (sight, width) => {
-  const { logs, clashes, kept, indices } = gather(sight);
-  if (logs.length === 0) return null;
-  const [word, [side = []]] = [epochWord(sight), splitOf(sight)];
-  const sides = [true, false]
-    .map((is) => logs.filter(({ id }) => side.includes(id) === is))
-    .filter(({ length }) => length > 0);
-  const entriesOf = (log: NodeLog): ShownEntry[] => {
-    const leader = logs.find(({ id }) => id === clashes.find((one) => one.id === log.id)?.skipped?.leader);
-    // The colours of the terms show how the logs part, so only the place of the clash is marked.
-    return withHoles(shownLog(log, indices, logs, word).entries, log, leader).map((entry) =>
-      entry.state === 'rival' && clashes.length > 0 && entry.at !== kept
-        ? { ...entry, state: 'settled' }
-        : entry,
-    );
-  };
-  const drawn = sides.map((some): Rows => {
-    const rows = some.map((log) => ({
-      name: log.id,
-      entries: entriesOf(log).map((entry) => ({
-        ...entry,
-        state: STATES[entry.state],
-        isFollowed: entry.state === 'rival',
-      })),
-    }));
-    return { is: 'log', form: 'row', group: 'logs', rows, keep: [kept, kept - 1] };
+/** The numbers of the places, the rows, and their key. @returns the marks, and their lower edge */
+function gridMarks(sight: Sight, all: Gathered, top: number, width: number): [Mark[], bottom: number] {
+  const { rows, clashes, kept, word } = all;
+  const room = width - 2 * PAD - NAMES + CELL.gap;
+  const least = cellWidthFor(rows.flatMap(({ entries }) => entries.map((entry) => entry.text ?? '')));
+  const count = Math.floor(room / (least + CELL.gap + (width > 400 || clashes.length === 0 ? 7 : 0)));
+  const [columns, pitch, [side = []]] = [columnsOf(all, count), room / count, splitOf(sight)];
+  const xOf = (i: number): number => PAD + NAMES + i * pitch;
+  const marks = columns.flatMap((column, i): Mark[] => {
+    const isTold = clashes.length > 0 && column.from === kept;
+    const type = { size: 12, align: 'middle', ink: isTold ? 'bad' : 'ink2', isBold: isTold } as const;
+    const at = { x: xOf(i) + (pitch - CELL.gap) / 2, y: top + 7 };
+    return isFold(column) ? [] : [text(String(column.from), at, type)];
   });
-  const election =
-    sight.pictures<Election>(
-      'election',
-      logs.map(({ id }) => id),
-    )[0]?.picture ?? null;
-  const verdict = verdictOf(logs, election, indices, clashes[0]);
-  const says = verdict?.text ?? 'Each row is the log of one server.';
-  const ink = verdict ? ({ good: 'ok', warn: 'warn', bad: 'bad' } as const)[verdict.tone] : 'ink';
-  const [marks, top] = sentenceMarks(says, { x: PAD, y: PAD }, width - 2 * PAD, { ink });
-  let y = top + 8;
-  for (const [i, rows] of drawn.entries()) {
-    if (i > 0) {
+  marks.push(text('place', { x: PAD, y: top + 7 }, { size: 12 }));
+  const isInSide = ({ log }: (typeof rows)[number]): number => Number(side.includes(log.id));
+  const sorted = rows.toSorted((a, b) => isInSide(b) - isInSide(a));
+  let y = top + 15;
+  for (const [k, row] of sorted.entries()) {
+    const { log, entries } = row;
+    if (isInSide(sorted[k - 1] ?? row) !== isInSide(row)) {
       marks.push(...wallMarks(y + WALL_ROOM / 2, width));
       y += WALL_ROOM;
     }
-    for (const [k, { name }] of rows.rows.entries()) {
-      const face = sight.faces.find(({ id, life }) => id === name && life === 'down');
-      if (face)
-        marks.push(
-          ...bodyMarks({ x: 6, y: y + k * PITCH + 1.5, width: width - 12, height: PITCH - 3 }, 10, face, {}),
-        );
-    }
-    const place = {
-      width: width - 2 * PAD,
-      height: rows.rows.length * PITCH,
-      nowUs: sight.position.us,
-      alike: drawn,
-    };
-    marks.push(...flattened(drawRows(rows, place), { x: PAD, y }));
-    y += place.height;
+    const face = sight.faces.find(({ id, life }) => id === log.id && life === 'down');
+    if (face)
+      marks.push(...bodyMarks({ x: 6, y: y + 1.5, width: width - 12, height: PITCH - 3 }, 10, face, {}));
+    const cell = { y: y + (PITCH - CELL.height) / 2, width: pitch - CELL.gap, height: CELL.height };
+    marks.push(
+      text(log.id, { x: PAD, y: y + PITCH / 2 }, { size: 14, ink: 'ink', isBold: true }),
+      ...columns.flatMap((column, i) => cellMarks(log, entries, column, { ...cell, x: xOf(i) }, word)),
+    );
+    y += PITCH;
   }
-  const [key, height] = keyMarks(logs.flatMap(entriesOf), word, y + 16, width);
+  const inSight = rows
+    .flatMap(({ entries }) => entries)
+    .filter(({ at }) => columns.some((column) => column.from === at && !isFold(column)));
+  const [key, bottom] = keyMarks(keysOf(inSight, word), { x: PAD, y: y + 4 }, width - 2 * PAD);
+  return [[...marks, ...key], bottom];
+}
+
+export const logsStill: ViewStill = (sight, width) => {
+  const all = gather(sight);
+  const { logs, clashes, indices } = all;
+  if (logs.length === 0) return null;
+  const ids = logs.map(({ id }) => id);
+  const election = sight.pictures<Election>('election', ids)[0]?.picture ?? null;
+  const verdict = verdictOf(logs, election, indices, clashes[0]);
+  const says = verdict?.text ?? 'Each row is the log of one server.';
+  const ink = verdict ? ({ good: 'ok', warn: 'warn', bad: 'bad' } as const)[verdict.tone] : 'ink';
+  const [title, top] = sentenceMarks(says, { x: PAD, y: PAD }, width - 2 * PAD, { ink });
+  const [grid, y] = gridMarks(sight, all, top + 6, width);
+  // A gap in a log has nothing to do with the election.
+  const votes = election && !clashes[0]?.skipped ? votesPart(election, logs, clashes, width - 2 * PAD) : null;
+  const height = y + (votes ? votes.height + 12 : 0) + 10;
   const leader = leaderOf(logs);
   return {
     marks: [
       box({ x: 0, y: 0, width, height }, 14, { fill: 'panel', stroke: 'link', thick: 1 }),
-      ...marks,
-      ...key,
+      ...title,
+      ...grid,
+      ...(votes ? [through([PAD, y + 6, width - PAD, y + 6], { stroke: 'line2', thick: 1 })] : []),
+      ...flattened(votes?.marks ?? [], { x: PAD, y: y + 12 }),
     ],
-    says: [says, ...(leader ? [sayLog(leader, null)] : [])],
+    says: [says, ...(votes?.says ?? []), ...(leader ? [sayLog(leader, null)] : [])],
   };
 };

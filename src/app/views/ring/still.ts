@@ -1,5 +1,5 @@
 /** The ring in a still picture: each server with its role and term, and the links that still work. Pure. */
-import type { Membership } from '../../../nodes/serving/shown';
+import type { Clash, Membership } from '../../../nodes/serving/shown';
 import type { Glance, ShownFace } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
 import { around, disc, text, type Mark } from '../../diagram/instruments/marks';
@@ -96,13 +96,23 @@ export const ringStill: ViewStill = (sight, width) => {
     sight.faces.filter(({ tally }) => tally),
     { hasLeader, isOver: false, isStepping: false },
   );
+  const told = sight
+    .pictures<Clash>('clash', null)
+    .flatMap(({ picture }) => (picture?.told ? `${picture.told.client} was told ${picture.told.write}` : []))
+    .sort();
+  const [lines, tone] = told.length > 0 ? [told, 'bad' as const] : [[clients.says], clients.tone];
   return {
     marks: [
       text('clients', { x: 4, y: 14 }, { size: 15, ink: 'ink', isBold: true }),
-      text(clients.says, { x: 4, y: 32 }, clients.tone === 'calm' ? {} : { ink: clients.tone, isBold: true }),
+      ...lines.map((one, i) =>
+        text(one, { x: 4, y: 32 + 16 * i }, tone === 'calm' ? {} : { ink: tone, isBold: true }),
+      ),
       ...servers.flatMap((a, i) => servers.slice(i + 1).flatMap((b) => linkMarks(a, b, radius, sides))),
       ...servers.flatMap((server) => serverMarks(server, radius, word)),
     ],
-    says: [servers.map((server) => `${server.id}: ${roleOf(server)}`).join(', '), `Clients: ${clients.says}`],
+    says: [
+      servers.map((server) => `${server.id}: ${roleOf(server)}`).join(', '),
+      `Clients: ${lines.join(', ')}`,
+    ],
   };
 };

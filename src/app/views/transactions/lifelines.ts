@@ -97,7 +97,7 @@ function wordsOf(
     pre: [2, 'pre-commit'],
     decide: [hasPreCommit ? 3 : 2, 'decision'],
   }[id];
-  const title = [`Phase ${phase}: ${name}`, `${phase}: ${name}`, `${name}`, `${phase}`];
+  const title = [`Phase ${phase}: ${name}`, `${phase}: ${name}`, `${name}`, `${phase}: ${id}`];
   if (hops.length === 0) return { title, detail: 'never sent', ink: 'you' };
   // The third phase is of use only while the coordinator is down.
   const isCost = id === 'pre' && nodes.at(0)?.up === true;

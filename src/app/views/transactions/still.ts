@@ -1,16 +1,16 @@
 /** One trip in a still picture: its lifelines, its state at each node, and the locks. Pure. */
 import type { Transactions } from '../../../nodes/commit/shown';
 import { cellOf, type Entry } from '../../diagram/instruments/log/cell';
-import { around, text, type Mark } from '../../diagram/instruments/marks';
+import { around, box, ORIGIN, type Mark } from '../../diagram/instruments/marks';
 import { broken, fitted } from '../../diagram/instruments/type';
 import { bodyMarks, headMarks } from '../../diagram/still/condition';
-import { flattened, type ViewStill } from '../../diagram/still/part';
-import { boardOf, endOf, queueAt, type Cell, type Standing } from './board';
+import { flattened, keyMarks, type Key, type ViewStill } from '../../diagram/still/part';
+import { boardOf, endOf, queueAt, type Board, type Cell, type Standing, type TransactionRow } from './board';
 import { drawLifelines } from './lifelines';
-import { tripOf } from './trip';
+import { answerOf, roundsOf, tripOf } from './trip';
 
 const HEAD = 50;
-const HEIGHT = 330;
+const HEIGHT = { twoPhases: 330, threePhases: 400 };
 const CELL = 36;
 const LOOKS: Readonly<Record<Standing, Entry['state']>> = {
   none: 'due',
@@ -32,13 +32,28 @@ function cellMarks({ standing, says }: Cell, x: number, y: number, width: number
   ];
 }
 
+/** The meaning of the bars, and what the rounds have no room to tell. */
+function keysOf(board: Board, trip: TransactionRow, isNarrow: boolean): Key[] {
+  const bar = box(around(ORIGIN, 8, 14), 3, { fill: trip.blockedSinceUs === undefined ? 'warn' : 'bad' });
+  const asked = roundsOf(board, trip).find(({ id }) => id === 'ask');
+  const answer = isNarrow && asked ? answerOf(asked, board.hasPreCommit).says : '';
+  const added = `Pre-commit${isNarrow ? ' (pre)' : ''} is the added phase, before the decision.`;
+  return [
+    { sign: [bar], says: 'It has voted yes, and must keep its lock.' },
+    ...[board.hasPreCommit ? added : '', answer && `${answer}.`]
+      .filter(Boolean)
+      .map((says) => ({ sign: [], says })),
+  ];
+}
+
 export const transactionsStill: ViewStill = (sight, width) => {
   const board = boardOf(sight.pictures<Transactions>('transactions', null));
   const trip = board && tripOf(board);
   if (!trip) return null;
   const side = width > 500 ? 170 : 52;
   const gap = (width - side) / board.nodes.length;
-  const [stateY, locksY] = [HEAD + HEIGHT + 4 + CELL / 2, HEAD + HEIGHT + 10 + 1.5 * CELL];
+  const height = board.hasPreCommit ? HEIGHT.threePhases : HEIGHT.twoPhases;
+  const [stateY, locksY] = [HEAD + height + 4 + CELL / 2, HEAD + height + 10 + 1.5 * CELL];
   const end = trip.blockedSinceUs === undefined ? endOf(trip) : 'waits';
   const label = { size: side > 100 ? 15 : 12, isBold: true, ink: 'ink' } as const;
   const columns = board.nodes.map(({ id, up }, i) => {
@@ -46,7 +61,7 @@ export const transactionsStill: ViewStill = (sight, width) => {
     const participant = board.participants.findIndex((one) => one.id === id);
     const [holder] = queueAt(board, participant);
     const lock: Cell = holder
-      ? { ...holder, says: `for ${holder.name}` }
+      ? { ...holder, says: `${holder.name === `trip ${trip.id}` ? 'for' : 'already for'} ${holder.name}` }
       : { standing: 'none', says: 'all free' };
     const head = { x: x - gap / 2 - 3, y: 0, width: gap + 6, height: HEAD - 6 };
     const marks = [
@@ -65,14 +80,15 @@ export const transactionsStill: ViewStill = (sight, width) => {
   return {
     marks: [
       ...fitted([`trip ${trip.id}`], { x: 0, y: 28 }, side, label),
-      ...flattened(drawLifelines(board, trip, { width, height: HEIGHT }, side), { x: 0, y: HEAD }),
+      ...flattened(drawLifelines(board, trip, { width, height }, side), { x: 0, y: HEAD }),
       ...fitted(
         [end, 'State'],
         { x: 0, y: stateY },
         side,
         end === 'waits' ? { ...label, ink: 'bad' } : label,
       ),
-      text('Locks', { x: 0, y: locksY }, label),
+      ...fitted(['Locks now', 'Locks'], { x: 0, y: locksY }, side, label),
+      ...keyMarks(keysOf(board, trip, side < 100), { x: 0, y: locksY + CELL / 2 + 6 }, width)[0],
       ...columns.flatMap(({ marks }) => marks),
     ],
     says: [`The messages of trip ${trip.id}: ${end}`, ...columns.map(({ says }) => says)],

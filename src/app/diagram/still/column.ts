@@ -1,0 +1,184 @@
+/**
+ * The picture for a phone: the cards of the wide picture in one column, with all of its arrows. An article scrolls, so
+ * a card is as high as its words need. What passes a card runs beside the column: arrows at the left, links at the right.
+ */
+import type { Curve, Point } from '../canvas/geometry';
+import type { Mark } from '../instruments/marks';
+import { cheapest } from '../layout/boxes';
+import type { Card, Picture } from '../layout/types';
+import { costOf, type Part } from './part';
+import { drawCard, drawTopology, type Seen } from './topology';
+import { uprights, type Passing } from './uprights';
+
+const HEIGHTS = [68, 84, 104, 128, 156, 184, 216, 256, 300];
+/** The opened cards together are at least so high, unless they are low in the wide picture too. */
+const LEAST = { together: 420, ofWide: 0.55 };
+const FIXED = { screen: 104, line: 50, tile: 88 };
+const GAP = { linked: 38, unlinked: 12, beside: 6 };
+const MOST_IN_ROW = 4;
+/** The distance of the first lane from the cards, and that between lanes. */
+const LANE = { first: 12, pitch: 7 };
+
+type Ends = Record<'from' | 'to', string>;
+type Rows = readonly (readonly Card[])[];
+
+const joins = ({ from, to }: Ends, id: string): boolean => from === id || to === id;
+const rowOf = (rows: Rows, id: string): number => rows.findIndex((row) => row.some((card) => card.id === id));
+const isFar = (rows: Rows, { from, to }: Ends): boolean =>
+  Math.abs(rowOf(rows, from) - rowOf(rows, to)) !== 1;
+const areStacked = (a: Card, b: Card): boolean => a.x < b.x + b.width && b.x < a.x + a.width;
+
+/** Closed cards of one lane share a row, where all their arrows and links can be straight. */
+function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly Ends[]): Rows {
+  const rows: Card[][] = [];
+  for (const card of cards.toSorted((a, b) => (areStacked(a, b) ? a.y - b.y : a.x - b.x))) {
+    const row = rows.at(-1) ?? [];
+    const isMate = (one: Card): boolean =>
+      areStacked(one, card) && ![one.level, card.level].includes('opened');
+    if (row.length > 0 && row.length < MOST_IN_ROW && row.every(isMate)) row.push(card);
+    else rows.push([card]);
+  }
+  const isInTheWay = (row: readonly Card[], i: number): boolean =>
+    row.length > 1 &&
+    ((rows[i + 1]?.length ?? 0) > 1 ||
+      [...arrows, ...links].some((ends) => isFar(rows, ends) && row.some(({ id }) => joins(ends, id))) ||
+      arrows.some((ends) => isFar(rows, ends) && Math.abs(rowOf(rows, ends.to) - i) === 1));
+  for (let i = rows.findIndex(isInTheWay); i >= 0; i = rows.findIndex(isInTheWay))
+    rows.splice(i, 1, ...(rows[i] ?? []).map((card) => [card]));
+  return rows;
+}
+
+/** The cards that have a lane. All far links of one card share it. */
+function hubsOf(far: readonly Ends[]): string[] {
+  const ids = far.flatMap(({ from, to }) => [from, to]);
+  const hub = cheapest(ids.map((id) => ({ id, cost: -ids.filter((one) => one === id).length })))?.id;
+  return hub === undefined ? [] : [hub, ...hubsOf(far.filter((ends) => !joins(ends, hub)))];
+}
+
+function heightOf(seen: Seen, card: Card, least: number): number {
+  if (seen.insides.cards[card.id]?.instruments[0]?.is === 'screen') return FIXED.screen;
+  const tries = HEIGHTS.filter((height) => height >= Math.min(least, LEAST.ofWide * card.height)).map(
+    (height) => ({
+      height,
+      cost: costOf(drawCard(seen, { ...card, height }).marks, height),
+    }),
+  );
+  return cheapest(tries)?.height ?? card.height;
+}
+
+/** The cards with their sizes and their places across. */
+function sized(seen: Seen, rows: Rows, left: number, whole: number): Rows {
+  const opened = rows.flat().filter(({ level }) => level === 'opened');
+  return rows.map((row) =>
+    row.map((wide, i): Card => {
+      const width = (whole + GAP.beside) / row.length - GAP.beside;
+      const card = { ...wide, x: left + i * (width + GAP.beside), width };
+      if (card.level === 'opened')
+        return { ...card, height: heightOf(seen, card, LEAST.together / opened.length) };
+      const level = row.length > 1 ? 'tile' : 'line';
+      return { ...card, level, height: FIXED[level] };
+    }),
+  );
+}
+
+const straight = (from: Point, to: Point): Curve => ({ from, controlA: from, controlB: to, to });
+
+/** From the right side of one card along a lane to that of another. */
+function around(a: Card, b: Card, lane: number): Curve[] {
+  const [edge, turn] = [a.x + a.width, Math.sign(b.y - a.y) * 10];
+  const x = edge + LANE.first + lane * LANE.pitch;
+  const [first = 0, last = 0] = [a, b].map(({ y, height }) => y + height / 2 + lane * LANE.pitch);
+  const corner = (from: Point, y: number, to: Point): Curve => ({
+    from,
+    controlA: { x, y },
+    controlB: { x, y },
+    to,
+  });
+  const [start, end] = [
+    { x, y: first + turn },
+    { x, y: last - turn },
+  ];
+  return [
+    corner({ x: edge, y: first }, first, start),
+    straight(start, end),
+    corner(end, last, { x: edge, y: last }),
+  ];
+}
+
+/** @param isAside arrows have the middle of the gap */
+function between(a: Card, b: Card, isAside: boolean): Curve[] {
+  const { x, width } = a.width < b.width ? a : b;
+  const at = (own: Card, other: Card): Point => ({
+    x: x + (isAside ? width - 16 : width / 2),
+    y: own.y + (own.y < other.y ? own.height : 0),
+  });
+  return [straight(at(a, b), at(b, a))];
+}
+
+/** The arrows and links by the ids of their cards. A link that arrows stand for is null. */
+function endsIn({ insides, opened }: Seen, { cards, ways }: Picture) {
+  const idOf = (id: string): string | undefined =>
+    cards.find((one) => one.id === id || one.nodes.includes(id))?.id;
+  const onCards = <T extends Ends>(one: T): T | null => {
+    const [from, to] = [idOf(one.from), idOf(one.to)];
+    return from === undefined || to === undefined || from === to ? null : { ...one, from, to };
+  };
+  const arrows = insides.arrows.flatMap((arrow) => onCards(arrow) ?? []);
+  const links = opened.links.map((link, i) => {
+    const ends = ways[i] ? onCards(link) : null;
+    return ends && !arrows.some((arrow) => joins(arrow, ends.from) && joins(arrow, ends.to)) ? ends : null;
+  });
+  return { arrows, links };
+}
+
+export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
+  const { arrows, links } = endsIn(seen, wide);
+  const drawn = links.filter((ends) => ends !== null);
+  const order = rowsOf(wide.cards, arrows, drawn);
+  const hubs = hubsOf(drawn.filter((ends) => isFar(order, ends)));
+  const senders = [...new Set(arrows.flatMap((ends) => (isFar(order, ends) ? ends.from : [])))];
+  const [left = 0, right = 0] = [senders, hubs].map(
+    ({ length }) => length && LANE.first + (length - 1) * LANE.pitch,
+  );
+  const rows = sized(seen, order, left, width - left - right);
+  const gapOf = ({ from, to }: Ends): number => rowOf(rows, to) - Number(rowOf(rows, from) < rowOf(rows, to));
+  const cards: Card[] = [];
+  const draws: ((all: readonly Card[]) => Mark[])[] = [];
+  let y = 0;
+  for (const [i, row] of rows.entries()) {
+    cards.push(...row.map((card) => ({ ...card, y })));
+    y += row[0]?.height ?? 0;
+    const below = rows[i + 1];
+    if (!below) break;
+    const own = arrows.flatMap((arrow): Passing[] => {
+      const lane = isFar(rows, arrow) ? { laneX: senders.indexOf(arrow.from) * LANE.pitch } : {};
+      return gapOf(arrow) === i ? [{ ...arrow, ...lane, isDown: rowOf(rows, arrow.to) > i }] : [];
+    });
+    const isLinked = drawn.some((ends) => !isFar(rows, ends) && gapOf(ends) === i);
+    const spans = row.length > 1 ? row : below;
+    const parts = spans.map((span) => {
+      const some = own.filter((arrow) => spans.length === 1 || joins(arrow, span.id));
+      return uprights(some, span.x, span.width - (isLinked && spans.length === 1 ? 24 : 0));
+    });
+    const [top, height] = [
+      y,
+      Math.max(isLinked ? GAP.linked : GAP.unlinked, ...parts.map((part) => part.height)),
+    ];
+    draws.push((all) => parts.flatMap((part) => part.draw(top, top + height, all)));
+    y += height;
+  }
+  const ways = links.map((ends) => {
+    const [a, b] = [ends?.from, ends?.to].map((id) => cards.find((card) => card.id === id));
+    if (!ends || !a || !b) return null;
+    const isAside = a.width === b.width && arrows.some((arrow) => gapOf(arrow) === gapOf(ends));
+    const lane = hubs.findIndex((hub) => joins(ends, hub));
+    return isFar(rows, ends) ? around(a, b, lane) : between(a, b, isAside);
+  });
+  const picture = { cards, ways, frames: [], lines: [], width, height: y, pans: false };
+  const bare = { ...seen, insides: { ...seen.insides, arrows: [] } };
+  return drawTopology(
+    bare,
+    picture,
+    draws.flatMap((draw) => draw(cards)),
+  );
+}

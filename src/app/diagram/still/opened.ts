@@ -1,0 +1,63 @@
+/** The inside of an opened card. A narrow head leaves out its number or its setting, so these get small lines below it. Pure. */
+import { widthOf } from '../../../ui/text-width';
+import { drawInside, headY, type CardAsk } from '../instruments/card';
+import { text, type Mark, type Type } from '../instruments/marks';
+import { broken, saidWords, STRESS } from '../instruments/type';
+import { boundsOf, costOf, flattened } from './part';
+
+const PAD = 14;
+const LINE = 16;
+/** A wider card may have its head at the left. */
+const NARROW = 420;
+
+const wordsIn = (marks: readonly Mark[]): string =>
+  flattened(marks)
+    .flatMap((mark) => (mark.is === 'text' ? mark.text : []))
+    .join(' ');
+
+/** The words of the head that its marks lack. */
+function missingIn(marks: readonly Mark[], { insides, face }: CardAsk): [string, Type][] {
+  const { said, setting = '' } = insides.cards[face.id] ?? {};
+  const drawn = wordsIn(marks.filter(({ is }) => is === 'text'));
+  const all: [string, Type][] = [
+    [said ? saidWords(said) : '', { ink: STRESS[said?.stress ?? 'calm'], isBold: true }],
+    [setting, {}],
+  ];
+  return all.filter(([words]) => !drawn.includes(words));
+}
+
+export function drawOpened(ask: CardAsk): Mark[] {
+  const { width, height, face } = ask;
+  const [usual, y] = [drawInside(ask), headY(ask)];
+  const missing = face.life === 'down' || width >= NARROW ? [] : missingIn(usual, ask);
+  const [first] = missing;
+  if (!first) return usual;
+  const isHead = (mark: Mark): boolean => mark.is !== 'group' && boundsOf([mark]).y < y;
+  const withLines = (some: typeof missing): Mark[] => {
+    const lines = some.flatMap(([words, type]) =>
+      broken(words, width - 2 * PAD, type).map((one) => ({ one, type })),
+    );
+    const lower = { ...ask, height: height - lines.length * LINE };
+    const marks = drawInside(lower);
+    // A setting is not worth a word of an instrument.
+    const isLoss = some.some(([, type]) => !type.isBold) && wordsIn(marks) !== wordsIn(usual);
+    if (isLoss || headY(lower) !== y || missingIn(marks, ask).length !== missing.length) return usual;
+    return [
+      ...marks.filter(isHead),
+      ...lines.map(({ one, type }, i) => text(one, { x: PAD, y: y + 21 + i * LINE }, type)),
+      ...flattened(
+        marks.filter((mark) => !isHead(mark)),
+        { x: 0, y: lines.length * LINE },
+      ),
+    ];
+  };
+  const head = boundsOf(usual.filter(isHead));
+  const fitsBeside = head.x + head.width + 8 + widthOf(...first) <= width - PAD;
+  const beside = fitsBeside
+    ? [...usual, text(first[0], { x: width - PAD, y: y + 1 }, { ...first[1], align: 'end' })]
+    : usual;
+  // The lines must not cost the instruments more than they tell.
+  return [beside, withLines([first]), withLines(missing)].reduce((best, marks) =>
+    costOf(marks, 0) < costOf(best, 0) - 2 ? marks : best,
+  );
+}
