@@ -10,10 +10,12 @@ import { costOf, type Part } from './part';
 import { drawCard, drawTopology, type Seen } from './topology';
 import { uprights, type Passing } from './uprights';
 
-const HEIGHTS = [68, 84, 104, 128, 156, 184, 216, 256, 300];
+const HEIGHTS = [68, 84, 104, 128, 156, 184, 216, 256, 300, 340, 380];
+/** A list would fill any height. */
+const MOST_OF_LIST = 300;
 /** The opened cards together are at least so high, unless they are low in the wide picture too. */
 const LEAST = { together: 420, ofWide: 0.55 };
-const FIXED = { screen: 104, line: 50, tile: 88 };
+const FIXED = { screen: 104, line: 50, tile: 94 };
 const GAP = { linked: 38, unlinked: 12, beside: 6 };
 const MOST_IN_ROW = 4;
 /** The distance of the first lane from the cards, and that between lanes. */
@@ -55,14 +57,18 @@ function hubsOf(far: readonly Ends[]): string[] {
   return hub === undefined ? [] : [hub, ...hubsOf(far.filter((ends) => !joins(ends, hub)))];
 }
 
+const isScreen = ({ insides }: Seen, { id }: Card): boolean =>
+  insides.cards[id]?.instruments[0]?.is === 'screen';
+
 function heightOf(seen: Seen, card: Card, least: number): number {
-  if (seen.insides.cards[card.id]?.instruments[0]?.is === 'screen') return FIXED.screen;
-  const tries = HEIGHTS.filter((height) => height >= Math.min(least, LEAST.ofWide * card.height)).map(
-    (height) => ({
-      height,
-      cost: costOf(drawCard(seen, { ...card, height }).marks, height),
-    }),
-  );
+  if (isScreen(seen, card)) return FIXED.screen;
+  const most = seen.insides.cards[card.id]?.instruments[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
+  const tries = HEIGHTS.filter(
+    (height) => height <= most && height >= Math.min(least, LEAST.ofWide * card.height),
+  ).map((height) => ({
+    height,
+    cost: costOf(drawCard(seen, { ...card, height }), height),
+  }));
   return cheapest(tries)?.height ?? card.height;
 }
 

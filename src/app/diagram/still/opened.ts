@@ -26,9 +26,9 @@ function missingIn(marks: readonly Mark[], { insides, face }: CardAsk): [string,
   return all.filter(([words]) => !drawn.includes(words));
 }
 
-export function drawOpened(ask: CardAsk): Mark[] {
+function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
   const { width, height, face } = ask;
-  const [usual, y] = [drawInside(ask), headY(ask)];
+  const y = headY(ask);
   const missing = face.life === 'down' || width >= NARROW ? [] : missingIn(usual, ask);
   const [first] = missing;
   if (!first) return usual;
@@ -58,6 +58,14 @@ export function drawOpened(ask: CardAsk): Mark[] {
     : usual;
   // The lines must not cost the instruments more than they tell.
   return [beside, withLines([first]), withLines(missing)].reduce((best, marks) =>
-    costOf(marks, 0) < costOf(best, 0) - 2 ? marks : best,
+    costOf({ marks }, 0) < costOf({ marks: best }, 0) - 2 ? marks : best,
   );
+}
+
+export function drawOpened(ask: CardAsk): { marks: Mark[]; lacks: number } {
+  const usual = drawInside(ask);
+  const { instruments = [] } = ask.insides.cards[ask.face.id] ?? {};
+  const keys = usual.map((mark) => mark.is === 'group' && mark.key);
+  const lacks = instruments.filter(({ is }, i) => !keys.includes(`${is} ${i}`)).length;
+  return { marks: withWholeHead(usual, ask), lacks };
 }

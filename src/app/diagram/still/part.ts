@@ -32,6 +32,8 @@ export interface Part {
   marks: readonly Mark[];
   /** The part in sentences, the most important first. */
   says: readonly string[];
+  /** The number of instruments that had no room. */
+  lacks?: number;
 }
 
 /** Draws a view in the first picture of a lab; null when it has nothing to show. */
@@ -107,6 +109,8 @@ export function boundsOf(marks: readonly Mark[]): Box {
 
 /** A drawing may be so many pixels higher for each bold letter that it shows more. */
 const PX_A_LETTER = 7;
+/** A whole instrument is worth so many letters. */
+const INSTRUMENT = 100;
 
 /** In bold letters. A count of things that are left out is a loss. */
 function worthOf(mark: Flat): number {
@@ -116,8 +120,11 @@ function worthOf(mark: Flat): number {
 }
 
 /** The lower, the better a drawing uses its height. */
-export function costOf(marks: readonly Mark[], height: number): number {
-  return flattened(marks).reduce((cost, mark) => cost - worthOf(mark), height / PX_A_LETTER);
+export function costOf({ marks, lacks = 0 }: Omit<Part, 'says'>, height: number): number {
+  return flattened(marks).reduce(
+    (cost, mark) => cost - worthOf(mark),
+    height / PX_A_LETTER + lacks * INSTRUMENT,
+  );
 }
 
 /** A sign around the origin, and its meaning. */

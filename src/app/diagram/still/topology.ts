@@ -78,6 +78,7 @@ export function drawCard(seen: Seen, card: Card): Part {
     };
   }
   const phone = drawPhone(ask);
+  const { marks, lacks } = phone ? { marks: [], lacks: 0 } : drawOpened(ask);
   const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, face.life === 'down' ? 'ink3' : 'acc');
   const body = phone
     ? bodyMarks(card, 28, face, { fill: 'ground', stroke: 'link', thick: 3 })
@@ -88,7 +89,8 @@ export function drawCard(seen: Seen, card: Card): Part {
   const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
   const told = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
-    marks: [...body, ...flattened(phone ?? [...glyph, ...drawOpened(ask)], card)],
+    marks: [...body, ...flattened(phone ?? [...glyph, ...marks], card)],
+    lacks,
     says: [`${id}: ${[phone ? '' : head, told].filter(Boolean).join('; ')}`],
   };
 }
@@ -183,6 +185,7 @@ export function drawTopology(seen: Seen, picture: Picture, own: readonly Mark[] 
   const says = cards.toSorted((a, b) => isTelling(b) - isTelling(a)).flatMap((card) => card.says);
   return {
     marks: [...marks, ...diamondKeys(seen, marks)],
+    lacks: cards.reduce((sum, { lacks = 0 }) => sum + lacks, 0),
     says: [...(walls.length > 0 ? [`The ${SPLIT}`] : []), ...says],
   };
 }

@@ -5,7 +5,7 @@ import { loadDrawers } from '../../diagram/instruments/drawers';
 import type { Mark } from '../../diagram/instruments/marks';
 import { cheapest } from '../../diagram/layout/boxes';
 import { openedNodes, pictureNodes, placeWished } from '../../diagram/layout/first';
-import type { Room } from '../../diagram/layout/types';
+import type { Picture, Room } from '../../diagram/layout/types';
 import { drawColumn } from '../../diagram/still/column';
 import { boundsOf, costOf, flattened, shortened, type Part, type ViewStill } from '../../diagram/still/part';
 import { drawTopology, type Seen } from '../../diagram/still/topology';
@@ -64,10 +64,13 @@ async function cardsOf(moment: Moment, room: Room): Promise<Part> {
   const seen = { ...moment, insides: await moment.insidesOf(openedNodes(nodes, opened).filter(isShown)) };
   await loadDrawers(seen.insides);
   const fitting = pictures.filter(({ pans }, i) => !pans || i === pictures.length - 1);
-  const tries = fitting.slice(0, 2).map((picture) => {
+  const draw = (picture: Picture) => {
     const part = room.isPhone ? drawColumn(seen, picture, room.width) : drawTopology(seen, picture);
-    return { ...part, cost: costOf(part.marks, picture.height) };
-  });
+    return { ...part, cost: costOf(part, picture.height) };
+  };
+  const tries = fitting.slice(0, 2).map(draw);
+  // Only a whole instrument is worth a second step.
+  if (tries[0]?.lacks) tries.push(...fitting.slice(2, 3).map(draw));
   return cheapest(tries) ?? { marks: [], says: [] };
 }
 

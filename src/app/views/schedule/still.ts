@@ -75,12 +75,19 @@ export const scheduleStill: ViewStill = (sight, width) => {
   ];
   const ink = brackets.some(({ isHarm }) => isHarm) ? 'bad' : 'warn';
   const [told, y] = sentenceMarks(fates, { x: 0, y: (rows.length + 1) * PITCH + 4 }, width, { ink });
-  const [ruled] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, {
+  const [ruled, bottom] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, {
     size: 13,
     ink: board.catchUp === 'none' ? 'you' : 'ink2',
   });
+  const hasMinutes = cells.some((mark) => mark.is === 'text' && /^\d+$/.test(mark.text));
+  const [key] = sentenceMarks(
+    hasMinutes ? 'A number tells how many minutes a run was late.' : '',
+    { x: 0, y: bottom + 2 },
+    width,
+    { size: 12, ink: 'ink2', isBold: false },
+  );
   return {
-    marks: [...times, name('leader', 0), ...leads, ...cells, ...told, ...ruled],
+    marks: [...times, name('leader', 0), ...leads, ...cells, ...told, ...ruled, ...key],
     says: ['A row for each job, and a column for each minute', fates, rule],
   };
 };

@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest';
+import { drawRun } from './picture';
+import { runsOfSteps } from './steps-runs';
+
+/** All words in the picture of each step. */
+async function wordsOf(id: string, room: 'wide' | 'phone'): Promise<string[]> {
+  const all: string[] = [];
+  for await (const { lab, session } of runsOfSteps(id)) {
+    const { marks } = await drawRun(lab, session, room);
+    all.push(marks.flatMap((mark) => (mark.is === 'text' ? mark.text : [])).join(' '));
+  }
+  return all;
+}
+
+describe.each(['wide', 'phone'] as const)('a %s picture shows what its caption says', (room) => {
+  it('has the votes of an election, and what two leaders told their clients', async () => {
+    const [, elected, , split] = await wordsOf('raft', room);
+    expect(elected).toMatch(/s\d won with 3 votes/);
+    const told = [...split.matchAll(/c\d was told (x=\d+)/g)].map(([, write]) => write);
+    expect(new Set(told).size).toBe(2);
+  }, 60_000);
+
+  it('has the arrow to a card that is no neighbour on a phone', async () => {
+    const [calm, , moved] = await wordsOf('outages/github-2018', room);
+    expect(calm).not.toContain('across the country');
+    expect(moved).toMatch(/\d+ ms.* across the country/);
+  }, 60_000);
+
+  it('has the queue of a database beside the loads that it refused', async () => {
+    const [, stampede] = await wordsOf('cache-stampede', room);
+    expect(stampede).toMatch(/\d+ refused: no room/);
+    expect(stampede).toContain('in the queue: full');
+  }, 60_000);
+});
