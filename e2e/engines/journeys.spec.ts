@@ -43,6 +43,15 @@ test('an outage plays on from its calm', async ({ tab }) => {
   await tab.standsAt({ us: trigger.atSec * 1e6 });
 });
 
+test('a story shows its first picture, and leads to that moment', async ({ tab }) => {
+  await tab.open('/retries/story/');
+  const isDrawn = (): boolean => (document.querySelector('img')?.naturalWidth ?? 0) > 0;
+  await expect.poll(() => tab.driver.evaluate(isDrawn, null)).toBe(true);
+  await tab.click('Open in the playground');
+  await tab.shows('The link: Retries');
+  await isTrue(tab);
+});
+
 test('an election goes step by step', async ({ tab }) => {
   await tab.open(momentLink('raft', { i: [], b: [[[0, 0], 2e6]], t: [2e6, 9e9] }));
   await tab.standsAt({ us: 2e6 });

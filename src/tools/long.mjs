@@ -4,7 +4,7 @@
  * what the line says of every fault and of pairs, every experiment without its cause and with five seeds,
  * the references of the challenges with 100 seeds, the solutions of the exercises and the planted bugs with 1,000,
  * all mutants of these solutions, the recovery of every system, the memory that hours of simulated time take, the package made from a git address,
- * and every lab in Firefox and WebKit.
+ * the workflow for GitHub Pages in a clone, and every lab in Firefox and WebKit.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -65,7 +65,7 @@ run('src/exercises/course.test.ts', 'src/exercises/planted.test.ts');
 run('src/exercises/others.test.ts', 'src/exercises/mutants.test.ts');
 // By themselves: what other tests leave behind would count too.
 run('src/worker/memory.test.ts', 'src/cli/memory.test.ts');
-run('src/cli/package.test.ts');
+run('src/cli/package.test.ts', 'src/build/hosting.test.ts');
 
 const { browserTests, build, close } = await import('./checks.mjs');
 const { ensureEngines } = await import('./engines.mjs');
