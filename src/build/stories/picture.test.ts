@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { drawRun } from './picture';
-import { runsOfSteps } from './steps-runs';
+import { runsOfSteps, type StepRun } from './steps-runs';
 
 /** All words in the picture of each step. */
 async function wordsOf(id: string, room: 'wide' | 'phone'): Promise<string[]> {
@@ -32,3 +32,11 @@ describe.each(['wide', 'phone'] as const)('a %s picture shows what its caption s
     expect(stampede).toContain('in the queue: full');
   }, 60_000);
 });
+
+it('counts on its cards also what was sent before the trouble, as the caption does', async () => {
+  const runs = runsOfSteps('work-queue');
+  await runs.next();
+  const { lab, session, says } = (await runs.next()).value as StepRun;
+  const [, lost = 'none'] = /(\d+) jobs are lost/.exec(says) ?? [];
+  expect((await drawRun(lab, session, 'wide')).alt).toContain(`${lost} jobs sent here: lost`);
+}, 60_000);

@@ -6,7 +6,6 @@ import { US_PER_S } from '../../kernel/time';
 import { loadBeats } from '../../labs/beats';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
-import { takePast } from '../../run/beats/play';
 import { runsOf, stageBeat, type StagedBeat } from '../../run/beats/stage';
 import { holds } from '../../run/grading/facts';
 import { createLog } from '../../run/history/log';
@@ -81,7 +80,8 @@ export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): A
       throw new Error(
         `The run does not bear out the step “${beat.button}” of src/labs/${id}/beats.ts, with seed ${press.seed} and the press at ${press.atSec} s.`,
       );
-    const session = runTo(past.spec, staged.now.inputs, staged.toldUs, past);
+    // Cards read the recent trace, which a run lacks that begins at a checkpoint.
+    const session = runTo(past.spec, staged.now.inputs, staged.toldUs);
     yield {
       title: beat.button,
       setup: withKeyNames(setupOf(beats, staged), lab.names?.keys),
@@ -124,10 +124,8 @@ export async function* runsOfStops(id: string, lab: Lab, guide: Guide): AsyncGen
   }
 }
 
-/** @param past a run with the same start, which is not computed again */
-function runTo(setup: Omit<RunSpec, 'log'>, inputs: readonly Input[], us: number, past?: Session): Session {
+function runTo(setup: Omit<RunSpec, 'log'>, inputs: readonly Input[], us: number): Session {
   const session = new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
-  if (past) takePast(session, past, us);
   session.advance(us);
   return session;
 }

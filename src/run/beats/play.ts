@@ -81,7 +81,7 @@ export function play(
 }
 
 /** Begins at the last checkpoint of another run before a time and before its first input. */
-export function takePast(session: Session, { model, kept, branch }: Session, us: number): void {
+function takePast(session: Session, { model, kept, branch }: Session, us: number): void {
   // Inputs can add links to a model.
   if (model.links.length !== session.model.links.length) return;
   const { world, nowUs } = checkpointAtTime(kept, Math.min(us, ...branch.inputs.map(({ atUs }) => atUs - 1)));
