@@ -33,6 +33,25 @@ describe.each(['wide', 'phone'] as const)('a %s picture shows what its caption s
   }, 60_000);
 });
 
+it('has each sender above its own token bucket on a phone', async () => {
+  const runs = runsOfSteps('rate-limiting');
+  await runs.next();
+  await runs.next();
+  const { lab, session } = (await runs.next()).value as StepRun;
+  const { marks, width } = await drawRun(lab, session, 'phone');
+  const sidesOf = (words: string): string[] =>
+    marks.flatMap((mark) =>
+      mark.is === 'text' && mark.text === words ? (mark.x < width / 2 ? 'left' : 'right') : [],
+    );
+  expect(['bot', 'from bot', 'clients', 'from clients', 'client 1'].map(sidesOf)).toEqual([
+    ['left', 'left'],
+    ['left', 'left'],
+    ['right'],
+    ['right', 'right'],
+    ['right'],
+  ]);
+}, 60_000);
+
 it('counts on its cards also what was sent before the trouble, as the caption does', async () => {
   const runs = runsOfSteps('work-queue');
   await runs.next();

@@ -50,6 +50,20 @@ function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly
   return rows;
 }
 
+/**
+ * The token bucket of the lower of two senders comes first in its card, so that sender must stand at the left.
+ * @returns the row of such senders, also while the buckets are switched off; else −1
+ */
+function swappedRow({ insides }: Seen, rows: Rows): number {
+  return rows.findIndex(
+    (row, i) =>
+      row.length === 2 &&
+      insides.cards[rows[i + 1]?.[0]?.id ?? '']?.instruments.some(
+        (one) => one.is === 'vessel' && one.holds === 'tokens' && (one.isOff ?? one.name === row[1]?.id),
+      ),
+  );
+}
+
 /** The cards that have a lane. All far links of one card share it. */
 function hubsOf(far: readonly Ends[]): string[] {
   const ids = far.flatMap(({ from, to }) => [from, to]);
@@ -140,7 +154,9 @@ function endsIn({ insides, opened }: Seen, { cards, ways }: Picture) {
 export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
   const { arrows, links } = endsIn(seen, wide);
   const drawn = links.filter((ends) => ends !== null);
-  const order = rowsOf(wide.cards, arrows, drawn);
+  const usual = rowsOf(wide.cards, arrows, drawn);
+  const swapped = swappedRow(seen, usual);
+  const order = usual.map((row, i) => (i === swapped ? row.toReversed() : row));
   const hubs = hubsOf(drawn.filter((ends) => isFar(order, ends)));
   const senders = [...new Set(arrows.flatMap((ends) => (isFar(order, ends) ? ends.from : [])))];
   const [left = 0, right = 0] = [senders, hubs].map(
@@ -160,6 +176,8 @@ export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
       const lane = isFar(rows, arrow) ? { laneX: senders.indexOf(arrow.from) * LANE.pitch } : {};
       return gapOf(arrow) === i ? [{ ...arrow, ...lane, isDown: rowOf(rows, arrow.to) > i }] : [];
     });
+    // The requests that have passed the buckets keep the side of their sender.
+    if (swapped >= 0 && i === swapped + 1) own.sort((a, b) => Math.round(b.at ?? 0) - Math.round(a.at ?? 0));
     const isLinked = drawn.some((ends) => !isFar(rows, ends) && gapOf(ends) === i);
     const spans = row.length > 1 ? row : below;
     const parts = spans.map((span) => {
