@@ -22,7 +22,6 @@ export function outcomesOf({ count }: Watched, older = 0): List {
     title: failed > 0 ? `${failed} of ${answered + failed} failed` : `${answered} answered`,
     note: older > 0 ? `${older} s earlier` : 'last second',
     stress: failed > 0 ? 'hurts' : 'calm',
-    // A small card leaves out the last pieces.
     pieces: [...piecesOf(failed, 'failed'), ...piecesOf(answered, 'asks')],
   };
 }

@@ -25,6 +25,15 @@ function flow({ pieces }: List, size: number, width: number): { x: number; row: 
   });
 }
 
+/** Pieces without words stand for shares, so those that have room are taken evenly from the whole list. */
+function shownOf({ pieces }: List, count: number): List['pieces'] {
+  if (pieces.some(({ text }) => text !== '')) return pieces.slice(0, count);
+  return Array.from(
+    { length: count },
+    (_, i) => pieces[Math.floor((i * pieces.length) / count)] ?? [],
+  ).flat();
+}
+
 function listMarks(list: List, size: number, rows: number, { x, y, width }: Box): Mark[] {
   const { title, note = '', stress = 'calm', pieces } = list;
   const type: Type = { size: width > 360 ? 17 : 15, isBold: true, ink: STRESS[stress] };
@@ -47,7 +56,7 @@ function listMarks(list: List, size: number, rows: number, { x, y, width }: Box)
       : []),
     ...fitted([title], { x, y: y + 10 }, width, type),
     ...fitted([note], { x: x + beside, y: y + 11 }, width - beside, { size: width > 360 ? 15 : 13 }),
-    ...pieces.slice(0, places.length).map((piece, i) => {
+    ...shownOf(list, places.length).map((piece, i) => {
       const { x: left = 0, row = 0 } = places[i] ?? {};
       return group(`${y} ${i}`, { x: x + left, y: middleOf(row) }, pieceMarks(piece, size, width));
     }),
