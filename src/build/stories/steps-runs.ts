@@ -64,7 +64,9 @@ export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): A
   yield {
     title: 'Before the trouble',
     setup: invitation?.is ?? labEntries.find((one) => one.id === id)?.summary,
-    says: beats ? 'Each step below plays the run again from this time.' : 'Nothing is broken yet.',
+    says: beats
+      ? 'This is the system before step 1. Every step starts from this time.'
+      : 'Nothing is broken yet.',
     href: await linkTo(id, calm, beats ? { beat: 0 } : {}),
     lab: { ...lab, opening },
     session: calm,

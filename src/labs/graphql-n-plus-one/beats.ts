@@ -42,7 +42,7 @@ export const beats: CureBeats = {
       now: 'with them',
       during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',
       outcome:
-        'The price is a new bug: {api} mixes up the rows of a batch. Wrong pages: {#total.before without batches}, {#total with them}.',
+        'The price is a new bug: rows come in another order, and {api} mixes them up. Wrong pages: {#total.before without batches}, {#total with them}.',
     },
   },
 };

@@ -3,7 +3,7 @@ import type { LabCard } from '../../scenario/types';
 export const card: LabCard = {
   title: 'Load balancing',
   family: 'traffic',
-  summary: 'Distribute requests over servers, and send none to servers that are dead or slow.',
+  summary: 'Distribute requests over servers, and try to avoid those that are dead or slow.',
   question: 'Who notices a slow server?',
   order: 1,
 };

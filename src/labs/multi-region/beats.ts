@@ -36,20 +36,21 @@ export const beats: CureBeats = {
       during:
         'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
       outcome:
-        '{west} is live and takes over sooner, with {#lost write|writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
+        '{west} is live and takes over sooner, with {#lost confirmed write|confirmed writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
     },
   },
   price: {
     button: 'What does it cost?',
     inputs: [],
     figure: { says: 'servers run in west', metric: 'west.runningServers', stat: 'last' },
+    chart: { says: 'busy and spare servers in west' },
     words: {
       before: 'as a standby',
       now: 'when live',
       during:
-        'Nothing is broken now. Servers that run in {west}: {#figure.before as a standby}, {#figure when live}.',
+        'Nothing is broken now, and both regions are live. Servers that run in {west}: {#figure.before as a standby}, {#figure when live}.',
       outcome:
-        'The price: each region pays for spares, in case the other fails. Servers in {west}: {#figure.before as a standby}, {#figure when live}.',
+        'The price: each region pays for spares, in case the other fails. Busy and spare servers in {west}: {#figure.before as a standby}, {#figure when live}.',
     },
   },
 };

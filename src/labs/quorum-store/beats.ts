@@ -11,7 +11,7 @@ export const beats: CureBeats = {
   },
   picture: { opening: openingOf() },
   invitation: {
-    is: 'Three of five servers keep a copy of a price. A read or a write needs only one.',
+    is: 'Three servers keep a copy of a price. A read or a write needs only one.',
     try: 'Cut s3 off, and change the price.',
   },
   chart: { says: 'old prices read' },

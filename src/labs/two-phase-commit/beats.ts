@@ -11,7 +11,7 @@ export const beats: CureBeats = {
     is: 'Flight, hotel and car vote, and the coordinator decides.',
     try: 'Crash it during a vote. Who must wait?',
   },
-  chart: { earlier: '*.inDoubt' },
+  chart: { earlier: '*.inDoubt', answered: 'answers to trips and guests' },
   break: {
     button: 'Crash it during a vote',
     // Only up to the vote are both protocols alike, so only there do both runs crash in the same trip.
@@ -21,7 +21,7 @@ export const beats: CureBeats = {
       during:
         '{coordinator} crashes in the next trip. A database that has voted yes keeps its lock until it hears the decision.',
       outcome:
-        'Only {coordinator} may decide, and it is down. So flight, hotel and car wait, and {#figure locks} stay blocked.',
+        'Only {coordinator} may decide, and it is down, so {#figure locks} stay blocked. Only hotel guests, who book no trip, still get answers.',
     },
   },
   harm: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
@@ -31,7 +31,7 @@ export const beats: CureBeats = {
     setting: 'a third phase',
     words: {
       during:
-        'Same crash, with a third phase. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
+        'Same crash, with one more phase between vote and decision: pre-commit. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
       outcome:
         'With a third phase the others can decide without {coordinator}. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
       before: 'with two phases',

@@ -38,9 +38,10 @@ function keysOf(board: Board, trip: TransactionRow, isNarrow: boolean): Key[] {
   const asked = roundsOf(board, trip).find(({ id }) => id === 'ask');
   const answer = isNarrow && asked ? answerOf(asked, board.hasPreCommit).says : '';
   const added = `Pre-commit${isNarrow ? ' (pre)' : ''} is the added phase, before the decision.`;
+  const blocked = 'A lock counts as blocked if its database has to ask for the decision.';
   return [
     { sign: [bar], says: 'It has voted yes, and must keep its lock.' },
-    ...[board.hasPreCommit ? added : '', answer && `${answer}.`]
+    ...[board.hasPreCommit ? added : '', answer && `${answer}.`, asked ? blocked : '']
       .filter(Boolean)
       .map((says) => ({ sign: [], says })),
   ];

@@ -68,8 +68,11 @@ function mixUp({ plan, error }: Run): List[] {
       .slice(0, KEYS_SHOWN)
       .map((key, i) => ({ text: keyText(source, key), look: key === keys[i] ? 'answers' : 'wrong' }));
   return [
-    { title: `The batch asks for the ${WORDS[source].rows} of`, pieces: piecesOf(keys) },
-    { title: 'They come back in another order', stress: 'hurts', pieces: piecesOf(came) },
+    {
+      title: `A batch of ${counted(keys.length, WORDS[source].of ?? 'key')} begins with`,
+      pieces: piecesOf(keys),
+    },
+    { title: 'But its answer begins with', stress: 'hurts', pieces: piecesOf(came) },
   ];
 }
 
