@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
 import { buildProblem, newestMs, root } from './build.mjs';
 import { checkWritable, Failure } from './failure.mjs';
-import { isUnfinished } from './finish.mjs';
+import { isUnfinished, UNFINISHED } from './finish.mjs';
 
 /** The port of `playwright.config.ts`. */
 const PORT = 4173;
@@ -64,9 +64,10 @@ async function run(title, script, words, { env = {}, isAlone = true, explain } =
  * @param {string} script
  * @param {string[]} words
  * @param {(said: string) => string} [explain]
+ * @param {Record<string, string>} [env]
  */
-async function check(title, script, words, explain) {
-  const ok = await run(title, script, words, { isAlone: false, explain });
+async function check(title, script, words, explain, env) {
+  const ok = await run(title, script, words, { isAlone: false, explain, env });
   if (ok) passed++;
   else failed++;
   return ok;
@@ -109,8 +110,11 @@ export function deadCode() {
   return check('Dead code', 'knip/bin/knip.js', []);
 }
 
-/** Builds the page, unless the last build is newer than all that it is made of. */
-export async function build() {
+/**
+ * Builds the page, unless the last build is newer than all that it is made of.
+ * @param drawsStories false leaves placeholders where the pictures of stories are not in the cache
+ */
+export async function build(drawsStories = true) {
   const page = join(root, 'dist', 'index.html');
   const sources = ['src', 'public', 'index.html', 'docs/glossary.md', 'vite.config.ts', 'package-lock.json'];
   const isWhole = existsSync(page) && !isUnfinished();
@@ -120,6 +124,7 @@ export async function build() {
     'vite/bin/vite.js',
     ['build', '--logLevel', 'error'],
     buildProblem,
+    drawsStories ? {} : { FAULTLINE_UNFINISHED: UNFINISHED },
   ));
 }
 

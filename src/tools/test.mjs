@@ -5,6 +5,7 @@ prepare();
 const { browserTests, build, close, unitTests } = await import('./checks.mjs');
 const { isQuick, MAIN_JOURNEY, unitFiles } = await import('./suites.mjs');
 
-await Promise.all([build(), unitTests(unitFiles().filter(isQuick))]);
+// No main journey reads a story, and their pictures take a minute.
+await Promise.all([build(false), unitTests(unitFiles().filter(isQuick))]);
 await browserTests(['--grep', MAIN_JOURNEY]);
 close();
