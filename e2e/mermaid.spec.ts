@@ -72,11 +72,11 @@ test('guesses are shown until they are settled, and the report halves and double
   ];
   await drop(page, JSON.stringify({ nodes }));
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
-  await page.getByRole('button', { name: /^api, .*3 values guessed/ }).click();
+  await page.getByRole('button', { name: /^api, .*3 guesses/ }).click();
   await page.getByRole('button', { name: 'Confirm the guess: Workers per server' }).click();
   await page.getByRole('textbox', { name: 'Queue size' }).fill('10');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: /^api, .*1 value guessed/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^api, .*1 guess\b/ })).toBeVisible();
   await page.getByRole('button', { name: 'Break it for me' }).click();
   await expect(page.getByRole('region', { name: 'What rests on guesses' })).toContainText(
     /api stays the weakest part with the service time of api halved or doubled\..*Measure first: the service time of api/,

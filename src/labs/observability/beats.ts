@@ -28,7 +28,7 @@ export const beats: CureBeats = {
       before: 'with head sampling',
       now: 'with tail sampling',
       during:
-        'Now {collector} chooses when a trace has ended. Errors without a trace: {#total.before with head sampling}, {#total now}.',
+        'Now {collector} decides at the end of a trace. Errors without a trace: {#total.before with head sampling}, {#total now}.',
       outcome:
         '{collector} chooses at the end, and keeps every error. Without a trace: {#total.before with head sampling}, {#total now}.',
     },

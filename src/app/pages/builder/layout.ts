@@ -102,7 +102,7 @@ function sized(
     zonesOf(card).join(' · '),
     Object.keys(card.front.operations ?? {}).join(', '),
     noteOf(card),
-    guesses > 0 ? `${counted(guesses, 'value')} guessed` : '',
+    guesses > 0 ? counted(guesses, 'guess', 'guesses') : '',
   ].filter((text) => text !== '');
   const labels = own.map(({ title }) => widthOf(title, { size: 12, isBold: true }));
   const needed = isTurned
