@@ -7,6 +7,7 @@ import { failureOf, faultsOf, ranked, spreadsWidely } from '../resilience/failur
 import type { Failure, Report } from '../resilience/findings';
 import type { Fault, Part } from '../resilience/jobs';
 import type { Prepared } from '../resilience/report';
+import { isOver } from '../resilience/tipping';
 import { isBehind } from '../resilience/verdict';
 
 /** The share of a run that shows whether a part is lost for good, or whether enough requests get through. */
@@ -97,7 +98,9 @@ export class Search {
     // A part that refuses holds no workers, so its harm seldom spreads where that of a silent one does not.
     const likely = all.filter(({ fault, old }) => fault.action !== 'kill' || old?.spreads);
     const first = await this.runWhile(likely, isWide, 1);
+    // In a system that is overloaded without a failure, one seed tells nothing of the next.
     const isClear = (row: Row): boolean =>
+      !isOver(row.runs[0].calm) &&
       (failureOf(row).spreads?.harmed[0] ?? 0) >= CLEAR_SPREAD &&
       row.old !== undefined &&
       spreadsWidely(row.old);
