@@ -16,8 +16,9 @@ export async function findScenario(subject: string): Promise<Subject> {
 }
 
 async function readSubject(name: string): Promise<Subject> {
-  const { id, revision } = splitName(name);
-  const lab = await loadLab(labIdOf(id));
+  const { id: shortId, revision } = splitName(name);
+  const id = labIdOf(shortId);
+  const lab = await loadLab(id);
   if (lab)
     return labSubject(name, lab, revision === undefined ? null : await loadReleased(id, lab, revision));
   if (isFile(name)) return (await openLink(name)) ?? openFile(name);

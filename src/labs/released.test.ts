@@ -7,14 +7,16 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labRevision } from '../scenario/revision';
-import { labEntries, loadReleased, releasedRevision } from './index';
-import { openLab } from './testing/open-lab';
+import { OUTAGE_LAB } from '../scenario/types';
+import { labEntries, loadLab, loadReleased, releasedRevision } from './index';
+import { outages } from './outages/index';
 import { namesOfLab, namesOfParts, releasedLab } from './testing/released';
 
 const releasing = process.env.RELEASE === '1';
 const NAMES = join(import.meta.dirname, 'testing', 'released-names.txt');
 
-const labs = await Promise.all(labEntries.map(({ id }) => openLab(id)));
+const ids = [...labEntries.map(({ id }) => id), ...outages.map(({ id }) => OUTAGE_LAB + id)];
+const labs = await Promise.all(ids.map(async (id) => ({ id, lab: (await loadLab(id)) ?? expect.fail(id) })));
 const namesNow = [...namesOfParts(), ...labs.flatMap(({ id, lab }) => namesOfLab(id, lab))];
 
 if (releasing) {
@@ -51,6 +53,12 @@ describe('released names', () => {
 });
 
 describe('a released scenario', () => {
+  it('is stored for every released lab and outage', () => {
+    const releasedIds = released.flatMap((line) => /^lab (.*)/.exec(line)?.[1] ?? []);
+    expect(releasedIds).toContain('outages/slack-2022');
+    expect(releasedIds.filter((id) => !existsSync(join(import.meta.dirname, id, 'released')))).toEqual([]);
+  });
+
   it.each(labs)(
     'of $id is there for its revision of today, and can be told from today’s',
     async ({ id, lab }) => {

@@ -1,7 +1,10 @@
-/** The released revisions of all labs, by path. Only moments of an earlier revision need this list. */
+/** The released revisions of all labs and outages, by path. Only moments of an earlier revision need this list. */
 import type { Lab } from '../scenario/types';
 
-export const released = import.meta.glob<ReleasedLab>('./*/released/*.json', { import: 'default' });
+export const released = import.meta.glob<ReleasedLab>(
+  ['./*/released/*.json', './outages/*/released/*.json'],
+  { import: 'default' },
+);
 
 /** The parts of a lab that runs of an earlier revision need. Every parameter has its value in the scenario. */
 export type ReleasedLab = Pick<Lab, 'scenario' | 'invariants'>;

@@ -22,10 +22,13 @@ const labs = import.meta.glob<Lab | undefined>(['../labs/*/lab.ts', '../labs/out
   eager: true,
   import: 'lab',
 });
-const released = import.meta.glob<ReleasedLab | undefined>('../labs/*/released/*.json', {
-  eager: true,
-  import: 'default',
-});
+const released = import.meta.glob<ReleasedLab | undefined>(
+  ['../labs/*/released/*.json', '../labs/outages/*/released/*.json'],
+  {
+    eager: true,
+    import: 'default',
+  },
+);
 
 loadTools();
 
@@ -41,9 +44,10 @@ export const wholeCatalogue: Catalogue = {
 /** A lab by its name, as it is today or in a released revision. */
 export function labCalled(name: string): Subject {
   const { id, revision = '' } = splitName(name);
-  const lab = labs[`../labs/${labIdOf(id)}/lab.ts`];
+  const folder = `../labs/${labIdOf(id)}`;
+  const lab = labs[`${folder}/lab.ts`];
   if (!lab || /@.*@/.test(name)) throw noSuchLab(name);
-  const stored = released[`../labs/${id}/released/${revisionName(revision)}.json`];
+  const stored = released[`${folder}/released/${revisionName(revision)}.json`];
   return labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
 }
 

@@ -5,8 +5,12 @@ import { describe, expect, it, vi } from 'vitest';
 import { codeOf } from '../app/features/share/link';
 import { readLink } from '../app/features/share/read-link';
 import { openMoment } from '../app/features/share/testing/samples';
+import { findScenario } from '../cli/subject';
 import { fileOf, sim } from '../cli/testing/sim';
 import { lab as caches } from '../labs/cache-patterns/lab';
+import { releasedRevision } from '../labs/index';
+import { labRevision } from '../scenario/revision';
+import { labCalled } from './at-hand';
 import * as library from './main';
 
 const { labs, linkTo, run, search, sweep, UsageError } = library;
@@ -115,6 +119,18 @@ it('notes what had no effect in the result of that call, and prints nothing', as
     expect(write).not.toHaveBeenCalled();
     write.mockRestore();
   }
+});
+
+it('finds every stored revision of a lab or an outage, as the command line does', async () => {
+  const files = readdirSync(join(import.meta.dirname, '..', 'labs'), { recursive: true, encoding: 'utf8' });
+  const stored = files.flatMap((file) => {
+    const [, id, revision] = /([\w-]+)[\\/]released[\\/](\w{8})\.json$/.exec(file) ?? [];
+    return id ? [{ name: `${id}@${revision}`, revision }] : [];
+  });
+  expect(stored.filter(({ name }) => name.startsWith('slack-2022@'))).not.toEqual([]);
+  for (const { name, revision } of stored)
+    for (const found of [labCalled(name), await findScenario(name)])
+      expect(releasedRevision(found.scenario) ?? labRevision(found), name).toBe(revision);
 });
 
 describe('a link', () => {
