@@ -27,13 +27,13 @@ test('a card opens by its mark, a double click and a key, and shows the same aft
   await expect(inside(page, 'api')).toHaveCount(0);
 });
 
-test('a click on the row of a request replays it, and Escape leads back', async ({ page }) => {
+test('a second click on the row of a request replays it, and Escape leads back', async ({ page }) => {
   await openLab(page, 'retries');
   await goTo(page, 12);
-  await inside(page, 'clients')
-    .locator('[data-request] path')
-    .first()
-    .click({ position: { x: 3, y: 8 } });
+  const row = inside(page, 'clients').locator('[data-request] path').first();
+  await row.click({ position: { x: 3, y: 8 } });
+  await expect(page.getByRole('toolbar', { name: 'clients' })).toBeVisible();
+  await row.click({ position: { x: 3, y: 8 } });
   await expect(page.getByText('How was this request answered?').first()).toBeVisible();
   await press(page, 'Escape');
   await clock(page).toBe(12);

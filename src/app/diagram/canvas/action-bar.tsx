@@ -1,6 +1,7 @@
 import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import { classes } from '../../../ui/classes';
+import { BAR } from '../layout/bars';
 import type { Card, Picture } from '../layout/types';
 import { useLab } from '../../state/run/store';
 import { THUMB } from '../../state/sheet';
@@ -35,7 +36,7 @@ export function ActionBar({ picture, cables }: { picture: Picture; cables: reado
   return (
     <ViewportPortal>
       <div
-        className={classes(styles.place, place.x + place.width < LINK_BAR.width && styles.atEdge)}
+        className={classes(styles.place, place.x + place.width < BAR.widths[0] && styles.atEdge)}
         style={{ transform: `translate(${place.x}px, ${place.y}px)`, width: place.width }}
       >
         <ActionButtons about={selection} />

@@ -33,8 +33,14 @@ export interface OpenedCardProps extends Size {
 
 const NOTHING: ShownInsides = { nowUs: 0, cards: {}, wires: [], arrows: [] };
 
-/** A click on the row of a request asks *Why?* about it, and does not select the card. */
-function askAboutRow(event: MouseEvent<SVGSVGElement>, marks: readonly Mark[]): void {
+/** The first click anywhere on a card shows its actions. After that, one on the row of a request asks *Why?* about it. */
+function askAboutRow(
+  event: MouseEvent<SVGSVGElement>,
+  marks: readonly Mark[],
+  members: readonly string[],
+): void {
+  const { selection } = useLab.getState();
+  if (selection?.kind !== 'node' || !members.includes(selection.id)) return;
   const point = new DOMPoint(event.clientX, event.clientY);
   const request = requestAt(marks, point.matrixTransform(event.currentTarget.getScreenCTM()?.inverse()));
   if (request === undefined || !useWhy.getState().canReplay) return;
@@ -71,7 +77,7 @@ export const CardInside = memo(function CardInside({ id, members, glyph, ...card
         data-inside={id}
         data-loading={insides === NOTHING || undefined}
         onClick={(event) => {
-          askAboutRow(event, marks);
+          askAboutRow(event, marks, members);
         }}
         data-phone={phone ? '' : undefined}
       >
