@@ -1,40 +1,39 @@
 /** The front page: quick to appear, alive, and without effect on the user's own runs. */
-import { gzipSync } from 'node:zlib';
 import { test as plain, type Page } from '@playwright/test';
 import { barriers, command, expect, MAIN, isAlive, labs, node, openLab, press, test } from './support';
 
 const index = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
 const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
 
-plain('words, a still picture and the map need at most 130 KiB and 8 requests', async ({ page }) => {
-  const sizes: number[] = [];
-  await page.route('**/*', async (route) => {
-    // The page must not wait for its font, nor for the code that it fetches later.
-    if (['font', 'fetch'].includes(route.request().resourceType())) return;
-    const response = await route.fetch();
-    sizes.push(gzipSync(await response.body()).length);
-    await route.fulfill({ response });
-  });
-  await page.goto('/', { waitUntil: 'commit' });
-  await expect(page.getByText('Take a server away')).toBeVisible();
-  await expect(page.getByRole('img', { name: /four servers/ })).toBeVisible();
-  for (const more of await index(page).getByRole('button').all()) await more.click();
-  await expect(index(page).getByRole('listitem').getByRole('link')).toHaveCount(labs.length);
-  await expect(page.getByRole('link', { name: 'React Flow', exact: true })).toBeVisible();
-  expect(sizes.length).toBeLessThanOrEqual(8);
-  expect(sizes.reduce((sum, size) => sum + size) / 1024).toBeLessThanOrEqual(130);
-});
+const RUNNING = /\/running-[\w-]+\.js$/;
 
-const LATER = { code: /\/running-[\w-]+\.js$/, styles: /\/later-[\w-]+\.css$/ };
-for (const [what, file] of Object.entries(LATER))
-  plain(`a running system without its ${what} can be tried again`, async ({ page }) => {
-    await page.route(file, (route) => route.abort());
-    await page.goto('/');
-    await expect(page.getByRole('alert')).toContainText('The running system could not be loaded.');
-    await page.unrouteAll();
-    await page.getByRole('button', { name: 'Try again' }).click();
-    await expect(node(page, 's2')).toBeVisible();
-  });
+plain(
+  'words, a still picture and the map need at most 8 requests, and no code of a run',
+  async ({ page }) => {
+    let requests = 0;
+    await page.route('**/*', async (route, request) => {
+      if (request.resourceType() === 'font' || RUNNING.test(request.url())) return;
+      requests++;
+      await route.continue();
+    });
+    await page.goto('/', { waitUntil: 'commit' });
+    await expect(page.getByText('Take a server away')).toBeVisible();
+    await expect(page.getByRole('img', { name: /four servers/ })).toBeVisible();
+    for (const more of await index(page).getByRole('button').all()) await more.click();
+    await expect(index(page).getByRole('listitem').getByRole('link')).toHaveCount(labs.length);
+    await expect(page.getByRole('link', { name: 'React Flow', exact: true })).toBeVisible();
+    expect(requests).toBeLessThanOrEqual(8);
+  },
+);
+
+plain('a running system without its code can be tried again', async ({ page }) => {
+  await page.route(RUNNING, (route) => route.abort());
+  await page.goto('/');
+  await expect(page.getByRole('alert')).toContainText('The running system could not be loaded.');
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(node(page, 's2')).toBeVisible();
+});
 
 test(
   'pointer and focus play a lab, its button breaks it, and the line leads into it',

@@ -1,7 +1,7 @@
 /** Files that do not come: a sentence in their place, and another try. */
 import { join } from 'node:path';
 import { expect, test, type Page, type Route } from '@playwright/test';
-import { clock, command, isAlive, openAt, openTool, press } from './support';
+import { clock, command, isAlive, momentLink, openAt, openTool, press } from './support';
 
 const abort = (route: Route): Promise<void> => route.abort();
 /** The answer of hosts that send the page for every address. */
@@ -14,7 +14,7 @@ const tryAgain = (within: Page | ReturnType<Page['locator']>) =>
 test('a simulator that loads slowly is waited for, and one that does not come can be tried again', async ({
   page,
 }) => {
-  const ofLab = /\/assets\/[\w-]{8}\.js$/;
+  const ofLab = /\/assets\/nodes-[\w-]+\.js$/;
   let giveUp = (): void => undefined;
   const slow = new Promise<void>((resolve) => {
     giveUp = resolve;
@@ -68,13 +68,38 @@ test('parts of the page that fail or do not come say so, and the run goes on', a
   await clock(page).toBeGreaterThan(2);
 });
 
+for (const form of ['', '/embed/light'])
+  test(`a failure that the browser remembers is cured by a reload, which keeps the run: ${form || 'page'}`, async ({
+    page,
+  }) => {
+    const view = /\/statechart-[\w-]+\.js$/;
+    // A module that has arrived damaged is never fetched again.
+    await page.route(view, (route) => route.fulfill({ contentType: 'text/javascript', body: 'const;' }));
+    const moment = { i: [[1e6, 'crash', 's1']], b: [[[0, 1], 2e6]], t: [2e6, 9e9], w: ['statechart'] };
+    await page.goto(momentLink('load-balancing', moment).replace('/m/', `${form}/m/`));
+    const says = page.getByRole('alert').filter({ hasText: 'The view “Statechart” could not be loaded.' });
+    await expect(says).toBeVisible();
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    const run = () => page.evaluate(() => window.faultline?.run());
+    await expect.poll(run).not.toMatchObject({ us: 2e6 });
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    const before = await run();
+    await page.unroute(view);
+    await Promise.all([page.waitForEvent('load'), tryAgain(says).click()]);
+    await expect.poll(run).toEqual(before);
+    await expect(page.getByRole('region', { name: 'Statechart' })).toBeVisible();
+    expect(page.url()).toContain(`#/load-balancing${form}/m/`);
+  });
+
 test('keys and clicks that come before their code are not lost', async ({ page }) => {
   await page.goto('/#/load-balancing');
   await isAlive(page);
   const late = async (file: RegExp, use: () => Promise<void>): Promise<void> => {
-    const held = new Promise<Route>((hold) => void page.route(file, hold, { times: 1 }));
+    const held: Route[] = [];
+    await page.route(file, (route) => void held.push(route), { times: 1 });
     await use();
-    await (await held).continue();
+    await expect.poll(() => held).toHaveLength(1);
+    await held[0].continue();
   };
   await late(/\/palette-[\w-]+\.js$/, async () => {
     await page.keyboard.press('Control+k');
@@ -101,20 +126,6 @@ test('keys and clicks that come before their code are not lost', async ({ page }
   await expect(page.getByRole('tooltip')).toBeHidden();
 });
 
-test('after a new deployment the page is loaded anew, at the moment where it was', async ({ page }) => {
-  await openAt(page, 'load-balancing', 2);
-  const log = (await openTool(page, 'More')).getByRole('button', { name: 'Log' });
-  await expect(log).toBeVisible();
-  await page.route(/\/(assets\/[\w-]+|service-worker)\.js$/, asPage);
-  await log.click();
-  const panel = page.getByRole('region', { name: 'Log', exact: true });
-  await expect(panel).toContainText('there is a new version of Faultline');
-  await page.unrouteAll();
-  await panel.getByRole('button', { name: 'Reload the page' }).click();
-  await expect(panel.getByRole('searchbox')).toBeVisible();
-  await clock(page).toBe(2);
-});
-
 test('a request whose code cannot be loaded is refused, and the run goes on', async ({ page }) => {
   const lookingBack = /\/looking-back-[\w-]+\.js$/;
   await page.route(lookingBack, abort);
@@ -123,6 +134,11 @@ test('a request whose code cannot be loaded is refused, and the run goes on', as
   const sentence = 'A part of the simulator could not be loaded. Try again, or reload the page.';
   await expect(page.getByRole('alert').filter({ hasText: sentence })).toBeVisible();
   await page.unroute(lookingBack);
+  await Promise.all([
+    page.waitForEvent('load'),
+    page.getByRole('button', { name: 'Reload the page' }).click(),
+  ]);
+  await clock(page).toBe(2);
   const saving = page.waitForEvent('download');
   await command(page, 'Trace as a ShiViz log');
   await saving;

@@ -84,7 +84,6 @@ test('a story has no barriers, starts an experiment, and the playground leads ba
 
 test('the service worker stores no story', async ({ request }) => {
   const script = await (await request.get(`${site}service-worker.js`)).text();
-  const files = JSON.parse(/FILES = (\[.*?\]);/.exec(script)?.[1] ?? '[]') as string[];
-  expect(files).toContain('mark.svg');
-  expect(files.filter((file) => /^(?!assets\/).*\/|\.xml$/.test(file))).toEqual([]);
+  expect(script).toContain('mark.svg');
+  expect(script).not.toMatch(/\b(story|stories|glossary)\/|\.xml/);
 });

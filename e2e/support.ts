@@ -145,6 +145,12 @@ export async function openLabs(page: Page): Promise<Locator> {
   return labs;
 }
 
+/** Lets the service worker store the whole page, as it does during a long visit. */
+export async function storeAllFiles(page: Page): Promise<void> {
+  await page.evaluate(async () => (await navigator.serviceWorker.ready).active?.postMessage('keep all'));
+  await expect(page.getByText('Faultline now works without a network.')).toBeVisible({ timeout: 150_000 });
+}
+
 /** The simulated time on the clock, in seconds. */
 export async function seconds(page: Page): Promise<number> {
   const text = await page.getByLabel('Simulated time').textContent();

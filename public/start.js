@@ -14,6 +14,32 @@
     return made;
   }
 
+  function serviceWorker() {
+    return 'serviceWorker' in navigator ? navigator.serviceWorker.controller : null;
+  }
+
+  function reload() {
+    location.reload();
+  }
+
+  /** A reload alone would ask the same service worker again, also when a newer one waits. */
+  function reloadFromServer() {
+    if (!serviceWorker()) return reload();
+    var request = new XMLHttpRequest();
+    request.onload = function () {
+      navigator.serviceWorker
+        .getRegistration()
+        .then(function (registration) {
+          return registration && registration.unregister();
+        })
+        .then(reload, reload);
+    };
+    // Without a server, the stored files are the only chance.
+    request.onerror = reload;
+    request.open('GET', serviceWorker().scriptURL + '?' + Date.now());
+    request.send();
+  }
+
   /** Only the first sentence counts: what fails later fails because of it. */
   var said = false;
 
@@ -35,9 +61,7 @@
       place.appendChild(element('p', sentence));
       if (mayTryAgain) {
         var button = element('button', 'Try again');
-        button.onclick = function () {
-          location.reload();
-        };
+        button.onclick = reloadFromServer;
         place.appendChild(button);
       }
       // Without its root the page does not begin after all.
@@ -83,17 +107,12 @@
     return own && document.getElementById('waiting') !== null;
   }
 
-  /** The page itself tells when its later styles do not come. */
-  function isFirstStyles(link) {
-    return link.rel === 'stylesheet' && !link.hasAttribute('data-later');
-  }
-
   window.addEventListener(
     'error',
     function (event) {
       var source = event.target;
       if (source && source.tagName === 'SCRIPT') explain(source.src);
-      else if (source && source.tagName === 'LINK' && isFirstStyles(source)) explain(source.href);
+      else if (source && source.tagName === 'LINK' && source.rel === 'stylesheet') explain(source.href);
       else if (source === window && isFatal(event)) say('The page cannot start: ' + event.message, true);
     },
     true

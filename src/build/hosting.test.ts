@@ -47,6 +47,13 @@ it('the workflow for GitHub Pages builds the site for its address', { timeout: 9
 
   const read = (name: string): string => readFileSync(join(copy, uploaded, name), 'utf8');
   expect(read('index.html')).not.toMatch(/(src|href)="\//);
+  for (const [name, content] of Object.entries({
+    title: 'Faultline',
+    url: `${BASE_URL}/`,
+    image: `${BASE_URL}/screenshot.png`,
+  }))
+    expect(read('index.html')).toContain(`<meta property="og:${name}" content="${content}">`);
+  expect(read('index.html')).toMatch(/<meta property="og:description" content="Break /);
   expect(read('404.html')).toContain(`href="${BASE_URL}/"`);
   expect(read('llms.txt')).toBe(SKILL);
   const listed = Array.from(read('sitemap.xml').matchAll(/<loc>(.*?)<\/loc>/g), ([, page]) => page);

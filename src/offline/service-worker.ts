@@ -1,96 +1,122 @@
 /**
  * Stores a whole version of the page in the browser, so that later visits work without a network. The first version
- * fetches its files when the page reports that it is idle. A later one has them all before it may replace that one. The
- * build adds the lists and the version in front of this script. The script must not import modules, because not every
- * browser supports that in service workers.
+ * fetches its files when the page reports that it is idle. A later one has them all before it may replace that one.
  */
-declare const FILES: readonly string[];
-declare const LABS: readonly string[];
-declare const VERSION: string;
+import type { FromServiceWorker, Release, ToServiceWorker } from './messages';
+
+/** Defined by the build. */
+declare const RELEASE: Release;
 declare const self: ServiceWorkerGlobalScope;
 
-const PREFIX = 'faultline-';
-const CACHE = PREFIX + VERSION;
+const { version, entry, files, labs } = RELEASE;
+const { scope } = self.registration;
+/** Caches belong to the origin, which may host several playgrounds. */
+const PREFIX = `faultline ${scope} `;
+/** Caches of earlier releases have no scope in their name. */
+const UNSCOPED_PREFIX = 'faultline-';
+const CACHE = PREFIX + version;
 /** The page itself. The fragment of the address distinguishes its parts. */
 const PAGE = './';
+const ALL = [PAGE, ...files];
 /** The most files that are fetched at the same time. */
 const AT_ONCE = 8;
 
-/** The requests of the page: fetch the remaining files, or replace the previous version. */
-export type ToServiceWorker = 'keep all' | 'take over';
-/** The answer to `keep all`, when the last missing file has come. */
-export type FromServiceWorker = 'all kept';
+/** The name of an asset contains a hash of its content. All other names are the same in each version. */
+const isAsset = (name: string): boolean => name.startsWith('assets/');
 
 self.addEventListener('install', (event) => {
   // When a file is missing, the installation fails. The browser then keeps the old version, and tries again later.
-  event.waitUntil(keep([PAGE, ...(self.registration.active ? FILES : [])]));
+  event.waitUntil(store(self.registration.active ? ALL : ALL.filter((name) => !isAsset(name))));
 });
 
 self.addEventListener('activate', (event) => {
-  event.waitUntil(forgetOlder().then(() => self.clients.claim()));
+  event.waitUntil(deleteOtherVersions().then(() => self.clients.claim()));
 });
 
-async function forgetOlder(): Promise<void> {
-  const older = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
-  await Promise.all(older.map((name) => caches.delete(name)));
+async function deleteOtherVersions(): Promise<void> {
+  for (const cacheName of await caches.keys()) {
+    const isOwn = cacheName.startsWith(UNSCOPED_PREFIX)
+      ? (await caches.match(PAGE, { cacheName })) !== undefined
+      : cacheName.startsWith(PREFIX);
+    if (isOwn && cacheName !== CACHE) await caches.delete(cacheName);
+  }
 }
 
 self.addEventListener('message', (event) => {
-  const said = event.data as ToServiceWorker;
-  if (said === 'take over') void self.skipWaiting();
-  if (said !== 'keep all') return;
-  const tell = (wasMissing: boolean): void => {
+  const request = event.data as ToServiceWorker;
+  if (request === 'take over') void self.skipWaiting();
+  if (request !== 'keep all') return;
+  const report = (wasMissing: boolean): void => {
     if (wasMissing) event.source?.postMessage('all kept' satisfies FromServiceWorker);
   };
   // A file that fails is fetched at the next visit.
-  event.waitUntil(keep(FILES).then(tell, () => undefined));
+  event.waitUntil(store(ALL).then(report, () => undefined));
 });
+
+async function missingIn(cache: Cache, names: readonly string[]): Promise<string[]> {
+  const stored = new Set((await cache.keys()).map(({ url }) => url));
+  return names.filter((name) => !stored.has(new URL(name, scope).href));
+}
 
 /**
  * Stores the files that are missing, a few at a time, so that other requests are not delayed.
  * @returns whether any was missing
  * @throws Error when one does not come
  */
-async function keep(names: readonly string[]): Promise<boolean> {
+async function store(names: readonly string[]): Promise<boolean> {
   const cache = await caches.open(CACHE);
-  const kept = new Set((await cache.keys()).map(({ url }) => url));
-  const missing = names.filter((name) => !kept.has(new URL(name, self.location.href).href));
-  const keepOne = async (name: string): Promise<void> => {
-    // The name of an asset has a hash of its content, so that of an older version is the same file.
-    const isAsset = name.startsWith('assets/');
-    const older = isAsset ? await caches.match(name) : undefined;
-    const response = older ?? (await fetch(name, { cache: isAsset ? 'default' : 'reload' }));
-    if (!isFile(name, response)) throw new Error(`${name} did not come.`);
+  const missing = await missingIn(cache, names);
+  const storeOne = async (name: string): Promise<void> => {
+    const older = isAsset(name) ? await caches.match(name) : undefined;
+    const response = older ?? (await fetch(name, { cache: isAsset(name) ? 'default' : 'reload' }));
+    if (!(name === PAGE ? await isOwnPage(response) : isFile(response)))
+      throw new Error(`${name} did not come.`);
     await cache.put(name, response);
   };
   for (let from = 0; from < missing.length; from += AT_ONCE)
-    await Promise.all(missing.slice(from, from + AT_ONCE).map(keepOne));
+    await Promise.all(missing.slice(from, from + AT_ONCE).map(storeOne));
   return missing.length > 0;
 }
 
 /** Some hosts send a page instead of a missing file. */
-function isFile(name: string, { ok, headers }: Response): boolean {
-  return ok && (name === PAGE || headers.get('content-type')?.startsWith('text/html') !== true);
+function isFile({ ok, headers }: Response): boolean {
+  return ok && headers.get('content-type')?.startsWith('text/html') !== true;
+}
+
+/** Around a deployment, a host or its CDN may send the page of another version. */
+async function isOwnPage(response: Response): Promise<boolean> {
+  return response.ok && (await response.clone().text()).includes(entry);
 }
 
 self.addEventListener('fetch', (event) => {
   const { request } = event;
-  const { scope } = self.registration;
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
   const path = new URL(request.url).pathname.slice(new URL(scope).pathname.length);
   const name = path === '' || path === 'index.html' ? PAGE : path;
   const lab = path.replace(/\/(index\.html)?$/, '');
-  if (name === PAGE || FILES.includes(name)) event.respondWith(answer(name, request));
-  else if (request.mode === 'navigate' && LABS.includes(lab))
+  if (ALL.includes(name)) event.respondWith((isAsset(name) ? serveAsset : serveUnhashed)(name, request));
+  else if (request.mode === 'navigate' && labs.includes(lab))
     event.respondWith(Response.redirect(`${scope}#/${lab}`));
 });
 
-/** Files of a version never change, so stored files are always correct. */
-async function answer(name: string, request: Request): Promise<Response> {
+/** An asset never changes, so a stored one is always correct. */
+async function serveAsset(name: string, request: Request): Promise<Response> {
   const cache = await caches.open(CACHE);
-  const kept = await cache.match(name);
-  if (kept) return kept;
+  const stored = await cache.match(name);
+  if (stored) return stored;
   const response = await fetch(request);
-  if (isFile(name, response)) await cache.put(name, response.clone());
+  // A full disk must not keep the file from the page.
+  if (isFile(response)) await cache.put(name, response.clone()).catch(() => undefined);
   return response;
+}
+
+/**
+ * The stored page is served only when its version is complete, or the network is away. Otherwise it could ask for
+ * assets that a deployment has removed.
+ */
+async function serveUnhashed(name: string, request: Request): Promise<Response> {
+  const cache = await caches.open(CACHE);
+  const stored = await cache.match(name);
+  if (!stored) return fetch(request);
+  return (await missingIn(cache, ALL)).length === 0 ? stored : fetch(request).catch(() => stored);
 }

@@ -22,7 +22,6 @@ const ENTRIES = [
   /^labs\/[^/]+\/(card|keywords|lab|beats|claims|guide|talk)\.ts$/,
   /^labs\/outages\/[^/]+\/(card|facts|lab|guide)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,
-  /^patterns\/machine\/stand-in\.ts$/,
 ];
 
 describe('nothing is dead', () => {

@@ -119,6 +119,22 @@ describe('layers', () => {
     expect(wrong).toEqual([]);
   });
 
+  it('no folders of nodes or patterns import each other in a circle: each is a chunk of the worker', () => {
+    const folderOf = (path: string): string => /^(nodes|patterns)\/[^/]+(?=\/)/.exec(path)?.[0] ?? '';
+    const uses = new Map<string, string[]>();
+    for (const source of sources.filter(({ isTest, path }) => !isTest && folderOf(path) !== '')) {
+      const own = folderOf(source.path);
+      const others = importsOf(source).flatMap(({ target, loads }) => (loads ? folderOf(target) : []));
+      uses.set(own, [...(uses.get(own) ?? []), ...others.filter((other) => other !== own)]);
+    }
+    const inCircle = [...uses].filter(([folder, used]) => {
+      const reached = new Set(used);
+      for (const one of reached) for (const other of uses.get(one) ?? []) reached.add(other);
+      return reached.has(folder);
+    });
+    expect(inCircle.map(([folder]) => folder)).toEqual([]);
+  });
+
   it('models and runs know no list of kinds, promises or insides: their host hands in a catalogue', () => {
     const lists = ['nodes', 'nodes/index', 'nodes/promises', 'nodes/insides', 'scenario/parts'];
     const wrong = sources
@@ -134,7 +150,7 @@ describe('layers', () => {
   });
 
   it('only the doors for it find modules by glob', () => {
-    const users = sources.filter(({ text, isTest }) => !isTest && text.includes('import.meta.glob'));
+    const users = sources.filter(({ text, isTest }) => !isTest && /import\.meta\.glob[<(]/.test(text));
     expect(users.map(({ path }) => path).filter((path) => !GLOB_FILES.includes(path))).toEqual([]);
   });
 });

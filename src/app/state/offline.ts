@@ -3,7 +3,9 @@
  * installed without consent. In development, nothing is registered.
  */
 import { create } from 'zustand';
-import type { FromServiceWorker, ToServiceWorker } from '../../offline/service-worker';
+import type { FromServiceWorker, ToServiceWorker } from '../../offline/messages';
+import { findCause } from './loading/cause';
+import { reloadPage } from './loading/reload';
 import { notify } from './run/store';
 
 const LOCAL = ['localhost', '127.0.0.1', '[::1]'];
@@ -30,11 +32,11 @@ function say(worker: ServiceWorker | null, words: ToServiceWorker): void {
 }
 
 function follow(registration: ServiceWorkerRegistration): void {
-  if (registration.waiting && registration.active) offer(registration.waiting);
+  if (registration.waiting && registration.active) void offer(registration.waiting);
   registration.addEventListener('updatefound', () => {
     const { installing } = registration;
     installing?.addEventListener('statechange', () => {
-      if (installing.state === 'installed' && registration.active) offer(installing);
+      if (installing.state === 'installed' && registration.active) void offer(installing);
     });
   });
   navigator.serviceWorker.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
@@ -52,14 +54,17 @@ function follow(registration: ServiceWorkerRegistration): void {
   }, QUIET_AFTER_MS);
 }
 
-/**
- * Offers the new version. The current run is kept as a draft when the page is left, and is offered again afterwards.
- */
-function offer(worker: ServiceWorker): void {
+/** Offers the new version. The current run is kept. */
+async function offer(worker: ServiceWorker): Promise<void> {
+  // A worker with an incomplete version has passed the server's page on, so this page is the new version already.
+  if ((await findCause()) === 'missing') {
+    say(worker, 'take over');
+    return;
+  }
   const takeOver = (): void => {
-    navigator.serviceWorker.addEventListener('controllerchange', () => {
-      location.reload();
-    });
+    // Another tab may have accepted it meanwhile.
+    if (worker.state !== 'installed') void reloadPage();
+    navigator.serviceWorker.addEventListener('controllerchange', () => void reloadPage());
     say(worker, 'take over');
   };
   useNewVersion.setState({ takeOver });

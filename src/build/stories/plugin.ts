@@ -1,9 +1,10 @@
 /** Adds the story pages to the build, and to the development server. */
 import { extname } from 'node:path';
-import type { Plugin, Rolldown } from 'vite';
+import type { Plugin } from 'vite';
 import { loadCatalogue } from '../load-catalogue.ts';
 import { storyIn } from '../reading.ts';
 import { siteAddress } from '../site-address.ts';
+import { fontsInBundle, fontsInPackages } from './fonts.ts';
 import { loadStoryFiles } from './load.ts';
 import type { Files } from './pages';
 import { loadSteps } from './steps.ts';
@@ -16,31 +17,13 @@ const TYPES: Readonly<Partial<Record<string, string>>> = {
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
 };
-const FONTS_IN_DEVELOPMENT = ['inter', 'jetbrains-mono']
-  .map((name) => `@import '/node_modules/@fontsource-variable/${name}/index.css';`)
-  .join('\n');
 
 async function filesWith(fonts: string, site: string | null): Promise<Files> {
   const [catalogue, steps] = await Promise.all([loadCatalogue(), loadSteps()]);
   return loadStoryFiles({ catalogue, steps, storyIn, fonts, site });
 }
 
-/** The page's own rules for fonts, so that a reader who goes on to the playground has the files already. */
-function fontsIn(bundle: Rolldown.OutputBundle): string {
-  const rules = Object.values(bundle).flatMap((file) =>
-    file.type === 'asset' && file.fileName.endsWith('.css')
-      ? (Buffer.from(file.source)
-          .toString()
-          .match(/@font-face\s*\{[^}]*\}/g) ?? [])
-      : [],
-  );
-  return rules.join('\n').replaceAll('url(./', 'url(../assets/');
-}
-
-/**
- * Stands after `site` in the list of plugins: the service worker stores what is in the bundle by then.
- * @param siteUrl the value of `SITE_URL`
- */
+/** @param siteUrl the value of `SITE_URL` */
 export function stories(siteUrl: string | undefined): Plugin {
   return {
     name: 'stories',
@@ -54,7 +37,7 @@ export function stories(siteUrl: string | undefined): Plugin {
       async handler(_options, bundle) {
         const site = siteAddress(siteUrl);
         if (site === null) this.info('SITE_URL is not set, so the build writes no sitemap.xml.');
-        for (const [fileName, source] of await filesWith(fontsIn(bundle), site))
+        for (const [fileName, source] of await filesWith(fontsInBundle(bundle), site))
           this.emitFile({ type: 'asset', fileName, source });
       },
     },
@@ -67,7 +50,7 @@ export function stories(siteUrl: string | undefined): Plugin {
           return;
         }
         // Each page is made anew, so that it shows the last edit. Its styles and pictures come from the same files.
-        if (name === '' || !made) made = filesWith(FONTS_IN_DEVELOPMENT, null);
+        if (name === '' || !made) made = filesWith(fontsInPackages(), null);
         const path = folder + (name || 'index.html');
         made.then((files) => {
           if (files.has(path))

@@ -1,22 +1,24 @@
 /**
- * Compiles a flat XState machine. A pure `transition()` of XState takes microseconds and does not name the guards
- * that refused. The table answers in nanoseconds and names them. The machine stays the only definition of the
- * possible steps.
- *
- * The compiler only reads the declaration of the machine, not what XState computes from it. So in the browser's
- * worker a few lines replace XState (`stand-in.ts`).
+ * Compiles a flat XState machine into a lookup table. XState's `transition()` takes microseconds and does not name the
+ * guards that refused. So it is called once for each possible step, when the machine loads, and the engine reads its
+ * answers in nanoseconds.
  */
-import type { AnyStateMachine, EventFromLogic } from 'xstate';
+import { transition, type AnyStateMachine, type EventFromLogic } from 'xstate';
 import type { ChartEdge, ModeChart } from '../../kernel/contract';
-import { modesOf, readEdge, requireBare, requireFlat, type Mode } from './support';
+import { modesOf, readEdge, requireBare, requireFlat } from './support';
 import type { CompiledMachine, MachineEvent, ModeOf, Row, MachineStep } from './table';
 import { withWords, type ChartWords } from './words';
 
 type Guard = (ask: { context: object; event: MachineEvent }, params: undefined) => boolean;
 
+/** An event that records the guards that XState evaluates. Only the one at the index `accepts` returns true. */
+interface Probe extends MachineEvent {
+  readonly accepts: number;
+  readonly evaluated: string[];
+}
+
 /** Guards only read the event. */
 const NO_CONTEXT = Object.freeze({});
-const ALWAYS = (): boolean => true;
 
 /**
  * Compiles a machine made with `setup({ types, guards }).createMachine(...)`.
@@ -31,58 +33,58 @@ export function compileMachine<M extends AnyStateMachine>(
   words?: ChartWords,
 ): CompiledMachine<ModeOf<M>, EventFromLogic<M>> {
   requireFlat(machine);
+  const chart = chartOf(machine);
+  const probed = withProbeGuards(machine);
   const rows = new Map<string, ReadonlyMap<string, Row<string, MachineEvent>>>();
   const stays = new Map<string, MachineStep>();
-  const edges: ChartEdge[] = [];
-  for (const [name, mode] of modesOf(machine)) {
-    requireBare(machine, name, mode);
-    const compiled = compileMode(machine, name, mode);
-    rows.set(name, compiled.rows);
-    stays.set(name, stayingIn(name, []));
-    edges.push(...compiled.edges);
+  for (const [mode, { on = {} }] of modesOf(machine)) {
+    const rowOf = (type: string): Row<string, MachineEvent> => {
+      const steps = stepsOf(probed, mode, type);
+      return { guards: steps.slice(0, -1).map(({ guard }) => guardNamed(machine, guard)), steps };
+    };
+    rows.set(mode, new Map(Object.keys(on).map((type) => [type, rowOf(type)])));
+    stays.set(mode, { to: mode, taken: false, guard: '', refused: [] });
   }
-  const chart = chartOf(machine, edges);
   return { chart: words ? withWords(chart, words) : chart, rows, stays };
 }
 
-function compileMode(
-  machine: AnyStateMachine,
-  name: string,
-  mode: Mode,
-): { rows: Map<string, Row<string, MachineEvent>>; edges: ChartEdge[] } {
-  const rows = new Map<string, Row<string, MachineEvent>>();
-  const edges: ChartEdge[] = [];
-  for (const [event, written] of Object.entries(mode.on ?? {})) {
-    const candidates = [written].flat().map((edge) => readEdge(machine, `${name} on ${event}`, edge));
-    for (const { guard, to } of candidates) edges.push({ from: name, event, guard, to });
-    const guards = candidates.map(({ guard }) => guardNamed(machine, guard));
-    rows.set(event, { guards, steps: stepsOf(name, candidates) });
-  }
-  return { rows, edges };
-}
-
 function guardNamed(machine: AnyStateMachine, name: string): (event: MachineEvent) => boolean {
-  if (name === '') return ALWAYS;
   const guard = (machine.implementations.guards as Record<string, Guard>)[name];
   return (event) => guard({ context: NO_CONTEXT, event }, undefined);
 }
 
-/** All possible steps for an event: one per edge, and one for the case that all guards refuse. */
-function stepsOf(mode: string, candidates: readonly { guard: string; to: string }[]): MachineStep[] {
-  const taken = candidates.map(({ guard, to }, k): MachineStep => ({
-    to,
-    taken: true,
-    guard,
-    refused: candidates.slice(0, k),
-  }));
-  return [...taken, stayingIn(mode, candidates)];
+/** The same machine, with guards that obey a `Probe`. */
+function withProbeGuards(machine: AnyStateMachine): AnyStateMachine {
+  const guardOf =
+    (name: string) =>
+    ({ event }: { event: Probe }): boolean =>
+      event.evaluated.push(name) - 1 === event.accepts;
+  const names = Object.keys(machine.implementations.guards);
+  return machine.provide({ guards: Object.fromEntries(names.map((name) => [name, guardOf(name)])) });
 }
 
-function stayingIn(mode: string, refused: MachineStep['refused']): MachineStep {
-  return { to: mode, taken: false, guard: '', refused };
+/** Asks XState for all steps of an event: one for each guard that accepts, and a last one when all refuse. */
+function stepsOf(probed: AnyStateMachine, mode: string, type: string): MachineStep[] {
+  const from = probed.resolveState({ value: mode, context: NO_CONTEXT });
+  const steps: MachineStep[] = [];
+  for (;;) {
+    const probe: Probe = { type, accepts: steps.length, evaluated: [] };
+    const [{ value: to }] = transition(probed, from, probe) as [{ value: string }, unknown];
+    const guard = probe.evaluated.at(probe.accepts) ?? '';
+    const taken = from.can({ ...probe, evaluated: [] });
+    steps.push({ to, taken, guard, refused: steps.map((step) => ({ guard: step.guard, to: step.to })) });
+    if (guard === '') return steps;
+  }
 }
 
-function chartOf(machine: AnyStateMachine, edges: ChartEdge[]): ModeChart {
+/** The modes and edges as they are declared. @throws Error for an unsupported feature */
+function chartOf(machine: AnyStateMachine): ModeChart {
+  const edges = modesOf(machine).flatMap(([from, mode]): ChartEdge[] => {
+    requireBare(machine, from, mode);
+    return Object.entries(mode.on ?? {}).flatMap(([event, written]) =>
+      [written].flat().map((edge) => ({ from, event, ...readEdge(machine, `${from} on ${event}`, edge) })),
+    );
+  });
   const modes = modesOf(machine).map(([id, { meta, description = '' }]) => ({
     id,
     title: (meta as { title: string }).title,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { and, setup, transition, type AnyStateMachine } from 'xstate';
-import { changeOf, compileMachine, nextMode } from './index';
+import { changeOf, compileMachine, nextMode, type CompiledMachine } from './index';
 
 type DoorEvent =
   { type: 'push'; locked: boolean; strength: number } | { type: 'knock'; friend: boolean } | { type: 'slam' };
@@ -180,6 +180,22 @@ describe('nextMode', () => {
     expect(() => nextMode(compiledDoor, 'ajar' as 'open', { type: 'slam' })).toThrow(
       'The machine door has no mode called ajar.',
     );
+  });
+});
+
+describe('the tables of all patterns', () => {
+  const modules = import.meta.glob<object>('../*/{machine,machines,*-machine}.ts', { eager: true });
+  const tables = Object.values(modules)
+    .flatMap((exports) => Object.values(exports) as object[])
+    .filter((value): value is CompiledMachine => 'rows' in value);
+
+  it.each(tables)('[MA8] XState follows the edges that $chart.id declares', ({ chart, rows }) => {
+    const followed = [...rows].flatMap(([from, row]) =>
+      [...row].flatMap(([event, { steps }]) =>
+        steps.filter(({ taken }) => taken).map(({ guard, to }) => ({ from, event, guard, to })),
+      ),
+    );
+    expect(chart.edges).toMatchObject(followed);
   });
 });
 

@@ -33,9 +33,9 @@ export type Change = Omit<ModeChange, 'atUs'>;
 
 /** The edges of one mode for one event. */
 export interface Row<Mode extends string, Event extends MachineEvent> {
-  /** One check per edge, in order. The check of an edge without a guard is always true. */
+  /** The guards in the order in which XState evaluates them. */
   readonly guards: readonly ((event: Event) => boolean)[];
-  /** `steps[k]`: edge `k` was followed. The last step is for the case that all guards refuse. */
+  /** `steps[k]`: guard `k` has accepted. The last step is for the case that all guards refuse. */
   readonly steps: readonly MachineStep<Mode>[];
 }
 

@@ -84,6 +84,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/guides',
     'labs/outages/index',
     'types:builder',
+    'types:offline',
     'scenario/story',
     'types:scenario',
   ],

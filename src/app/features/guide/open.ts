@@ -39,16 +39,9 @@ export function pathTo(guide: Guide): string | null {
 /** Starts a guide of the open lab. */
 export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise<void> {
   const { home } = useShare.getState();
-  const loading = home && loadGuide(home.id, id);
-  if (!loading) {
-    notify(`This lab has no guide called “${id.slice(0, 40)}”.`, 'bad');
-    return;
-  }
-  const guide = await loadOrSay(
-    'The guide',
-    () => loading,
-    () => void showGuide(id, purpose),
-  );
+  const load = async () => ({ guide: home && (await loadGuide(home.id, id)) });
+  const { guide } = (await loadOrSay('The guide', load, () => void showGuide(id, purpose))) ?? {};
+  if (guide === null) notify(`This lab has no guide called “${id.slice(0, 40)}”.`, 'bad');
   // A copy, so that it begins without the guesses of an earlier walk.
   if (guide && useShare.getState().home === home) await begin({ ...guide }, purpose);
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { loadAgain } from '../../state/loading/reload';
 
 /** Data for a key: loading, loaded or failed. `again` tries to load them once more. */
 export type Loaded<T> =
@@ -13,20 +14,20 @@ const LOADING = { state: 'loading' } as const;
  */
 export function useLoaded<T>(key: string, load: (key: string) => Promise<T>): Loaded<T> {
   const [loaded, setLoaded] = useState<{ key: string; result: Loaded<T> }>({ key, result: LOADING });
-  const [tries, setTries] = useState(1);
+  const [retry, setRetry] = useState<{ key: string } | null>(null);
   useEffect(() => {
     let ended = false;
     const keep = (result: Loaded<T>): void => {
       if (!ended) setLoaded({ key, result });
     };
-    load(key).then(
+    (retry?.key === key ? loadAgain(() => load(key)) : load(key)).then(
       (value) => {
         keep({ state: 'there', value });
       },
       (error: unknown) => {
         const again = (): void => {
           keep(LOADING);
-          setTries(tries + 1);
+          setRetry({ key });
         };
         keep({ state: 'failed', error, again });
       },
@@ -34,6 +35,6 @@ export function useLoaded<T>(key: string, load: (key: string) => Promise<T>): Lo
     return () => {
       ended = true;
     };
-  }, [key, load, tries]);
+  }, [key, load, retry]);
   return loaded.key === key ? loaded.result : LOADING;
 }

@@ -108,7 +108,7 @@ function pathIn(lab: string): string {
   return lab.startsWith(OUTAGE_LAB) && path.replace(/\/$/, '') === `/${lab}` ? `/${lab}/guide/tour` : path;
 }
 
-function namesGuide(lab: string): boolean {
+export function namesGuide(lab: string): boolean {
   return ['guide', 'g'].some((part) => pathIn(lab).startsWith(`/${lab}/${part}/`));
 }
 

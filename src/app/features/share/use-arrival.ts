@@ -7,10 +7,12 @@ import { followProgress } from '../progress/follow';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { untilThere } from '../../state/run/until-there';
-import { formOf } from '../../state/address';
+import { formOf, withForm } from '../../state/address';
+import { isLed, useGuide } from '../../state/guide';
+import { useOnStage } from '../../state/stage';
 import { hasDrafts, keepDrafts } from './keep';
 import { codeOf, linkOf } from './link';
-import { enterLab, followAddress, type Entry } from './open';
+import { enterLab, followAddress, namesGuide, type Entry } from './open';
 import { openPart } from './parts';
 import { useShare } from '../../state/share';
 import { momentAt } from './take';
@@ -76,11 +78,15 @@ async function offerKept(lab: string): Promise<void> {
   await code?.offerRun(lab);
 }
 
-/** Makes the address a link to the current moment. */
+/** Makes the address a link to the current moment, in the same form: a stage stays a stage, and an embed an embed. */
 async function linkAddress(): Promise<void> {
   const place = controller.place();
   const moment = place && momentAt(place, null);
-  if (moment) history.replaceState(null, '', await linkOf(moment, location.href));
+  // The address of a guide leads back to its stop.
+  if (!moment || (isLed(useGuide.getState()) && namesGuide(moment.lab))) return;
+  const others = formOf(location.hash).filter((word) => word !== 'stage');
+  const form = useOnStage.getState().isOn ? ['stage'] : others;
+  history.replaceState(null, '', withForm(await linkOf(moment, location.href), form));
 }
 
 /** The notice about the opened moment disappears when the run continues. */

@@ -51,9 +51,8 @@ let ownGuide: Guide | null = null;
 export function planTalk(): Promise<void> {
   return inTurn(async () => {
     const { labId } = useLab.getState();
-    const loading = loadGuide(labId, guideIds(labId).at(-1) ?? '');
-    const again = (): void => void planTalk();
-    ownGuide = loading && (await loadOrSay('The guide', () => loading, again));
+    const load = async () => ({ guide: await loadGuide(labId, guideIds(labId).at(-1) ?? '') });
+    ownGuide = (await loadOrSay('The guide', load, () => void planTalk()))?.guide ?? null;
     plan(useGuide.getState().guide ?? ownGuide);
   });
 }

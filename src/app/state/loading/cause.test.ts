@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { settle, withoutBrowser } from '../run/testing/page';
-import { causeOf, type Cause } from './cause';
+import { findCause, type Cause } from './cause';
 
 withoutBrowser();
 
@@ -19,20 +19,19 @@ beforeEach(() => {
 const missing = new Error('log-now.js could not be loaded.');
 
 describe('code that does not come', () => {
-  it.each<[string, string | null, Error, Cause]>([
-    ['is missing on a server of the same version', 'FILES = ["assets/index-now.js"]', missing, 'missing'],
-    ['belongs to an older version', 'FILES = ["assets/index-next.js"]', missing, 'newer'],
-    ['is out of reach', null, missing, 'away'],
-    ['came and cannot be run', 'assets/index-now.js', new SyntaxError('Unexpected token'), 'useless'],
-  ])('%s', async (_why, files, error, cause) => {
+  it.each<[string, string | null, Cause]>([
+    ['is missing on a server of the same version', 'assets/index-now.js', 'missing'],
+    ['belongs to an older version', 'assets/index-next.js', 'newer'],
+    ['is out of reach', null, 'away'],
+  ])('%s', async (_why, files, cause) => {
     serverWith(files);
-    expect(await causeOf(error)).toBe(cause);
+    expect(await findCause()).toBe(cause);
   });
 });
 
 describe('an action', () => {
   const failed = 'Metrics as CSV could not be saved.';
-  const reloadPage = vi.fn();
+  const reload = vi.fn();
   const code = { does: 'it' };
 
   /**
@@ -41,7 +40,8 @@ describe('an action', () => {
    */
   async function attempt(load: () => Promise<object>, act: (code: object) => void) {
     vi.resetModules();
-    vi.doMock('./reload', () => ({ reloadPage }));
+    vi.stubGlobal('location', { reload });
+    vi.stubGlobal('navigator', {});
     const { withCode } = await import('./on-demand');
     const { useLab } = await import('../run/store');
     await withCode('The code that saves files', load, act, failed);
@@ -49,7 +49,7 @@ describe('an action', () => {
   }
 
   afterEach(() => {
-    vi.doUnmock('./reload');
+    reload.mockClear();
     vi.resetModules();
   });
 
@@ -65,6 +65,19 @@ describe('an action', () => {
     notice.action?.run();
     await settle();
     expect(act).toHaveBeenCalledExactlyOnceWith(code);
+    expect(reload).not.toHaveBeenCalled();
+  });
+
+  it.each([
+    ['assets/index-now.js', 1],
+    [null, 0],
+  ])('whose second attempt fails reloads the page only if the server answers: %s', async (files, reloads) => {
+    serverWith(files);
+    const load = vi.fn().mockRejectedValue(missing);
+    const [notice] = await attempt(load, vi.fn());
+    notice.action?.run();
+    await vi.waitUntil(() => load.mock.calls.length === 3);
+    expect(reload).toHaveBeenCalledTimes(reloads);
   });
 
   it('whose code is gone for good needs another page', async () => {
@@ -72,7 +85,9 @@ describe('an action', () => {
     const [notice] = await attempt(() => Promise.reject(missing), vi.fn());
     expect(notice.action?.title).toBe('Reload the page');
     notice.action?.run();
-    expect(reloadPage).toHaveBeenCalledOnce();
+    await vi.waitFor(() => {
+      expect(reload).toHaveBeenCalledOnce();
+    });
   });
 
   it('that fails itself says so', async () => {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { causeOf, needsReload, sayMissing, type Cause } from './cause';
+import { findCause, sayMissing, type Cause } from './cause';
 import { Trouble } from './trouble';
 
 export interface MissingProps {
@@ -15,7 +15,7 @@ export function Missing({ what, error, again }: MissingProps) {
   const [cause, setCause] = useState<Cause>('missing');
   useEffect(() => {
     let ended = false;
-    void causeOf(error).then((found) => {
+    void findCause().then((found) => {
       if (!ended) setCause(found);
     });
     return () => {
@@ -27,7 +27,7 @@ export function Missing({ what, error, again }: MissingProps) {
   return (
     <Trouble
       says={isOwn ? error.message : sayMissing(what, cause)}
-      again={needsReload(cause) ? null : again}
+      again={cause === 'newer' ? null : again}
     />
   );
 }

@@ -1,7 +1,17 @@
 /** Actions whose code is loaded on demand. */
-import { notify } from '../run/store';
-import { causeOf, needsReload, sayMissing } from './cause';
-import { reloadPage } from './reload';
+import { notify, type Notice } from '../run/store';
+import { findCause, sayMissing } from './cause';
+import { loadAgain, reloadFromServer } from './reload';
+
+/** The button of a notice about code that only a new page can load. */
+export const RELOAD: Notice['action'] = {
+  title: 'Reload the page',
+  run: () => {
+    void reloadFromServer().then((isReloading) => {
+      if (!isReloading) notify(sayMissing('The page', 'away'), 'bad', RELOAD);
+    });
+  },
+};
 
 /**
  * Loads the code of an action. When this fails, a notice offers another try.
@@ -16,10 +26,10 @@ export async function loadOrSay<T extends object>(
 ): Promise<T | null> {
   try {
     return await load();
-  } catch (error) {
-    const cause = await causeOf(error);
-    const reload = { title: 'Reload the page', run: () => void reloadPage() };
-    notify(sayMissing(what, cause), 'bad', needsReload(cause) ? reload : { title: 'Try again', run: again });
+  } catch {
+    const cause = await findCause();
+    const retry = { title: 'Try again', run: () => void loadAgain(load).then(again, again) };
+    notify(sayMissing(what, cause), 'bad', cause === 'newer' ? RELOAD : retry);
     return null;
   }
 }

@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import { Guard } from './guard';
 import styles from './loading.module.css';
 import { Missing } from './missing';
+import { loadAgain } from './reload';
 
 /** A component with a function that loads its code in advance. */
 export type Part<P> = ComponentType<P> & { preload: () => Promise<void> };
@@ -39,14 +40,14 @@ export function part<P extends object>(
 ): Part<P> {
   const useFetched = create<Fetched<P>>(() => ({ Shown: null, failed: null }));
   let underWay: Promise<void> | null = null;
-  const fetch = (): void => {
+  const fetchWith = (get: typeof load): void => {
     if (underWay || useFetched.getState().Shown) return;
     useFetched.setState({ failed: null });
     const keep = (fetched: Partial<Fetched<P>>): void => {
       underWay = null;
       useFetched.setState(fetched);
     };
-    underWay = load().then(
+    underWay = get().then(
       (Shown) => {
         keep({ Shown });
       },
@@ -54,6 +55,12 @@ export function part<P extends object>(
         keep({ failed: { error } });
       },
     );
+  };
+  const fetch = (): void => {
+    fetchWith(load);
+  };
+  const again = (): void => {
+    fetchWith(() => loadAgain(load));
   };
   function Later(props: P): ReactNode {
     const { Shown, failed } = useFetched();
@@ -65,7 +72,7 @@ export function part<P extends object>(
         </Guard>
       );
     }
-    return failed ? frame(<Missing what={what} error={failed.error} again={fetch} />) : waiting;
+    return failed ? frame(<Missing what={what} error={failed.error} again={again} />) : waiting;
   }
   const preload = async (): Promise<void> => {
     fetch();

@@ -1,3 +1,6 @@
+/** Reloads the page, and keeps what is on screen. */
+import { findCause } from './cause';
+
 let prepare: (() => Promise<void>) | null = null;
 
 /**
@@ -11,9 +14,40 @@ export function beforeReload(action: () => Promise<void>): () => void {
   };
 }
 
-/** Reloads the page from the server, because the files for visits without a network may be incomplete. */
+/** Reloads the page from wherever it comes now: the server, or the files of the service worker. */
 export async function reloadPage(): Promise<void> {
   await prepare?.();
-  if ('serviceWorker' in navigator) await (await navigator.serviceWorker.getRegistration())?.unregister();
   location.reload();
+}
+
+/**
+ * Reloads the page from the server, because the stored files may be the cause of a failure.
+ * @returns false when the server does not answer. Nothing is done then, since the page might not come back
+ */
+export async function reloadFromServer(): Promise<boolean> {
+  if ((await findCause()) === 'away') return false;
+  if ('serviceWorker' in navigator) {
+    // A frame without storage may not even ask.
+    const registration = await navigator.serviceWorker.getRegistration().catch(() => undefined);
+    await registration?.unregister();
+  }
+  await reloadPage();
+  return true;
+}
+
+/**
+ * The user's second attempt to load something. Many browsers remember a failed import until the page is reloaded, so
+ * another failure reloads it.
+ * @param isMissing tells whether an error means that loading has failed
+ */
+export async function loadAgain<T>(
+  load: () => Promise<T>,
+  isMissing: (error: unknown) => boolean = () => true,
+): Promise<T> {
+  try {
+    return await load();
+  } catch (error) {
+    if (isMissing(error)) void reloadFromServer();
+    throw error;
+  }
 }

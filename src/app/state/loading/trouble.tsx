@@ -1,6 +1,11 @@
 import { Button } from '../../../ui/button';
 import styles from './loading.module.css';
-import { reloadPage } from './reload';
+import { reloadFromServer, reloadPage } from './reload';
+
+/** Without a server, the files of the service worker are the only chance. */
+async function reload(): Promise<void> {
+  if (!(await reloadFromServer())) await reloadPage();
+}
 
 /** Replaces a part of the page with one sentence and the possible next steps. */
 export function Trouble({
@@ -14,7 +19,7 @@ export function Trouble({
     <div className={styles.trouble} role="alert">
       <p>{says}</p>
       {again && <Button onClick={again}>Try again</Button>}
-      {!again && <Button onClick={() => void reloadPage()}>Reload the page</Button>}
+      {!again && <Button onClick={() => void reload()}>Reload the page</Button>}
     </div>
   );
 }

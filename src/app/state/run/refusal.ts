@@ -1,4 +1,5 @@
 /** The message to the user when the worker refuses a request or could not load code for it. */
+import { RELOAD } from '../loading/on-demand';
 import { isMissing, RequestProblem, WorkerGone } from './client';
 import type { Placed } from './place';
 import { notify, useLab } from './store';
@@ -16,7 +17,7 @@ export function tellRefusal(error: unknown, before = '', placed?: Placed): void 
   if (isEmpty) useLab.setState({ failure: error.message });
   else {
     const why = placed?.(error.message, error.path) ?? error.message;
-    notify(`${before}${why}`, 'bad', undefined, before === '' ? why : before);
+    notify(`${before}${why}`, 'bad', error.missing ? RELOAD : undefined, before === '' ? why : before);
   }
 }
 
@@ -24,6 +25,6 @@ export function tellRefusal(error: unknown, before = '', placed?: Placed): void 
 export function tellMissing(error: unknown): null {
   if (!isMissing(error)) return null;
   const told = useLab.getState().notices.some(({ text }) => text === error.message);
-  if (!told) notify(error.message, 'bad');
+  if (!told) notify(error.message, 'bad', RELOAD);
   return null;
 }

@@ -1,3 +1,4 @@
+import { loadAgain } from '../loading/reload';
 import { LATE, RequestProblem } from './client';
 import { useLab } from './store';
 
@@ -26,9 +27,9 @@ export async function untilThere<T>(
   get: () => Promise<T>,
   isMissing: (error: unknown) => boolean = () => true,
 ): Promise<T> {
-  for (;;) {
+  for (let isRetry = false; ; isRetry = true) {
     try {
-      return await get();
+      return await (isRetry ? loadAgain(get, isMissing) : get());
     } catch (error) {
       if (!isMissing(error)) throw error;
       await new Promise<void>((settle) => {

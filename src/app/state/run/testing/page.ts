@@ -70,7 +70,7 @@ export async function openPage() {
 export function withoutBrowser(): void {
   beforeEach(() => {
     vi.useFakeTimers();
-    vi.stubGlobal('document', { addEventListener: () => undefined });
+    vi.stubGlobal('document', { addEventListener: () => undefined, querySelector: () => null });
     vi.stubGlobal('requestAnimationFrame', (action: () => void) => animations.push(action));
     vi.stubGlobal('cancelAnimationFrame', () => {
       animations = [];
