@@ -83,3 +83,26 @@ export function pasteText(text: string): void {
   clipboardData.setData('text/plain', text);
   document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
 }
+
+/** Milliseconds from the start of the navigation to the first frame after the front page has drawn its text. */
+export async function timeUntilText(): Promise<number> {
+  const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+  while (!document.querySelector('main h1')?.textContent.startsWith('Break distributed systems')) {
+    if (performance.now() > 60_000) throw new Error('The front page has no text.');
+    await nextFrame();
+  }
+  await nextFrame();
+  return performance.now();
+}
+
+/** Milliseconds from the start of the navigation until a lab shows its nodes, and its time advances. Needs `watch`. */
+export async function timeUntilMoving(): Promise<number> {
+  const times = new Set<number>();
+  while (times.size < 2) {
+    if (performance.now() > 60_000) throw new Error('The lab does not move.');
+    await new Promise(requestAnimationFrame);
+    const { pictures, atUs } = globalThis.doings;
+    if (pictures > 0 && document.querySelector('.react-flow__node, [data-node]')) times.add(atUs);
+  }
+  return performance.now();
+}

@@ -1,4 +1,5 @@
 /** The rows of the benchmark's table: the measured number, its comparison, and the goal. */
+import { firstVisits } from './first-visit';
 import { labRows } from './lab-rows';
 import { median } from './measure';
 import { beliefMatrix, longTasks, manyParts, openedCards, smoothness, workWhilePaused } from './page-rows';
@@ -58,6 +59,7 @@ export function singleRows(stage: Stage): SingleRow[] {
     ...openedCards(stage),
     longTasks(stage),
     workWhilePaused(stage),
+    ...firstVisits(stage),
     ...sizes(stage),
     ...labRows(stage),
   ];

@@ -10,8 +10,8 @@ import type { Stage } from './places';
 import type { Finding, SingleRow } from './row';
 
 const BYTES_PER_KIB = 1024;
-const PAGE_KIB = 280;
-const WORKER_KIB = 125;
+const PAGE_KIB = 400;
+const WORKER_KIB = 250;
 /** The time after which a lab has requested everything that it needs to open, in milliseconds. */
 const SETTLE_MS = 2_000;
 /** The charts are loaded after the lab itself. */
