@@ -156,6 +156,17 @@ describe('a backup', () => {
     expect(all()).toEqual(once);
   });
 
+  it('says so when the database cannot be read', async () => {
+    database.refusal = new DOMException('', 'UnknownError');
+    const page = await visit();
+    await page.save();
+    expect(page.said()).toMatch(/^Nothing was saved\. The browser’s database could not be read/);
+    page.keepSystem({ id: 'shop', scenario });
+    await page.save();
+    expect(page.said()).toMatch(/^Saved 1 system in .* so kept runs may be missing/);
+    expect(page.useLab.getState().notices.at(-1)?.tone).toBe('warn');
+  });
+
   it.each([
     [1, 2],
     [2, 1],

@@ -13,13 +13,17 @@ import { FORM } from './plan';
 import { storedRuns } from './runs';
 import { ABOUT, listOfThings, type Item } from './words';
 
+const NO_DATABASE =
+  'The browser’s database could not be read, so kept runs may be missing: reload the page, and save again.';
+
 const blobOf = (backup: Backup): Blob =>
   new Blob([`${JSON.stringify(backup, null, 2)}\n`], { type: 'application/json' });
 
 /** It also has the changes that a full or blocked storage has refused. */
-async function currentBackup(): Promise<{ backup: Backup; leftOut: number }> {
+async function currentBackup(): Promise<{ backup: Backup; leftOut: number; hasDatabase: boolean }> {
   if (useShare.getState().hasArrived) await keepNow();
-  const { runs, unread } = storedRuns(await allShelved().catch(() => []));
+  const shelved = await allShelved().catch(() => null);
+  const { runs, unread } = storedRuns(shelved ?? []);
   const names = namesFrom('faultline.').filter((name) => whyNotStored(name) === undefined);
   const stored: Record<string, Fields> = {};
   for (const name of names.sort()) {
@@ -34,6 +38,7 @@ async function currentBackup(): Promise<{ backup: Backup; leftOut: number }> {
   return {
     backup,
     leftOut: unread + runs.size - backup.runs.length + names.length - Object.keys(stored).length,
+    hasDatabase: shelved !== null,
   };
 }
 
@@ -47,16 +52,18 @@ function itemsOf({ stored, runs, progress: { done, answers, marks, rounds } }: B
 }
 
 export async function saveBackup(): Promise<void> {
-  const { backup, leftOut } = await currentBackup();
+  const { backup, leftOut, hasDatabase } = await currentBackup();
   const things = listOfThings(itemsOf(backup));
   const day = new Date(backup.savedAtMs - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
   const name = `faultline-${day}.backup.json`;
   // An empty file could take the place of the day's good one.
   if (things !== '') saveBlob(blobOf(backup), name);
+  const nothing = hasDatabase ? 'This browser has no work to save yet.' : 'Nothing was saved.';
   const says =
-    things === ''
-      ? 'This browser has no work to save yet.'
-      : `Saved ${things} in ${name}. Drop that file on the page to bring it back.`;
-  const more = leftOut > 0 ? ` Left out as unreadable or too large: ${counted(leftOut, 'item')}.` : '';
-  notify(says + more, leftOut > 0 ? 'warn' : 'calm', undefined, ABOUT);
+    things === '' ? nothing : `Saved ${things} in ${name}. Drop that file on the page to bring it back.`;
+  const warnings = [
+    ...(leftOut > 0 ? [`Left out as unreadable or too large: ${counted(leftOut, 'item')}.`] : []),
+    ...(hasDatabase ? [] : [NO_DATABASE]),
+  ];
+  notify([says, ...warnings].join(' '), warnings.length > 0 ? 'warn' : 'calm', undefined, ABOUT);
 }
