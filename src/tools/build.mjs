@@ -52,16 +52,18 @@ export function viteBuild(...words) {
 }
 
 /**
- * Gives a new folder its name, unless another process was faster with the same content.
- * @param {string} own
- * @param {string} folder
+ * Renames a new file or folder, and waits while it is locked.
+ * @param {string} from
+ * @param {string} to
+ * @param {() => boolean} isDone tells whether another process was faster with the same content
  */
-function publish(own, folder) {
-  for (let tried = 1; !existsSync(folder); tried++) {
+export function renameWhenFree(from, to, isDone = () => false) {
+  for (let tried = 1; !isDone(); tried++) {
     try {
-      renameSync(own, folder);
+      renameSync(from, to);
+      return;
     } catch (error) {
-      if (existsSync(folder)) return;
+      if (isDone()) return;
       const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
       if (tried === LOCKED.tries || !LOCKED.codes.includes(code)) throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOCKED.waitMs);
@@ -94,7 +96,7 @@ export function nodeBundle(entry) {
     const old = readdirSync(cache)
       .filter((other) => other.startsWith(`${name}@`))
       .map((other) => join(cache, other));
-    publish(own, folder);
+    renameWhenFree(own, folder, () => existsSync(folder));
     for (const other of [own, ...old]) if (other !== folder) tidyAway(other);
   }
   return join(folder, 'main.js');

@@ -1,19 +1,10 @@
 /** Finishes a build whose stories were put off, while its page is already served. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
-import { buildProblem, root, VITE } from './build.mjs';
+import { buildProblem, renameWhenFree, root, VITE } from './build.mjs';
 import { Failure } from './failure.mjs';
 
 /** The file that marks such a build. */
@@ -36,7 +27,7 @@ function takeOver(folder) {
     if (existsSync(path) && content.equals(readFileSync(path))) continue;
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(`${path}.${process.pid}`, content);
-    renameSync(`${path}.${process.pid}`, path);
+    renameWhenFree(`${path}.${process.pid}`, path);
   }
   rmSync(join(DIST, UNFINISHED), { force: true });
 }

@@ -128,6 +128,20 @@ onLinux('installing', () => {
 onLinux('building and running', () => {
   beforeEach(installMocks);
 
+  /** A script that makes the first renames fail, as a virus scanner does. */
+  const locked = (times: number) =>
+    put(
+      'scanner.cjs',
+      `const fs = require('fs'), { renameSync } = fs;
+        let left = ${times};
+        fs.renameSync = (from, to) => {
+          if (left-- > 0) throw Object.assign(new Error("EPERM: not permitted, rename 'a' -> 'b'"), { code: 'EPERM' });
+          renameSync(from, to);
+        };
+        Atomics.wait = () => 'timed-out';
+        require('module').syncBuiltinESMExports();`,
+    );
+
   it('no tool sees the NODE_ENV of the machine', () => {
     expect(node(SIM, { NODE_ENV: 'production' }).out).toBe('list undefined');
   });
@@ -149,24 +163,14 @@ onLinux('building and running', () => {
       fs.writeFileSync(out + '/story.html', mark ? 'placeholder' : 'story');
       if (mark) fs.writeFileSync(out + '/' + mark, '');`,
     );
-    expect(node(['src/tools/start.mjs'])).toEqual({ status: 0, out: 'placeholder', err: '' });
+    // The first start builds the server. In the second, only the stories are renamed.
+    for (const words of [[], ['-r', locked(3)]])
+      expect(node([...words, 'src/tools/start.mjs'])).toEqual({ status: 0, out: 'placeholder', err: '' });
     expect(readFileSync(join(root, 'dist/story.html'), 'utf8')).toBe('story');
     expect(existsSync(join(root, 'dist/unfinished.txt'))).toBe(false);
   });
 
   it('a new folder that is locked for a moment is renamed later', () => {
-    const locked = (times: number) =>
-      put(
-        'scanner.cjs',
-        `const fs = require('fs'), { renameSync } = fs;
-        let left = ${times};
-        fs.renameSync = (from, to) => {
-          if (left-- > 0) throw Object.assign(new Error("EPERM: not permitted, rename 'a' -> 'b'"), { code: 'EPERM' });
-          renameSync(from, to);
-        };
-        Atomics.wait = () => 'timed-out';
-        require('module').syncBuiltinESMExports();`,
-      );
     expectSentence(node(['-r', locked(Infinity), ...SIM]), /^"a" is locked/);
     expect(node(['-r', locked(3), ...SIM])).toMatchObject({ status: 0, out: 'list undefined' });
   });
