@@ -2,7 +2,7 @@
 import type { Input } from '../kernel/input';
 import { US_PER_S } from '../kernel/time';
 import type { Host } from '../library/host';
-import { momentAtEnd } from '../library/link';
+import { momentAtEnd } from '../library/moment';
 import { readBase } from '../library/options';
 import type { Subject } from '../library/subject';
 import { NO_WAY, wayLines, wayTo, type Way } from '../library/way-to';

@@ -1,24 +1,19 @@
 /** The link to the end of a run. For a lab it is made of the summary alone, so that a stored one will do. */
 import { deflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
-import type { Input } from '../kernel/input';
-import { releasedRevision } from '../labs/index';
-import { labIdOf } from '../labs/outages/index';
-import { changeBranch, createLog } from '../run/history/log';
 import { buildModel } from '../scenario/build';
 import { paramValue } from '../scenario/checking';
 import { checkMoment, MOMENT_LIMITS, type Moment } from '../scenario/moment';
 import { writeMoment } from '../scenario/write-moment';
 import { addressOf, shortMoment } from '../scenario/moment-link';
 import { PACKED_CHARS, UNPACKED_BYTES } from '../scenario/pack';
-import { ENGINE_REVISION, labRevision } from '../scenario/revision';
-import { OWN_LAB } from '../scenario/types';
 import { OWN_NAME, readSystem } from './arguments';
 import { labCalled } from './at-hand';
 import type { Host } from './host';
+import { momentAtEnd } from './moment';
 import { readBase } from './options';
 import { readInputs } from './plan';
-import { splitName, type Subject } from './subject';
+import type { Subject } from './subject';
 import { UsageError } from './usage-error';
 
 const SUMMARY = v.object({
@@ -70,34 +65,4 @@ function momentOf(host: Host, summary: v.InferOutput<typeof SUMMARY>, known?: Su
   // The page would refuse knobs that do not fit.
   buildModel(host.catalogue, found.scenario, knobs);
   return momentAtEnd(found, readInputs(host, found, summary.inputs), summary);
-}
-
-/** What the page needs to run a subject: a lab in some revision, an own system, or the code of an exercise. */
-function sourceOf(found: Subject): Pick<Moment, 'lab' | 'scenario' | 'program' | 'revision'> {
-  const { name, scenario, charts, recorded } = found;
-  const { lab = labIdOf(splitName(name).id), program, scenario: own } = recorded?.moment ?? {};
-  const revision = releasedRevision(scenario) ?? labRevision(found);
-  if (program) return { lab, scenario: null, program, revision };
-  if (own) return { lab, scenario: own, revision };
-  return charts === null ? { lab: OWN_LAB, scenario, revision } : { lab, scenario: null, revision };
-}
-
-export function momentAtEnd(
-  found: Subject,
-  inputs: readonly Input[],
-  { seed, knobs, untilUs, events, traceHash }: Omit<v.InferOutput<typeof SUMMARY>, 'lab' | 'inputs'>,
-): Moment {
-  return {
-    ...sourceOf(found),
-    engine: ENGINE_REVISION,
-    knobs,
-    seed,
-    log: changeBranch(createLog(inputs), { headUs: untilUs }),
-    us: untilUs,
-    events,
-    hash: traceHash,
-    selection: null,
-    views: [],
-    speed: found.scenario.pace,
-  };
 }

@@ -1,4 +1,4 @@
-/** Pages without own code load nothing that serves only own code. */
+/** Pages without own code load nothing that serves only own code, and a command loads only the kinds that it runs. */
 import { expect, it } from 'vitest';
 import { importsOf, sources } from './testing/sources';
 
@@ -26,4 +26,16 @@ it('other files of page and worker import what serves own code only on demand', 
         .map(({ target }) => `${source.path} imports ${target}`),
     );
   expect(wrong).toEqual([]);
+});
+
+it('the command line does not import all labs and kinds at its start', () => {
+  const byName = new Map(sources.map((source) => [source.path.replace(/\.\w+$/, ''), source]));
+  const loaded = new Set(['cli/main']);
+  for (const name of loaded) {
+    const source = byName.get(name);
+    for (const { target, loads, isOnDemand } of source ? importsOf(source) : [])
+      if (loads && !isOnDemand) loaded.add(target);
+  }
+  expect(loaded).toContain('library/run');
+  expect(loaded).not.toContain('library/at-hand');
 });

@@ -1,0 +1,44 @@
+/** The moment at which a run has ended, for links and recordings. */
+import type { Input } from '../kernel/input';
+import { releasedRevision } from '../labs/index';
+import { labIdOf } from '../labs/outages/index';
+import { changeBranch, createLog } from '../run/history/log';
+import type { Moment } from '../scenario/moment';
+import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import { OWN_LAB } from '../scenario/types';
+import { splitName, type Subject } from './subject';
+
+interface RunEnd extends Pick<Moment, 'seed' | 'knobs' | 'events'> {
+  untilUs: number;
+  traceHash: string;
+}
+
+/** What the page needs to run a subject: a lab in some revision, an own system, or the code of an exercise. */
+function sourceOf(found: Subject): Pick<Moment, 'lab' | 'scenario' | 'program' | 'revision'> {
+  const { name, scenario, charts, recorded } = found;
+  const { lab = labIdOf(splitName(name).id), program, scenario: own } = recorded?.moment ?? {};
+  const revision = releasedRevision(scenario) ?? labRevision(found);
+  if (program) return { lab, scenario: null, program, revision };
+  if (own) return { lab, scenario: own, revision };
+  return charts === null ? { lab: OWN_LAB, scenario, revision } : { lab, scenario: null, revision };
+}
+
+export function momentAtEnd(
+  found: Subject,
+  inputs: readonly Input[],
+  { seed, knobs, untilUs, events, traceHash }: RunEnd,
+): Moment {
+  return {
+    ...sourceOf(found),
+    engine: ENGINE_REVISION,
+    knobs,
+    seed,
+    log: changeBranch(createLog(inputs), { headUs: untilUs }),
+    us: untilUs,
+    events,
+    hash: traceHash,
+    selection: null,
+    views: [],
+    speed: found.scenario.pace,
+  };
+}
