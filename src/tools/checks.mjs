@@ -21,6 +21,8 @@ const reports = temporaryFolder();
 let hasBuildFailed = false;
 let passed = 0;
 let failed = 0;
+/** The tests that failed at first, and passed at their retry. @type {string[]} */
+const flaky = [];
 
 function temporaryFolder() {
   try {
@@ -172,6 +174,26 @@ function freePort(wanted) {
 }
 
 /**
+ * A suite in Playwright's report.
+ * @typedef {{ title: string, suites?: Suite[], specs: { title: string, tests: { status: string, projectName: string }[] }[] }} Suite
+ */
+
+/**
+ * @param {Suite[]} suites
+ * @returns {string[]}
+ */
+function flakyIn(suites) {
+  return suites.flatMap(({ title, specs, suites: inner = [] }) => {
+    const own = specs.flatMap((spec) =>
+      spec.tests.flatMap(({ status, projectName }) =>
+        status === 'flaky' ? `${spec.title} (${projectName})` : [],
+      ),
+    );
+    return [...own, ...flakyIn(inner)].map((name) => (title === '' ? name : `${title} › ${name}`));
+  });
+}
+
+/**
  * Tests the page that `build` has made.
  * @param {string[]} words which tests
  * @param {Record<string, string>} env
@@ -196,7 +218,8 @@ export async function browserTests(words, env = {}) {
       },
     ),
     () => {
-      const { stats } = JSON.parse(readFileSync(report, 'utf8'));
+      const { stats, suites } = JSON.parse(readFileSync(report, 'utf8'));
+      flaky.push(...flakyIn(suites));
       return { passed: stats.expected + stats.flaky, failed: stats.unexpected };
     },
   );
@@ -204,6 +227,7 @@ export async function browserTests(words, env = {}) {
 
 /** Prints the closing line, and sets the exit code. */
 export function close() {
+  for (const name of flaky) console.log(`Passed only at its retry: ${name}`);
   console.log(`\n${passed} passed, ${failed} failed`);
   process.exitCode = failed === 0 ? 0 : 1;
 }

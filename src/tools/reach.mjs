@@ -19,6 +19,7 @@ const NAMES_THEM = /^src\/(labs|bench)\/|\/testing\/|\.test\.|^e2e\//;
 /** A test that goes through all kinds or labs. */
 const GOES_THROUGH_ALL =
   /\b(labEntries|testedLabs|nodeKinds\.(keys|values)|kindNames|invariantIds)\b|\.\.\.nodeKinds|of (labs|nodeKinds)\b|import\.meta\.glob|readdirSync/;
+const LONG_SWITCH = /\benv\b.{1,2}FAULTLINE_LONG\b/;
 /** What all tests are run or built with. */
 const SETS_UP_ALL =
   /^([^/]+\.(json|ts|js|html)|src\/tsconfig.*|src\/build\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
@@ -63,15 +64,32 @@ function usersOf(texts, files) {
   return users;
 }
 
+/** All files of source and browser tests, and the texts of those with code. */
+function readProject() {
+  const there = [...filesBelow('src'), ...filesBelow('e2e')];
+  const code = there.filter((file) => /\.(tsx?|mjs)$/.test(file));
+  return { there, texts: new Map(code.map((file) => [file, readFileSync(join(root, file), 'utf8')])) };
+}
+
+/** The tests that read the switch of the long tests, by themselves or through a file that they import. */
+export function longTests() {
+  const { there, texts } = readProject();
+  const users = usersOf(texts, new Set(there));
+  const readers = [...texts].flatMap(([file, text]) => (LONG_SWITCH.test(text) ? file : []));
+  const tests = [...spread(readers, (file) => users.get(file) ?? [])].filter(isTest).sort();
+  return {
+    unit: tests.filter((test) => test.startsWith('src/')),
+    browser: tests.filter((test) => test.startsWith('e2e/')),
+  };
+}
+
 /**
  * @param {string[]} changed paths from the root of the project
  * @returns {{ unit: string[], browser: string[], labs: string[] | null }} `labs` is null for all of them
  */
 export function reachedBy(changed) {
-  const there = [...filesBelow('src'), ...filesBelow('e2e')];
-  const code = there.filter((file) => /\.(tsx?|mjs)$/.test(file));
-  const texts = new Map(code.map((file) => [file, readFileSync(join(root, file), 'utf8')]));
-  const tests = code.filter(isTest);
+  const { there, texts } = readProject();
+  const tests = [...texts.keys()].filter(isTest);
   const users = usersOf(texts, new Set([...there, ...changed]));
   const starts = [...changed, ...changed.flatMap((file) => readersOf(file, tests, texts))];
   /** @param {string} file */
