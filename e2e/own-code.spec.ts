@@ -30,6 +30,14 @@ node.on('generate', () => ({ id: [node.id, start, ++count] }));`;
 const BUSY = 'const list = Array(500000).fill(1); for (;;) list.indexOf(2);';
 const STOPPED = 'Your code kept the simulator busy for 5 s';
 
+test('a pass shows the warning about a value that JSON changes', async ({ page }) => {
+  await page.goto('/#/code/echo');
+  await check(page, "node.on('echo', ({ echo }) => ({ echo, ttl: Infinity }));");
+  await expect(verdict(page)).toContainText('No failure in');
+  await expect(verdict(page).getByText(/line 1 has Infinity in the field "ttl"/)).toHaveCount(1);
+  expect(await barriers(page)).toEqual([]);
+});
+
 test('the starter fails, is watched, shared, mended and passed', async ({ page }) => {
   await page.goto('/#/code');
   await page.getByRole('link', { name: 'Unique ids' }).click();

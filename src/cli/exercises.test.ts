@@ -47,6 +47,22 @@ describe('test', () => {
     });
   });
 
+  it('warns once of a value that JSON changes, with a pass and with a failure', () => {
+    const reply = (echo: string) =>
+      `node.on('echo', ({ echo }) => ({ echo: ${echo}, why: new Error('no') }));`;
+    const warning =
+      'The message "echo_ok" from the handler in line 1 has an Error in the field "why". JSON drops its message: use error.message and error.code.';
+    expect(sim('test', 'echo', fileOf('error.js', reply('echo')), '--seeds', '3')).toEqual({
+      code: 0,
+      out: `No failure in 3 runs.\n\nWarning: ${warning}\n`,
+      err: '',
+    });
+    expect(tested('echo', fileOf('wrong-error.js', reply('1')))).toMatchObject({
+      verdict: 'failed',
+      warnings: [warning],
+    });
+  });
+
   it('tells a failure, the same for any number of threads, with a link that repeats it', async () => {
     const file = solutionPath('ids.tempting');
     const result = tested('ids', file, '--workers=1');

@@ -1,4 +1,5 @@
 /** Leads a check: the run without faults, the kept failures, the seeds, and shrinking. Threads make the runs. */
+import { distinctWarnings } from '../nodes/own-code/warnings';
 import { drawMoves } from '../run/search/moves';
 import type { Aim } from '../scenario/outcome';
 import { counted } from '../scenario/wording';
@@ -50,7 +51,13 @@ class Check {
     this.aim = aimOf(exercise, without);
     this.leftOut = `${leftOutText(exercise, without)} ${waitText(program)}`.trim();
     this.options = options;
-    this.run = (jobs, take) => inOrder(threads, jobs, take, isStopped);
+    this.run = (jobs, take) => {
+      const takeWithWarnings: typeof take = (answer, index) => {
+        this.now = { ...this.now, warnings: distinctWarnings([...this.now.warnings, ...answer.warnings]) };
+        return take(answer, index);
+      };
+      return inOrder(threads, jobs, takeWithWarnings, isStopped);
+    };
     this.now = {
       phase: 'calm',
       verdict: 'open',
@@ -63,6 +70,7 @@ class Check {
       failure: null,
       drawnFaults: 0,
       gone: 0,
+      warnings: [],
     };
   }
 

@@ -5,6 +5,7 @@ import { Simulation } from '../kernel/simulation';
 import { sentBy } from '../nodes/own-code/flood';
 import { CLIENTS } from '../nodes/own-code/messages';
 import { itemsOf, OWN_CLIENTS } from '../nodes/own-code/own-clients/state';
+import { OWN_NODE } from '../nodes/own-code/own-node/state';
 import { fanOut } from '../nodes/own-code/promises/support/fan-out';
 import type { FoundViolation, Memo } from '../nodes/own-code/promises/support/memo';
 import { playMoves } from '../run/search/aimed';
@@ -41,6 +42,7 @@ export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob)
       answered: answeredShare(ops),
       figures: [],
       failure: null,
+      warnings: sim.world.nodes.flatMap((node) => diskOf(node, OWN_NODE)?.warnings ?? []),
     };
     if (memo.isBroken && memo.found) return { ...answer, failure: failureOf(sim, trial, memo.found) };
     if (!isCalm) return answer;

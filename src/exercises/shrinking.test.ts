@@ -28,7 +28,15 @@ it('tries three faults like those of a failure, when none of these can be left o
       jobs.some(({ moves: tried = [] }, index) => {
         const isNew = tried.some(({ forMs }) => moves.every((move) => move.forMs !== forMs));
         const failure = isNew ? { ...best, inputs: crashes(tried.length) } : null;
-        const answer: CheckAnswer = { trial: best, end, failure, doubt: '', answered: 1, figures: [] };
+        const answer: CheckAnswer = {
+          trial: best,
+          end,
+          failure,
+          doubt: '',
+          answered: 1,
+          figures: [],
+          warnings: [],
+        };
         return take(answer, index);
       });
       return Promise.resolve();

@@ -1,6 +1,7 @@
 /** A check of a learner's code, as its hosts see it. */
 import type { Input } from '../kernel/input';
 import type { Sketch } from '../nodes/own-code/shown';
+import type { CodeWarning } from '../nodes/own-code/warnings';
 import type { Move } from '../run/search/dice';
 import type { Program } from '../scenario/types';
 
@@ -75,6 +76,8 @@ export interface Checking {
   drawnFaults: number;
   /** The kept failures that this code does not have. */
   gone: number;
+  /** Of all runs so far, with any verdict. */
+  warnings: readonly CodeWarning[];
   /** With `unsure`: the run that the sentence is about, at its end. */
   doubted?: RunTo;
 }
@@ -114,6 +117,7 @@ export interface CheckAnswer {
   /** The share of the requests that were answered. */
   answered: number;
   figures: readonly Figure[];
+  warnings: readonly CodeWarning[];
 }
 
 export type CheckThread = (job: CheckJob) => Promise<CheckAnswer>;

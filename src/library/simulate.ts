@@ -156,7 +156,16 @@ export async function simulateSolution(
     if (!(error instanceof KeptBusy)) throw error;
     seen.says = error.message;
   }
-  const { verdict, says = '', figures = [], tried = {}, failure, doubted, busySeed = null } = seen;
+  const {
+    verdict,
+    says = '',
+    figures = [],
+    tried = {},
+    warnings = [],
+    failure,
+    doubted,
+    busySeed = null,
+  } = seen;
   const result: SimulateResult = {
     exercise: exercise.id,
     verdict: verdict === 'passed' || verdict === 'unsure' ? verdict : 'failed',
@@ -165,6 +174,7 @@ export async function simulateSolution(
     waitSec: termsOf(program).waitSec,
     figures,
     tried,
+    warnings: warnings.map(({ text }) => solution.placed(oneLine(text))),
     ...NO_FAILURE,
   };
   const wayOf = (run: RunTo) => wayTo(momentOfRun(exercise, program, run), base, words.folder);

@@ -6,6 +6,11 @@ import { wayLines } from './way-to';
 
 /** The result of a check, for a terminal. @param start the command that serves the playground of its link */
 export function simulatedText(result: SimulateResult, start: string | null): string {
+  const warnings = result.warnings.map((text) => `Warning: ${text}`).join('\n');
+  return [verdictText(result, start), warnings].filter(Boolean).join('\n\n');
+}
+
+function verdictText(result: SimulateResult, start: string | null): string {
   const { says, cause, atUs, figures, hints, printed, doubted } = result;
   const { seed, faults } = doubted ?? result;
   const section = (head: string, lines: readonly string[]): string[] => [

@@ -228,6 +228,8 @@ export interface SimulateResult {
   }[];
   /** The faults of the runs that were made, by kind: `{ crash: 212, clock: 77 }`. */
   tried: Record<string, number>;
+  /** Values that JSON has changed in a message or on the disk, each in a sentence. They do not affect the verdict. */
+  warnings: string[];
   /** The seed of the failure; else null. */
   seed: number | null;
   /** The faults that are left after shrinking, as `run` takes them. */

@@ -107,6 +107,11 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
       {now?.failure?.kind === 'limit' && <Figures now={now} />}
       {hasStrip && <SeedStrip now={now} shown={own && !isCalm(own.trial) ? own.trial.seed : null} />}
       {now?.verdict === 'passed' && !failure && triedText(now.tried) && <small>{triedText(now.tried)}</small>}
+      {now?.warnings.map(({ line, topic, text }) => (
+        <small key={`${line} ${topic}`} className="code-warning">
+          <b>Warning:</b> {text}
+        </small>
+      ))}
       {failure?.atUs === 0 && <small>Mend the code, and check again.</small>}
       {!check && !failure && (
         <small>

@@ -11,6 +11,7 @@ export type Effect = { line: number } & (
   | { does: 'store'; key: string; value: string }
   | { does: 'claim'; about: string; value: string }
   | { does: 'drop error'; text: string; code: number; isAwaited: boolean }
+  | { does: 'warn'; text: string; topic: string }
   | { does: 'print' | 'take role' | 'fail'; text: string }
 );
 
@@ -20,8 +21,8 @@ const LONGEST_MS = 1e9;
 export function readEffects(text: string): Effect[] {
   const lines = text.split('\n');
   lines.pop();
-  // A dropped error is a note of the prelude, and nothing that the code did.
-  if (lines.length > LIMITS.effects && lines.filter((line) => line[0] !== 'u').length > LIMITS.effects)
+  // Dropped errors and warnings are notes of the prelude, and nothing that the code did.
+  if (lines.length > LIMITS.effects && lines.filter((line) => !/^[uw]/.test(line)).length > LIMITS.effects)
     throw pastLimit('effects');
   return lines.map(readEffect);
 }
@@ -53,6 +54,8 @@ function readEffect(text: string): Effect {
       return { line, does: 'print', text: shortened(textOf(a), LIMITS.textLength) };
     case 'u':
       return { line, does: 'drop error', text: textOf(a), code: Number(b), isAwaited: c === '1' };
+    case 'w':
+      return { line, does: 'warn', text: shortened(textOf(a), LIMITS.textLength), topic: textOf(b) };
     case 'r':
       return { line, does: 'take role', text: shortened(textOf(a), LIMITS.nameLength) };
     default:

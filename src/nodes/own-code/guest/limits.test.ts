@@ -45,11 +45,7 @@ it.each([
   ['try { process.exit(3) } catch {}', 'line 2: the program has ended itself with the exit code 3.'],
   ['require("readline"); console.log("hi")', 'Standard output is for messages, and "hi" is no JSON.'],
   ['Promise.any([(async () => null.x)()])', 'line 2: TypeError'],
-  ['node.send("n2", { type: "x", a: null, b: [{ least: Infinity }] })', 'The field least is Infinity'],
-  ['node.send("n2", { type: "x", bytes: Buffer.from("a") })', 'The field bytes is a typed array'],
-  ['node.send("n2", { type: "x", keys: new Map().keys() })', 'The field keys is an iterator'],
   ['node.disk.set("n", 1n)', 'Use String(value) or Number(value).'],
-  ['node.disk.get({ key: 1 })', 'A key of the disk is a text or a number'],
   [
     'setInterval(() => { for (let i = 0; i < 999; i++) node.disk.set(1, i); }, 1)',
     'n1 wrote to its disk again',
@@ -76,11 +72,6 @@ it.each([
     'line 2: TypeError: The field all is a Map',
   ],
   ['node.disk.set("seen", new Set())', 'line 2: TypeError: The value is a Set, and the disk holds JSON'],
-  [
-    'node.send("n2", { type: "x", why: node.error(11, "no") })',
-    'line 2: TypeError: The field why is an Error',
-  ],
-  ['node.disk.set("last", new RangeError("no"))', 'line 2: TypeError: The value is an Error'],
   ['node.send("n9", { type: "x" })', 'n1 sent a message to "n9", and there is no such node.'],
   ['node.send("nodes", { type: "x" })', 'there is no such node.'],
   ['node.send(undefined, { type: "x" })', 'line 2: TypeError: The receiver must be a name'],

@@ -4,6 +4,7 @@ import type { Effect } from '../guest/effects';
 import { GuestStopped, LIMITS, pastLimit, shortened, stoppedBy } from '../guest/limits';
 import { isLongerThan } from '../guest/program';
 import { CLIENTS, envelope } from '../messages';
+import { distinctWarnings } from '../warnings';
 import { TO_ITSELF, type OwnState, type OwnTimer } from './state';
 
 type Ctx = Omit<Context, 'params'>;
@@ -45,6 +46,12 @@ export function carryOut(ctx: Ctx, state: OwnState, effect: Effect): void {
       break;
     case 'drop error':
       noteDropped(ctx, state, effect);
+      break;
+    case 'warn':
+      durable.warnings = distinctWarnings([
+        ...durable.warnings,
+        { line, topic: effect.topic, text: effect.text },
+      ]);
       break;
     case 'take role':
       if (effect.text === state.role) break;

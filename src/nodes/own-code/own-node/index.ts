@@ -56,7 +56,7 @@ function run(
     spend(ctx, told.polls, told.effects.length, effects);
     for (const effect of effects) {
       carryOut(ctx, state, effect);
-      if (effect.does !== 'drop error') fact.done.push(effect);
+      if (effect.does !== 'drop error' && effect.does !== 'warn') fact.done.push(effect);
     }
   } catch (error) {
     if (!(error instanceof GuestStopped)) throw error;
@@ -97,6 +97,7 @@ export const kind = defineNode({
     disk: new Map(),
     printed: [],
     dropped: [],
+    warnings: [],
     topology: '',
     sent: 0,
     sentToItself: 0,

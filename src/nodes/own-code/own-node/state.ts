@@ -1,5 +1,6 @@
 import { kindName, type EventHandle, type Shared } from '../../../kernel/index';
 import type { Past } from '../guest/past';
+import type { CodeWarning } from '../warnings';
 
 /** Why the code of a node has stopped: a whole sentence, and the line of the code, or 0. */
 export type Bug = { says: string; line: number };
@@ -44,6 +45,7 @@ export type OwnState = {
     printed: Printed[];
     /** The last errors. */
     dropped: Dropped[];
+    warnings: CodeWarning[];
     /** The last message `topology` of a client, which every later start gets again; else empty. */
     topology: string;
     /** Messages to nodes in the whole run, also to itself. */

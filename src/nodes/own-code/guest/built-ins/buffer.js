@@ -96,7 +96,7 @@ const methods = {
   },
   /** @param {string} field */
   toJSON(field) {
-    // It is refused in messages and on the disk, like other typed arrays.
+    // It gets a warning in messages and on the disk, like other typed arrays.
     Bytes.prototype.toJSON.call(this, field);
     return { type: 'Buffer', data: [...this] };
   },

@@ -7,37 +7,56 @@ const Iterator = Reflect.get(globalThis, 'Iterator');
 
 /** What is being written, while JSON may not change a value without a word. */
 let writing = '';
-let hasDate = false;
+/** The first field with a date in that value. @type {string | undefined} */
+let dateField;
 
-/** @param {string} field @param {string} what @param {string} cure */
-const noJson = (field, what, cure) =>
-  new TypeError(`The ${field ? `field ${field}` : 'value'} is ${what}, and ${writing} JSON: ${cure}`);
+/** @typedef {[field: string, result: string, cure: string]} Change */
+/** What JSON has changed in the last write: the first field of each type. */
+export const written = { changes: /** @type {Record<string, Change> | null} */ (null) };
 
-for (const [type, what, cure] of [
-  [Set, 'a Set', 'use [...set]'],
-  [Map, 'a Map', 'use Object.fromEntries(map)'],
-  [WeakSet, 'a WeakSet', 'use a list'],
-  [WeakMap, 'a WeakMap', 'use an object'],
-  [Promise, 'a Promise', 'await it first'],
-  [TypedArray, 'a typed array', 'use [...array]'],
-  [ArrayBuffer, 'an ArrayBuffer', 'use [...new Uint8Array(buffer)]'],
-  [DataView, 'a DataView', 'use [...new Uint8Array(view.buffer)]'],
-  [Iterator, 'an iterator', 'use [...iterator]'],
-  [RegExp, 'a RegExp', 'use its source'],
-  [Error, 'an Error', 'use its message and its code'],
+/** @param {string} what @param {Change} change */
+function noteChange(what, ...change) {
+  (written.changes ??= {})[what] ??= change;
+}
+
+for (const [type, cure] of /** @type {const} */ ([
+  [Set, 'use [...set]'],
+  [Map, 'use Object.fromEntries(map)'],
+  [Promise, 'await it first'],
+]))
+  define(type.prototype, {
+    /** @param {string} field */
+    toJSON(field) {
+      if (!writing) return this;
+      throw new TypeError(
+        `The ${field ? `field ${field}` : 'value'} is a ${type.name}, and ${writing} JSON: ${cure}`,
+      );
+    },
+  });
+
+const EMPTIED = 'turns it into {}';
+for (const [type, what, result, cure] of [
+  [WeakSet, 'a WeakSet', EMPTIED, 'use an array'],
+  [WeakMap, 'a WeakMap', EMPTIED, 'use an object'],
+  [TypedArray, 'a typed array', 'turns it into a plain object', 'use [...array]'],
+  [ArrayBuffer, 'an ArrayBuffer', EMPTIED, 'use [...new Uint8Array(buffer)]'],
+  [DataView, 'a DataView', EMPTIED, 'use [...new Uint8Array(view.buffer)]'],
+  [Iterator, 'an iterator', EMPTIED, 'use [...iterator]'],
+  [RegExp, 'a RegExp', EMPTIED, 'use regexp.source'],
+  [Error, 'an Error', 'drops its message', 'use error.message and error.code'],
 ])
   define(type.prototype, {
     /** @param {string} field */
     toJSON(field) {
-      if (writing) throw noJson(field, what, cure);
+      if (writing) noteChange(what, field, result, cure);
       return this;
     },
   });
 
 const dateJson = Date.prototype.toJSON;
 define(Date.prototype, {
-  toJSON() {
-    hasDate = true;
+  toJSON(field = '') {
+    dateField ??= field;
     return dateJson.call(this);
   },
 });
@@ -60,17 +79,27 @@ function firstNull(value, json) {
   return found;
 }
 
+/** Notes the changes that only the disk can avoid, with its tags. @param {unknown} value @param {string} json */
+function noteUntagged(value, json) {
+  if (dateField) noteChange('a Date', dateField, 'turns it into a string', 'use date.getTime()');
+  const lost = json.includes('null') && firstNull(value, json);
+  if (!lost) return;
+  const cure = lost[1] === undefined ? 'use null' : 'use a finite number or null';
+  noteChange(`${lost[1]}`, `${lost[0]}`, 'turns it into null', cure);
+}
+
 /**
- * As in Maelstrom, a date travels as text, and `undefined` in a list as null.
+ * Plain JSON, as in Maelstrom.
  * @param {unknown} body
- * @param {boolean} isJudged a client gets it, and tells what is wrong with it
+ * @param {boolean} [isWritten] the program made the JSON, so nothing is left to change
  */
-export function messageJson(body, isJudged) {
+export function messageJson(body, isWritten) {
   writing = 'messages are';
+  written.changes = null;
+  dateField = undefined;
   try {
     const json = stringify(body);
-    const [field, lost] = (!isJudged && json?.includes('null') && firstNull(body, json)) || [];
-    if (lost !== undefined) throw noJson(`${field}`, `${lost}`, 'it would arrive as null');
+    if (!isWritten && json) noteUntagged(body, json);
     return json;
   } finally {
     writing = '';
@@ -99,11 +128,17 @@ function untagged(_field, value) {
 /** Empty for `undefined`. @param {unknown} value */
 export function diskJson(value) {
   writing = 'the disk holds';
-  hasDate = false;
+  written.changes = null;
+  dateField = undefined;
   try {
-    if (typeof value === 'function') throw noJson('', 'a function', 'store what it returns');
     const json = stringify(value) ?? '';
-    return hasDate || (json.includes('null') && firstNull(value, json)) ? stringify(value, tagged) : json;
+    if (typeof value === 'function' && !json)
+      noteChange('a function', '', 'omits it, which deletes the key', 'store what it returns');
+    // Stored runs rely on this: a value that tags cannot save as a whole gets none.
+    if (written.changes) noteUntagged(value, json);
+    else if (dateField !== undefined || (json.includes('null') && firstNull(value, json)))
+      return stringify(value, tagged);
+    return json;
   } finally {
     writing = '';
   }

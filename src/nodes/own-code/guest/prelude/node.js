@@ -1,9 +1,10 @@
 // The API of a node: messages, calls, the disk, and what it shows and claims.
 import { effect } from './effects.js';
-import { AT, bug, dropped, failedCalls, here, needFunction, NodeError, single } from './errors.js';
+import { AT, bug, dropped, failedCalls, here, nearest, needFunction, NodeError, single } from './errors.js';
 import { start } from './host.js';
-import { diskJson, fromDisk, messageJson, plain, sorted, stringify, words } from './json.js';
+import { diskJson, fromDisk, messageJson, plain, sorted, stringify, words, written } from './json.js';
 import { arm, disarm } from './timers.js';
+import { inLine, quoted, warn, warnOfChanges } from './warnings.js';
 
 /** @typedef {{ type?: unknown, msg_id?: unknown, in_reply_to?: unknown, code?: number, text?: string }} Body */
 /** @typedef {PromiseWithResolvers & { dest: string, timer: number, line: number }} Call */
@@ -24,12 +25,25 @@ let view = () => null;
 
 export const shown = () => stringify(view(), plain) ?? 'null';
 
-/** @param {unknown} dest @param {Body} body @param {number} line @param {boolean} [isWritten] the program made the JSON */
-export function send(dest, body, line, isWritten) {
+/**
+ * @param {unknown} dest
+ * @param {Body} body
+ * @param {number} line
+ * @param {boolean} [isWritten] the program made the JSON
+ * @param {object} [handler] it returned the body. A reply has no line of its own, so a warning names that of its handler
+ */
+export function send(dest, body, line, isWritten, handler) {
   if (typeof dest !== 'string')
     throw new TypeError(`The receiver must be a name such as "n2", not ${words([dest])}`);
   if (typeof body.type !== 'string') throw new TypeError("A message needs a type, as in { type: 'gossip' }");
-  const json = messageJson(body, isWritten || dest[0] === 'c');
+  const json = messageJson(body, isWritten);
+  if (written.changes) {
+    const at = handler ? (Reflect.get(handler, 'lineNumber') ?? 0) : line;
+    warnOfChanges(
+      at,
+      `The message ${quoted(body.type)}${inLine(at, handler ? 'from the handler in' : 'in')}`,
+    );
+  }
   effect('s\t' + line + '\t' + stringify(dest) + '\t' + stringify(body.type) + '\t' + json);
 }
 
@@ -91,6 +105,10 @@ export const node = {
     /** @param {unknown} key @param {unknown} value */
     set(key, value) {
       const [name, json] = [keyOf(key), diskJson(value)];
+      if (written.changes) {
+        const line = nearest();
+        warnOfChanges(line, `The disk key ${quoted(name)}${inLine(line)}`);
+      }
       if (json) disk.set(name, json);
       else disk.delete(name);
       effect('d\t0\t' + stringify(name) + '\t' + json);
@@ -117,11 +135,14 @@ export const node = {
 };
 Object.assign(globalThis, { node });
 
-/** All plain objects would be the same key. @param {unknown} key */
+/** @param {unknown} key */
 function keyOf(key) {
   const name = String(key);
-  if (name === '[object Object]' && name !== key)
-    throw new TypeError('A key of the disk is a text or a number: use JSON.stringify(key)');
+  if (name === '[object Object]' && name !== key) {
+    const line = nearest();
+    const text = `The disk key${inLine(line)} is an object. All plain objects are the same key: use JSON.stringify(key).`;
+    warn(line, 'key', text);
+  }
   return name;
 }
 
@@ -158,7 +179,7 @@ export function receive({ src, body }) {
     if (result instanceof NodeError) return refuse(result);
     if (id === undefined) return;
     const fields = typeof result === 'object' && !Array.isArray(result) ? result : null;
-    send(src, { ...fields, type: type + '_ok', msg_id: undefined, in_reply_to: id }, 0);
+    send(src, { ...fields, type: type + '_ok', msg_id: undefined, in_reply_to: id }, 0, false, handler);
   };
   if (!handler && type === 'topology') early.set(type, [body, src]);
   else if (!handler)
