@@ -2,7 +2,7 @@
  * A disk with one write at a time. Data that arrive during a write are written together in the next one. While it
  * writes, the node holds back the effects that others could see.
  */
-import { real, US_PER_MS, type Context } from '../../kernel/index';
+import { copyPlain, real, US_PER_MS, type Context } from '../../kernel/index';
 
 export const diskParam = real({
   title: 'Disk time',
@@ -42,13 +42,13 @@ export function holdBack<Effect>(
   effects: readonly Effect[],
   writes: boolean,
 ): void {
+  // The effects of a broadcast share one message, and a node's state may not hold an object twice.
+  (disk.writing ? disk.behindNext : disk.behindThis).push(...effects.map(copyPlain));
   if (disk.writing) {
-    for (const effect of effects) disk.behindNext.push(effect);
     disk.writesNext ||= writes;
     return;
   }
   disk.writing = true;
-  for (const effect of effects) disk.behindThis.push(effect);
   ctx.work('disk', ctx.params.diskMs * US_PER_MS);
 }
 
