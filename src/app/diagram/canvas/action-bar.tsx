@@ -24,7 +24,8 @@ export function ActionBar({ picture, cables }: { picture: Picture; cables: reado
   const isTight = useLab(
     (state) => showsState(state) && (state.step !== null || picture.width < LEAST_WIDTH),
   );
-  const place = useMedia(THUMB) || isTight ? null : placeFor(selection, picture, cables);
+  const isNarrow = picture.width < BAR.widths[0];
+  const place = useMedia(THUMB) || isTight || isNarrow ? null : placeFor(selection, picture, cables);
   const isAtThing = place !== null;
   useEffect(() => {
     useBarPlace.setState({ isAtThing });

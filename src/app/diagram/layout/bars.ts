@@ -3,7 +3,7 @@ import { touch, type Box } from '../canvas/geometry';
 import type { Room } from './types';
 
 /** Widths: of the whole bar, and of the least place from which it may stick out. */
-export const BAR = { widths: [288, 176], height: 36, gap: 5 };
+export const BAR = { widths: [288, 176] as const, height: 36, gap: 5 };
 
 /** Below the card or above it, and over no other card nor the quiet buttons; null when there is no room. */
 export function barFor(card: Box, others: readonly Box[], room: Room): Box | null {
