@@ -51,7 +51,7 @@ export default defineConfig<object, { engineName: string }>({
     { name: 'chromium', testIgnore: 'engines/**' },
     ...['firefox', 'webkit'].map((engineName) => ({
       name: engineName,
-      testMatch: process.env.FAULTLINE_LONG === undefined ? 'engines/journeys.spec.ts' : 'engines/*.spec.ts',
+      testMatch: 'engines/*.spec.ts',
       use: { engineName },
     })),
   ],

@@ -1,5 +1,6 @@
-/** Every lab in frames of several widths: no word is under 12 px, and none is cut off. */
+/** Labs in frames of several widths: no word is under 12 px, and none is cut off. */
 import type { Frame, Page } from '@playwright/test';
+import { checksLayoutOf } from '../src/labs/testing/sample';
 import { expect, test, testedLabs } from './support';
 
 /** Without a height, the frame gets the one that it asks for. The others are those of code that is in use. */
@@ -60,7 +61,7 @@ async function frameOf(page: Page, id: string): Promise<Frame> {
   return page.frames()[1];
 }
 
-for (const id of testedLabs) {
+for (const id of testedLabs.filter(checksLayoutOf)) {
   test(`${id}: an embedded lab keeps 12 px at any width, and nothing is cut off`, async ({ page }) => {
     const frame = await frameOf(page, id);
     const all: string[] = [];

@@ -1,6 +1,6 @@
 /** The first minute of somebody who comes by a link: one picture, one sentence, one thing to break, and what followed from it. */
 import type { Page } from '@playwright/test';
-import { barriers, expect, node, openLab, openReleased, test, testedLabs } from './support';
+import { barriers, expect, node, openReleased, test } from './support';
 
 /** Font sizes of the words on the screen that are smaller than 12 px, with the words. */
 function smallWords(page: Page): Promise<string[]> {
@@ -59,19 +59,6 @@ test('undo takes the crash back, and the invitation stands there again', async (
   await line(page).getByRole('button', { name: 'Undo' }).click();
   await expect(line(page)).toContainText('Crash one');
   await expect(node(page, 's2')).not.toContainText('crashed');
-});
-
-test('every lab invites to break something, and says what followed', async ({ page }) => {
-  test.setTimeout(600_000);
-  for (const id of testedLabs) {
-    await openLab(page, id);
-    const button = line(page).getByRole('button').last();
-    await expect(button, id).toBeVisible();
-    const invitation = await line(page).locator('p').innerText();
-    await button.click();
-    await expect(line(page).locator('p'), id).not.toHaveText(invitation);
-    await expect(line(page).getByRole('button', { name: 'Undo' }), id).toBeVisible();
-  }
 });
 
 test('cards explain themselves, and show what the button will hit and who broke a promise', async ({

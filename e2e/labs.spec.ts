@@ -1,43 +1,135 @@
-/** Every lab there is: alive, the same as in Node, accessible, and an experiment that reaches its verdict. */
+/** One visit to every lab: it plays, takes clicks, and computes what Node computes. Some also keep the rules of layout. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { isLong } from '../src/kernel/testing/effort';
+import { checksLayoutOf, SAMPLE } from '../src/labs/testing/sample';
+import { expectAccessible, expectFitInSmallWindows, expectFitOnPhone } from './lab-layout';
 import {
-  barriers,
   command,
   expect,
-  fact,
   goTo,
+  guideOf,
   isAlive,
   LABS,
+  labOf,
+  labs,
   momentLink,
-  openTool,
+  press,
   spoiltWords,
   test,
   testedLabs,
 } from './support';
+
+const OTHER_WINDOWS = [
+  { width: 375, height: 812 },
+  { width: 1280, height: 720 },
+];
+
+const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const runOf = (page: Page) => page.evaluate(() => window.faultline?.run());
 
 /** The trace hash of a lab after half a minute to which nobody does anything, as the unit tests hold Node to it. */
 function goldenHash(id: string): string {
   return readFileSync(join(LABS, id, 'golden', 'hash.txt'), 'utf8').slice(0, 16);
 }
 
-async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
-  await page.evaluate((name) => (document.documentElement.dataset.theme = name), theme);
+/** Runs in the page. The browser calls a button visible even when a card lies over it, or an edge cuts it off. */
+function coveredActions(): string[] {
+  const buttons = [...document.querySelectorAll<HTMLElement>('[data-action-bar] button')];
+  if (!buttons.some(({ innerText }) => innerText.startsWith('Crash'))) return ['there is no Crash'];
+  return buttons.flatMap((button) => {
+    const { left, right, top, bottom } = button.getBoundingClientRect();
+    const isHit = (x: number): boolean => button.contains(document.elementFromPoint(x, (top + bottom) / 2));
+    return [left + 3, (left + right) / 2, right - 3].every(isHit)
+      ? []
+      : (button.ariaLabel ?? button.innerText);
+  });
 }
 
-// From one lab to the next as users go there, without loading the page anew.
-test.use({ stays: true });
+/** Clicks into the middle of each node that is drawn. The last one stays selected. */
+async function expectActionsOfEachNode(page: Page): Promise<void> {
+  const nodes = page.getByRole('main').locator('.react-flow__node, [data-node]');
+  // The ring shows single clients only under the pointer.
+  const ids = await nodes.evaluateAll((all) =>
+    all
+      .filter((one) => one.checkVisibility({ opacityProperty: true }))
+      .map(({ dataset }) => dataset.node ?? dataset.id),
+  );
+  expect(ids).not.toEqual([]);
+  for (const id of ids) {
+    // A click on a group may have unfolded it.
+    await page.keyboard.press('Escape');
+    await expect(page.locator('[data-action-bar]')).toHaveCount(0);
+    await nodes
+      .and(page.locator(`[data-id="${id}"], [data-node="${id}"]`))
+      .first()
+      .click();
+    const message = `the actions of ${id} at ${page.viewportSize()?.width} px`;
+    await expect.poll(() => page.evaluate(coveredActions), { message, timeout: 20_000 }).toEqual([]);
+  }
+}
+
+async function crashAndUndo(page: Page): Promise<void> {
+  const bar = page.locator('[data-action-bar]');
+  await bar.getByRole('button', { name: /^Crash/ }).click();
+  await expect(bar.getByRole('button', { name: /^Restart/ })).toBeVisible();
+  await press(page, 'ControlOrMeta+z');
+  await expect(bar.getByRole('button', { name: /^Restart/ })).toBeHidden();
+  await page.keyboard.press('Escape');
+}
+
+async function pressMainButton(page: Page): Promise<void> {
+  const invitation = await line(page).locator('p').innerText();
+  await line(page).getByRole('button').last().click();
+  await expect(line(page).locator('p')).not.toHaveText(invitation);
+  await expect(line(page).getByRole('button', { name: 'Undo' })).toBeVisible();
+}
+
+/** The bare address has the opening knobs, and a link those that were released. */
+async function expectHashOfNode(page: Page, id: string, seed: number): Promise<void> {
+  await page.goto(momentLink(id, { s: seed, i: [], b: [[[], 30e6]], t: [30e6, 9e9] }));
+  await expect(page.getByRole('button', { name: 'Play from here' })).toBeVisible();
+  await expect.poll(() => runOf(page)).toMatchObject({ us: 30e6, hash: goldenHash(id) });
+}
+
+async function runExperimentByKeys(page: Page): Promise<void> {
+  await command(page, 'experiment');
+  await expect(page.getByRole('status').filter({ hasText: ': under way' })).toBeVisible();
+  await command(page, 'skip to the verdict');
+  await expect(page.getByRole('status').filter({ hasText: /: (held|did not hold)\./ })).toContainText(
+    ': held.',
+  );
+}
+
+test.use({ isNew: true });
 
 for (const id of testedLabs) {
-  test(`${id}: alive, true to Node, accessible, and an experiment reaches its verdict by keys alone`, async ({
+  const checksLayout = checksLayoutOf(id);
+
+  test(`${id} plays, can be broken by clicks, and is true to Node${checksLayout ? ', in any window' : ''}`, async ({
     page,
   }) => {
-    await page.goto('/#/');
-    // The search opens the route of the lab, if that is folded.
-    await page.getByRole('searchbox').fill(id);
-    await page.getByRole('navigation', { name: 'All labs' }).locator(`li a[href="#/${id}"]`).click();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    if (checksLayout) {
+      await page.goto('/#/');
+      // The search opens the route of the lab, if that is folded.
+      await page.getByRole('searchbox').fill(id);
+      await page.getByRole('navigation', { name: 'All labs' }).locator(`li a[href="#/${id}"]`).click();
+    } else await page.goto(`/#/${id}`);
     await isAlive(page);
+    await page.keyboard.press('k');
+    await expect(page.getByRole('main')).not.toContainText('Loading');
+    await expectActionsOfEachNode(page);
+    await crashAndUndo(page);
+    for (const size of isLong ? OTHER_WINDOWS : []) {
+      await page.setViewportSize(size);
+      await expectActionsOfEachNode(page);
+      await page.keyboard.press('Escape');
+    }
+    if (checksLayout) await expectFitInSmallWindows(page);
+
+    await page.setViewportSize({ width: 1280, height: 720 });
     await goTo(page, 30);
     const first = page
       .locator('.react-flow__node, [aria-label="Ring"] button:has(small)')
@@ -46,38 +138,27 @@ for (const id of testedLabs) {
       .first();
     await expect(first).not.toContainText('–');
     expect(await spoiltWords(page)).toEqual([]);
+    if (checksLayout) await expectAccessible(page);
 
-    await openTool(page, 'Knobs');
-    await setTheme(page, 'dark');
-    expect(await barriers(page)).toEqual([]);
-    // Of a second theme only the colours are new.
-    await setTheme(page, 'light');
-    expect(await barriers(page, undefined, ['color-contrast'])).toEqual([]);
-    // The bare address has the opening knobs, and a link those that were released.
-    await page.goto(
-      momentLink(id, { s: Number(await fact(page, 'seed')), i: [], b: [[[], 30e6]], t: [30e6, 9e9] }),
-    );
-    await expect(page.getByRole('button', { name: 'Play from here' })).toBeVisible();
-    await expect.poll(() => fact(page, 'trace hash')).toBe(goldenHash(id));
-
-    await command(page, 'experiment');
-    await expect(page.getByRole('status').filter({ hasText: ': under way' })).toBeVisible();
-    await command(page, 'skip to the verdict');
-    await expect(page.getByRole('status').filter({ hasText: /: (held|did not hold)\./ })).toContainText(
-      ': held.',
-    );
-
-    await page.setViewportSize({ width: 375, height: 812 });
-    await expect(first).toBeVisible();
-    // Until the page has taken up its new width it may be wider for a moment.
-    const overhang = (): Promise<number> =>
-      page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-    await expect.poll(overhang).toBe(0);
-    await expect.poll(() => spoiltWords(page)).toEqual([]);
-    await page.getByRole('button', { name: 'More', exact: true }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Story' }).click();
-    await expect(page.getByRole('dialog')).toContainText('The problem');
-    await page.keyboard.press('Escape');
-    await expect(first).toBeVisible();
+    await pressMainButton(page);
+    await expectHashOfNode(page, id, (await labOf(id)).scenario.seed);
+    await runExperimentByKeys(page);
+    if (checksLayout) await expectFitOnPhone(page);
   });
 }
+
+test('the sample of labs has every view, and shows each that any lab shows by itself', async () => {
+  const viewsOf = async (ids: readonly string[]) => {
+    const all = await Promise.all(ids.map(labOf));
+    const guides = await Promise.all(ids.flatMap((id) => [guideOf(id, 'guide.ts'), guideOf(id, 'talk.ts')]));
+    return {
+      offered: new Set(all.flatMap(({ views }) => views)),
+      opening: new Set(all.map(({ opening }) => opening?.view?.id)),
+      shown: new Set([
+        ...all.map(({ opening }) => opening?.view?.id),
+        ...guides.flatMap((guide) => guide?.stops.flatMap(({ look }) => look?.views ?? []) ?? []),
+      ]),
+    };
+  };
+  expect(await viewsOf(SAMPLE)).toEqual(await viewsOf(labs));
+});

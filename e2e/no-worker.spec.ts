@@ -1,6 +1,7 @@
 /** A simulator that does not load, dies or never answers: one sentence with the cause, in place of empty cards. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
+import { isLong } from '../src/kernel/testing/effort';
 import { drop, isAlive } from './support';
 
 const ENTRY = /\/assets\/main-[\w-]{8}\.js$/;
@@ -32,8 +33,10 @@ const FAULTS: Record<string, { cause: (page: Page) => Promise<unknown>; says: Re
 };
 
 for (const [fault, { cause, says }] of Object.entries(FAULTS)) {
-  test(`every page says so when the simulator ${fault}`, async ({ context }) => {
-    const places = ['', 'raft', 'retries/stage', 'retries/embed', 'code/echo'];
+  test(`the page says so when the simulator ${fault}`, async ({ context }) => {
+    // CI tries each fault in a lab, and each page with a failure at the start and with a later one.
+    const isEverywhere = isLong || fault === 'is blocked' || fault === 'dies';
+    const places = isEverywhere ? ['', 'raft', 'retries/stage', 'retries/embed', 'code/echo'] : ['raft'];
     await Promise.all(
       places.map(async (place) => {
         const page = await context.newPage();

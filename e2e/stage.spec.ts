@@ -1,5 +1,5 @@
-/** Every lab as a talk. With `STAGE_SHOTS=folder` the test of the stops also saves a picture of each. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+/** Labs as talks. With `STAGE_SHOTS=folder` the test of the stops also saves a picture of each. */
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { guide as gossip } from '../src/labs/gossip/guide';
@@ -7,8 +7,9 @@ import { guide as raft } from '../src/labs/raft/talk';
 import { guide as retries } from '../src/labs/retries/talk';
 import type { Guide, Stop } from '../src/scenario/guide';
 import type { Lab } from '../src/scenario/types';
+import { checksLayoutOf } from '../src/labs/testing/sample';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';
-import { barriers, expect, LABS, node, openLab, press, test, testedLabs } from './support';
+import { barriers, expect, guideOf, labOf, node, openLab, press, test, testedLabs } from './support';
 
 const SHOTS = process.env.STAGE_SHOTS;
 
@@ -35,11 +36,6 @@ async function chooseSecondPart(page: Page): Promise<void> {
 async function openStage(page: Page, path: string): Promise<void> {
   await page.goto(`/#/${path}`);
   await expect(stage(page)).toHaveAttribute('aria-busy', 'false');
-}
-
-async function guideOf(id: string, file: string): Promise<Guide | null> {
-  const path = join(LABS, id, file);
-  return existsSync(path) ? ((await import(path)) as { guide: Guide }).guide : null;
 }
 
 /** A node is drawn when its name is. A group is also drawn by one of its members, or by its name in the singular. */
@@ -79,11 +75,11 @@ function visitsOf(guide: Guide | null): Visit[] {
   }));
 }
 
-for (const id of testedLabs) {
+for (const id of testedLabs.filter(checksLayoutOf)) {
   test(`${id}: PageDown reaches every stop, and each shows what it names, whole and in 18 px`, async ({
     page,
   }) => {
-    const { lab } = (await import(join(LABS, id, 'lab.ts'))) as { lab: Lab };
+    const lab = await labOf(id);
     const [tour, talk] = [visitsOf(await guideOf(id, 'guide.ts')), visitsOf(await guideOf(id, 'talk.ts'))];
     const found: string[] = [];
     const shoot = SHOTS === undefined ? null : await camera(page, SHOTS);

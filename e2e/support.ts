@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import axe from 'axe-core';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
+import type { Guide } from '../src/scenario/guide';
+import type { Lab } from '../src/scenario/types';
 
 const ROOT = join(import.meta.dirname, '..');
 
@@ -22,6 +24,15 @@ export const LABS = join(ROOT, 'src', 'labs');
 export const labs = readdirSync(LABS).filter((id) => existsSync(join(LABS, id, 'card.ts')));
 /** All of them, or those that `FAULTLINE_LABS=raft,saga` names. */
 export const testedLabs = labs.filter((id) => process.env.FAULTLINE_LABS?.split(',').includes(id) ?? true);
+
+export async function labOf(id: string): Promise<Lab> {
+  return ((await import(join(LABS, id, 'lab.ts'))) as { lab: Lab }).lab;
+}
+
+export async function guideOf(id: string, file: string): Promise<Guide | null> {
+  const path = join(LABS, id, file);
+  return existsSync(path) ? ((await import(path)) as { guide: Guide }).guide : null;
+}
 
 /** The page of all tests of a worker, for what it is made of is compiled only once then. */
 let shared: Page | undefined;

@@ -3,11 +3,15 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { isLong } from '../../src/kernel/testing/effort';
 import { pageServer } from '../../src/cli/serve';
 import { guide as outage } from '../../src/labs/outages/slack-2022/guide';
 import { runOfOwnCode } from '../own-run';
 import { expect, momentLink, sim } from '../support';
 import { test, type Tab } from './tab';
+
+/** A journey that only the long tests make. */
+const longTest = isLong ? test : test.skip;
 
 async function portOf(server: Server): Promise<number> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -20,7 +24,7 @@ async function isTrue(tab: Tab): Promise<void> {
   expect(JSON.parse(sim('run', await tab.link(), '--json'))).toMatchObject({ traceHash: hash, events });
 }
 
-test('a lab plays its three steps', async ({ tab }) => {
+longTest('a lab plays its three steps', async ({ tab }) => {
   await tab.open('/#/retries');
   await tab.isAlive();
   for (const [button, outcome] of [
@@ -34,7 +38,7 @@ test('a lab plays its three steps', async ({ tab }) => {
   await isTrue(tab);
 });
 
-test('an outage plays on from its calm', async ({ tab }) => {
+longTest('an outage plays on from its calm', async ({ tab }) => {
   const [calm, trigger] = outage.stops;
   await tab.open('/#/outages/slack-2022');
   await tab.shows(calm.caption);
@@ -43,7 +47,7 @@ test('an outage plays on from its calm', async ({ tab }) => {
   await tab.standsAt({ us: trigger.atSec * 1e6 });
 });
 
-test('a story shows its first picture, and leads to that moment', async ({ tab }) => {
+longTest('a story shows its first picture, and leads to that moment', async ({ tab }) => {
   await tab.open('/retries/story/');
   const isDrawn = (): boolean => (document.querySelector('img')?.naturalWidth ?? 0) > 0;
   await expect.poll(() => tab.driver.evaluate(isDrawn, null)).toBe(true);
@@ -79,7 +83,7 @@ test('a link from Chromium opens with the same hash and sentence', async ({ tab,
   await expect.poll(() => tab.says()).toBe(await inChromium.says());
 });
 
-test('a drawn system runs, and gets the report of the command line', async ({ tab }, info) => {
+longTest('a drawn system runs, and gets the report of the command line', async ({ tab }, info) => {
   const system = {
     version: 1,
     nodes: [

@@ -1,5 +1,5 @@
 /**
- * What holds for the insides of all labs. `PICTURES=FOLDER npx vitest run src/app/diagram/instruments/laws` also draws their
+ * What holds for the insides of all labs. `FAULTLINE_LONG=1 PICTURES=FOLDER npx vitest run src/app/diagram/instruments/laws` also draws their
  * still pictures as SVG, to be looked at.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -10,6 +10,7 @@ import type { DrawnRun } from '../../../build/stories/picture';
 import { copyWorld } from '../../../kernel/world';
 import { loadBeats } from '../../../labs/beats';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
+import { checksLayoutOf } from '../../../labs/testing/sample';
 import { play } from '../../../run/beats/play';
 import { showFace } from '../../../run/cards/faces';
 import { Session } from '../../../run/session';
@@ -62,37 +63,40 @@ function save(name: string, still: DrawnRun): void {
   writeFileSync(join(folder, `${name}.svg`), svgOf(still));
 }
 
-describe.each(labs.filter(({ beats }) => beats))('the first picture of $id', (entry) => {
-  const hasOpened = (entry.beats?.picture ?? entry.lab).opening?.opened !== undefined;
+describe.each(labs.filter(({ id, beats }) => beats && checksLayoutOf(id)))(
+  'the first picture of $id',
+  (entry) => {
+    const hasOpened = (entry.beats?.picture ?? entry.lab).opening?.opened !== undefined;
 
-  it('fits every room at every beat, also as a still, and nothing in it collides or is cut off', async () => {
-    const flaws: string[] = [];
-    const stills: string[] = [];
-    for (const [i, [beat, session, lab]] of runsOf(entry).entries()) {
-      for (const room of ['wide', 'phone'] as const) {
-        const seen = await stillAt(lab, session, room);
-        flaws.push(...seen.flaws.map((flaw) => `${beat}, still, ${room}: ${flaw}`));
-        stills.push(JSON.stringify(seen.still.marks));
-        save(`${entry.id}.${room}.${beat}`, seen.still);
+    it('fits every room at every beat, also as a still, and nothing in it collides or is cut off', async () => {
+      const flaws: string[] = [];
+      const stills: string[] = [];
+      for (const [i, [beat, session, lab]] of runsOf(entry).entries()) {
+        for (const room of ['wide', 'phone'] as const) {
+          const seen = await stillAt(lab, session, room);
+          flaws.push(...seen.flaws.map((flaw) => `${beat}, still, ${room}: ${flaw}`));
+          stills.push(JSON.stringify(seen.still.marks));
+          save(`${entry.id}.${room}.${beat}`, seen.still);
+        }
+        if (!hasOpened) continue;
+        const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
+        const moments = {
+          end: endUs,
+          early: pressUs + Math.round((endUs - pressUs) / 5),
+          ...(i === 0 && { calm: pressUs }),
+        };
+        for (const [moment, us] of Object.entries(moments)) {
+          session.seek(us);
+          const look = await lookAt(lab, session);
+          for (const [name, room] of roomsOf(lab))
+            flaws.push(...look(room).map((flaw) => `${beat}, ${moment}, ${name}: ${flaw}`));
+        }
       }
-      if (!hasOpened) continue;
-      const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
-      const moments = {
-        end: endUs,
-        early: pressUs + Math.round((endUs - pressUs) / 5),
-        ...(i === 0 && { calm: pressUs }),
-      };
-      for (const [moment, us] of Object.entries(moments)) {
-        session.seek(us);
-        const look = await lookAt(lab, session);
-        for (const [name, room] of roomsOf(lab))
-          flaws.push(...look(room).map((flaw) => `${beat}, ${moment}, ${name}: ${flaw}`));
-      }
-    }
-    expect(flaws).toEqual([]);
-    expect(new Set(stills).size, 'each beat has a picture of its own').toBe(stills.length);
-  }, 120_000);
-});
+      expect(flaws).toEqual([]);
+      expect(new Set(stills).size, 'each beat has a picture of its own').toBe(stills.length);
+    }, 120_000);
+  },
+);
 
 /** A card of two, a low one in a column, and one on a phone. */
 const SIZES = [

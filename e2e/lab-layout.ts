@@ -1,0 +1,75 @@
+/** Rules of layout for a lab that is open and paused. */
+import type { Page } from '@playwright/test';
+import { barriers, expect, openTool, spoiltWords } from './support';
+
+/** A Full HD screen at 200 % zoom, and a small laptop. */
+export const SMALL_WINDOWS = [
+  { width: 960, height: 470 },
+  { width: 1280, height: 590 },
+];
+export const LEAST_PICTURE = 388;
+
+/** What is wrong with the picture: too low, beyond the window, a card that is cut off, or words under 12 px. */
+function flaws(page: Page): Promise<string[]> {
+  return page.getByRole('main').evaluate((main, least) => {
+    const room = main.getBoundingClientRect();
+    const found = room.height < least ? [`the picture has ${room.height} px`] : [];
+    if (room.right > innerWidth + 1) found.push('the picture is wider than the window');
+    const cards = [...main.querySelectorAll<HTMLElement>('.react-flow__node, [data-node]')];
+    const bar = main.querySelector('[aria-label="Views"]')?.parentElement?.getBoundingClientRect();
+    for (const card of cards) {
+      const { left, top, right, bottom } = card.getBoundingClientRect();
+      const edge = card.closest('[data-panel]')?.getBoundingClientRect() ?? room;
+      if (Math.max(edge.left - left, edge.top - top, right - edge.right, bottom - edge.bottom) > 1)
+        found.push(`${card.dataset.id ?? ''} is cut off`);
+      if (bar && bottom > bar.top + 1 && left < bar.right)
+        found.push(`${card.dataset.id ?? ''} is under buttons`);
+    }
+    for (const one of main.querySelectorAll(':not(.visually-hidden, .visually-hidden *)')) {
+      const hasWords = [...one.childNodes].some((child) => child instanceof Text && child.data.trim() !== '');
+      if (hasWords && one.checkVisibility() && parseFloat(getComputedStyle(one).fontSize) < 12)
+        found.push(`"${one.textContent}" is under 12 px`);
+    }
+    return found;
+  }, LEAST_PICTURE);
+}
+
+export async function expectFitInSmallWindows(page: Page): Promise<void> {
+  for (const size of SMALL_WINDOWS) {
+    await page.setViewportSize(size);
+    await expect(async () => {
+      expect([...(await flaws(page)), ...(await spoiltWords(page))]).toEqual([]);
+    }, `${size.width} × ${size.height}`).toPass({ timeout: 30_000 });
+    await expect(page.getByRole('region', { name: 'What happens' })).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('[data-main-button]')).toBeInViewport({ ratio: 0.99 });
+  }
+}
+
+async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
+  await page.evaluate((name) => (document.documentElement.dataset.theme = name), theme);
+}
+
+export async function expectAccessible(page: Page): Promise<void> {
+  await openTool(page, 'Knobs');
+  await setTheme(page, 'dark');
+  expect(await barriers(page)).toEqual([]);
+  // Of a second theme only the colours are new.
+  await setTheme(page, 'light');
+  expect(await barriers(page, undefined, ['color-contrast'])).toEqual([]);
+}
+
+export async function expectFitOnPhone(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 375, height: 812 });
+  const picture = page.locator('.react-flow__node, [data-node]').first();
+  await expect(picture).toBeVisible();
+  // Until the page has taken up its new width it may be wider for a moment.
+  const overhang = (): Promise<number> =>
+    page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
+  await expect.poll(overhang).toBe(0);
+  await expect.poll(() => spoiltWords(page)).toEqual([]);
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Story' }).click();
+  await expect(page.getByRole('dialog')).toContainText('The problem');
+  await page.keyboard.press('Escape');
+  await expect(picture).toBeVisible();
+}

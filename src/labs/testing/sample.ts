@@ -1,0 +1,31 @@
+/** The labs in which rules of layout are checked. CI takes a sample, and `npm run test:long` takes all. */
+import { isLong } from '../../kernel/testing/effort';
+
+/** Together these have every view, and they show each one that a lab opens with or a guide turns to. */
+export const SAMPLE = [
+  'cache-eviction',
+  'cap',
+  'consistency-models',
+  'consistent-hashing',
+  'database-choice',
+  'event-sourcing',
+  'graphql-n-plus-one',
+  'job-scheduler',
+  'multi-region',
+  'observability',
+  'partitioned-log',
+  'paxos',
+  'raft',
+  'retries',
+  'saga',
+  'sharding',
+  'social-feed',
+  'two-phase-commit',
+  'web-attacks',
+  'zero-trust',
+];
+
+/** Labs that `FAULTLINE_LABS` names are always checked. */
+export function checksLayoutOf(id: string): boolean {
+  return isLong || process.env.FAULTLINE_LABS !== undefined || SAMPLE.includes(id);
+}
