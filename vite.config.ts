@@ -67,6 +67,8 @@ export default defineConfig(({ mode, isSsrBuild = false }) => ({
     css: { include: [/tokens\.css\?raw$/] },
     // All cores: by itself it leaves one of them idle.
     maxWorkers: '100%',
+    // Simulations make much short-lived garbage, which a larger young generation collects less often.
+    execArgv: ['--max-semi-space-size=64'],
     // Files share the modules of their worker: loading every kind anew for each takes longer than most tests.
     isolate: false,
     // Modules are read again from `node_modules` as long as their source is the same: half the time of a small run.

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { availableParallelism, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
 import { buildProblem, newestMs, root } from './build.mjs';
@@ -93,9 +93,11 @@ function count(ok, read) {
 
 /** @param {string[]} files */
 export function lint(files) {
-  // One thread alone nearly fills Node's heap with the whole project, and takes twice as long.
-  const threads = files.includes('.') ? ['--concurrency', String(availableParallelism())] : [];
-  return check('Lint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored', ...threads]);
+  // One thread, since each would compute the types anew. These nearly fill Node's usual heap.
+  const env = {
+    NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --max-old-space-size=6144 --max-semi-space-size=64`,
+  };
+  return check('Lint', 'eslint/bin/eslint.js', [...files, '--no-warn-ignored'], undefined, env);
 }
 
 /** @param {string[]} files */

@@ -7,14 +7,18 @@ const { browserTests, build, close, deadCode, format, isFirstShard, lint, types,
 const { ensureEngines } = await import('./engines.mjs');
 const { isQuick, MAIN_JOURNEY, unitFiles } = await import('./suites.mjs');
 
-if (isFirstShard) {
+/** Each of these uses one core, so they run beside the build and the unit tests. */
+async function checkSource() {
   await types();
   await lint(['.']);
-  // Each of these uses one core: two at a time.
-  await Promise.all([format(['.']), deadCode()]);
+  await format(['.']);
+  await deadCode();
 }
-await build();
-await unitTests(unitFiles().filter((file) => !isQuick(file)));
+
+await Promise.all([
+  isFirstShard && checkSource(),
+  build().then(() => unitTests(unitFiles().filter((file) => !isQuick(file)))),
+]);
 await ensureEngines();
 await browserTests(['--grep-invert', MAIN_JOURNEY]);
 close();

@@ -1,6 +1,6 @@
 /** The test commands, on the files of this checkout. */
 import { describe, expect, it } from 'vitest';
-import { reachedBy } from './reach.mjs';
+import { longTests, reachedBy } from './reach.mjs';
 import { isQuick, unitFiles } from './suites.mjs';
 
 describe('a change', () => {
@@ -45,4 +45,15 @@ it('npm test has kernel, patterns, formats, command line, library and golden run
   const folders = new Set(unitFiles().flatMap((file) => (isQuick(file) ? file.split('/')[1] : [])));
   expect([...folders].sort()).toEqual(['cli', 'kernel', 'labs', 'library', 'patterns', 'scenario']);
   expect(unitFiles().filter(isQuick)).toContain('src/labs/golden.test.ts');
+});
+
+it('the long tests are those that read their switch, also through helpers', () => {
+  const { unit, browser } = longTests();
+  const [direct, byImport, byHelper] = ['builder/laws', 'labs/beats', 'labs/saga/lab'];
+  expect(unit).toEqual(
+    expect.arrayContaining([direct, byImport, byHelper].map((name) => `src/${name}.test.ts`)),
+  );
+  expect(unit).not.toContain('src/kernel/queue.test.ts');
+  expect(browser).toEqual(expect.arrayContaining(['e2e/stage.spec.ts', 'e2e/engines/labs.spec.ts']));
+  expect(browser).not.toContain('e2e/time.spec.ts');
 });
