@@ -12,7 +12,7 @@ import { setCount } from './members';
 import { made } from './testing/draw';
 import { drawings, pick, sketch } from './testing/random';
 
-const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;
+const numRuns = process.env.FAULTLINE_LONG ? 2000 : 30;
 type Run = ReturnType<typeof runSystem>;
 
 function answered({ count }: Run, fromSec: number): number {

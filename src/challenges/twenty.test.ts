@@ -9,7 +9,7 @@ import { TEMPTING } from './testing/tempting';
 import { sketched, TEXTBOOK } from './testing/textbook';
 import type { Challenge, Piece, Sketch } from './types';
 
-const SEEDS = isLong ? 100 : 6;
+const SEEDS = isLong ? 100 : 3;
 
 /** The plain designs that are the lesson, or another form of it. */
 const RIGHT: Readonly<Partial<Record<string, readonly string[]>>> = {

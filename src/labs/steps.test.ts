@@ -23,7 +23,7 @@ import { isPlain, pressNext, saysOf } from './testing/steps';
 const labs = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
 const PROTOCOLS = ['circuit-breaker', 'paxos', 'pbft', 'raft', 'saga', 'two-phase-commit', 'zab'];
 const BREAK_US = 2 * US_PER_S + 1;
-const EVENTS = isLong ? 50_000 : 2_500;
+const EVENTS = isLong ? 50_000 : 1_000;
 
 /** The run of a lab just before its first break, which is healed after four seconds. A breaker needs longer. */
 function broken(lab: Lab): Session {

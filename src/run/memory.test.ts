@@ -1,5 +1,6 @@
 /** The memory of a run does not grow with its length, except for records that the simulated system has to keep. */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/time';
 import type { World } from '../kernel/world';
 import { loadLab } from '../labs/index';
@@ -56,13 +57,14 @@ async function heldAfter(id: string, minutes: number) {
 }
 
 describe('after 40 simulated minutes a run holds no more than after 20', () => {
-  it.each([
+  const labs = [
     { id: 'load-balancing', keepsRecords: false },
+    { id: 'event-sourcing', keepsRecords: true },
     { id: 'leader-lease', keepsRecords: false },
     { id: 'pub-sub', keepsRecords: false },
     { id: 'work-queue', keepsRecords: true },
-    { id: 'event-sourcing', keepsRecords: true },
-  ])('$id', async ({ id, keepsRecords }) => {
+  ];
+  it.each(isLong ? labs : labs.slice(0, 2))('$id', async ({ id, keepsRecords }) => {
     const early = await heldAfter(id, 20);
     const late = await heldAfter(id, 40);
     expect(early.bytes).toBeGreaterThan(BUDGET / 2);

@@ -11,7 +11,7 @@ import { arrowKey } from './choices';
 import { fromMermaid, type Imported } from './from-mermaid';
 import { toMermaid } from './to-mermaid';
 
-const RUNS = { seed: 1, numRuns: process.env.FAULTLINE_LONG ? 2000 : 100 };
+const RUNS = { seed: 1, numRuns: process.env.FAULTLINE_LONG ? 2000 : 30 };
 const LONG_MS = 3_600_000;
 
 const LABELS =

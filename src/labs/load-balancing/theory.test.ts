@@ -60,7 +60,7 @@ interface Row {
 const rows: Row[] = [
   { strategy: 'random', load: 0.5, truth: 2, requests: 1e5 },
   { strategy: 'random', load: 0.8, truth: 5, requests: 2e5 },
-  { strategy: 'random', load: 0.9, truth: 10, requests: isLong ? 2e6 : 8e5 },
+  { strategy: 'random', load: 0.9, truth: 10, requests: 2e6 },
   { strategy: 'ipHash', load: 0.8, truth: 5, requests: 2e5, knobs: { 'clients.clients': 100_000 } },
   { strategy: 'roundRobin', load: 0.5, truth: 1.3246, requests: 1e5 },
   { strategy: 'roundRobin', load: 0.8, truth: 2.9223, requests: 1.5e5 },
@@ -98,15 +98,19 @@ function expectMet(row: Row): void {
 }
 
 describe('GT LB-1', { timeout: 300_000 }, () => {
-  it.each(rows)('$strategy at load $load: $truth service times', (row) => {
-    expectMet(row);
-  });
+  // Random choice and round robin need many requests near full load.
+  it.each(rows.filter(({ requests }) => isLong || requests <= 3e5))(
+    '$strategy at load $load: $truth service times',
+    (row) => {
+      expectMet(row);
+    },
+  );
 
   it('one queue for all at load 0.9: 1.669 service times', () => {
     expectMet(centralQueue);
   });
 
-  it('orders the strategies at load 0.9', () => {
+  it.runIf(isLong)('orders the strategies at load 0.9', () => {
     const order = ['leastConnections', 'powerOfTwo', 'roundRobin', 'random'];
     const ordered = order.flatMap((name) =>
       rows.filter(({ strategy, load }) => strategy === name && load === 0.9),

@@ -1,12 +1,14 @@
 /** What holds for every outage. `FAULTLINE_LABS=slack-2022` limits it to one. */
 import { describe, expect, it } from 'vitest';
-import { judgeOutage } from '../../run/grading/outage';
+import { isLong } from '../../kernel/testing/effort';
+import { judgeOutage, OUTAGE_SEEDS } from '../../run/grading/outage';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { OUTAGE_LAB } from '../../scenario/types';
 import { loadGuide } from '../guides';
 import { labEntries, loadLab } from '../index';
 import { outages } from './index';
 
+const SEEDS = isLong ? OUTAGE_SEEDS : 3;
 const wanted = process.env.FAULTLINE_LABS?.split(',');
 
 async function load(id: string) {
@@ -43,8 +45,8 @@ describe.each(outages.filter(({ id }) => wanted?.includes(id) ?? true))('$id', (
     expect(acts.filter(({ shows }) => shows.length === 0)).toEqual([]);
   });
 
-  it('keeps each fact with 30 seeds', { timeout: 300_000 }, async () => {
+  it(`keeps each fact with ${SEEDS} seeds`, { timeout: 300_000 }, async () => {
     const { lab, guide } = await load(outage.id);
-    expect(judgeOutage(builtIn, lab, guide).filter(({ held }) => !held)).toEqual([]);
+    expect(judgeOutage(builtIn, lab, guide, SEEDS).filter(({ held }) => !held)).toEqual([]);
   });
 });

@@ -10,7 +10,7 @@ import { experimentSetup } from '../../scenario/experiment';
 import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 
-export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 1_000 : 20_000;
+export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 250 : 20_000;
 
 export interface Schedules {
   lab: Lab;

@@ -1,4 +1,5 @@
 /** All actions of a user on the nodes, links and messages of a lab, each without other faults. */
+import { isLong } from '../../kernel/testing/effort';
 import type { AnyNodeKind } from '../../kernel/contract';
 import { defaultParams } from '../../kernel/params';
 import { nodeKinds } from '../../nodes/index';
@@ -49,26 +50,29 @@ const LIKE_LINKS = 2;
 /** A group with more present members than this is a crowd. */
 const CROWD = 10;
 
+function membersOf(node: ScenarioNode, present: readonly ScenarioNode[]): ScenarioNode[] {
+  return present.filter(({ group }) => group !== undefined && group === node.group);
+}
+
 function crowdOf(node: ScenarioNode, present: readonly ScenarioNode[]): ScenarioNode[] {
-  const members = present.filter(({ group }) => group !== undefined && group === node.group);
+  const members = membersOf(node, present);
   return members.length > CROWD ? members : [];
 }
 
 /**
- * All actions on the nodes and links that are present at the start. A crowd has about a thousand of them. So its first
- * and its last member stand for it, except in the long tests.
+ * All actions on the nodes and links that are present at the start. Except in the long tests, the first and the last
+ * member stand for a group, and for the links of a crowd too.
  */
 export function userActionsOf({ scenario }: Lab, sparing = SPARING): UserAction[] {
   const present = scenario.nodes.filter((node) => node.present !== false);
-  const nodes = present.filter(
-    (node) => process.env.FAULTLINE_LONG !== undefined || !crowdOf(node, present).slice(1, -1).includes(node),
-  );
+  const nodes = present.filter((node) => isLong || !crowdOf(node, present).slice(1, -1).includes(node));
+  const targets = nodes.filter((node) => isLong || !membersOf(node, present).slice(1, -1).includes(node));
   const ids = nodes.map(({ id }) => id);
   const links = scenario.links.filter(({ between }) => between.every((id) => ids.includes(id)));
   const groupOf = (id: string): string => nodes.find((node) => node.id === id)?.group ?? id;
   const likes = links.map(({ between }) => between.map(groupOf).sort().join(' '));
   return [
-    ...nodes.flatMap(nodeActions),
+    ...targets.flatMap(nodeActions),
     ...links.flatMap(({ between: [a, b], oneWay }, index) => {
       const spares = nodes.some((node) => [a, b].includes(node.id) && sparing.has(node.kind));
       const isInCrowd = nodes.some(

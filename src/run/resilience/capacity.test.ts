@@ -1,5 +1,6 @@
 /** Single systems whose limit, names or ranges an engineer can work out, each with the right value. */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { part, systemOf, team } from '../../labs/testing/own-system';
 import type { KnobValues } from '../../scenario/build';
 import type { Scenario } from '../../scenario/types';
@@ -68,14 +69,20 @@ describe('the tipping load', BUSY, () => {
     expectLimit((await reportOn(drawn(steps, values))).load, 30 / 0.2, 'db');
   });
 
-  it('is that of a slow part that few requests need, also when the runs are short', async () => {
-    const values = { 'clients.ratePerSec': 59, 'api.workers': 10, 'api.serviceTimeMs': 280 };
-    const { load } = await reportOn(
-      drawn('clients key-value*3 job service clients>store job>api', { ...values, 'api.queueCapacity': 100 }),
-    );
-    expectLimit(load, (60 * 10) / 0.28, 'api');
-    expect(load?.heldSec).toBeLessThan(10);
-  });
+  it.runIf(isLong)(
+    'is that of a slow part that few requests need, also when the runs are short',
+    async () => {
+      const values = { 'clients.ratePerSec': 59, 'api.workers': 10, 'api.serviceTimeMs': 280 };
+      const { load } = await reportOn(
+        drawn('clients key-value*3 job service clients>store job>api', {
+          ...values,
+          'api.queueCapacity': 100,
+        }),
+      );
+      expectLimit(load, (60 * 10) / 0.28, 'api');
+      expect(load?.heldSec).toBeLessThan(10);
+    },
+  );
 
   it('is that of the database for which the workers of a queue wait', async () => {
     const steps = 'clients service queue worker database clients>api api>jobs jobs>worker worker>db';

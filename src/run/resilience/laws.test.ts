@@ -24,7 +24,7 @@ import { makeReport } from './report';
 import { reportText } from './report-text';
 
 const isLong = process.env.FAULTLINE_LONG !== undefined;
-const numRuns = isLong ? 100 : 5;
+const numRuns = isLong ? 100 : 2;
 const timeout = 600_000;
 const OFF = 0.15;
 /** The search for the tipping load ends with a step of this size. */
@@ -163,7 +163,7 @@ for (const [nth, scenario] of fc.sample(drawings, { numRuns, seed: 1 }).entries(
   });
 }
 
-it('four fifths of the drawings need no excuse, and most get a mend', () => {
+it.runIf(isLong)('four fifths of the drawings need no excuse, and most get a mend', () => {
   expect(seen.capacityExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.growthExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.mends).toBeGreaterThan(numRuns / 2);

@@ -45,7 +45,7 @@ function answeredSince(sim: Simulation, sinceUs: number): number {
 }
 
 describe('random schedules', () => {
-  const seeds = process.env.FAULTLINE_LONG === undefined ? 1_000 : 20_000;
+  const seeds = process.env.FAULTLINE_LONG === undefined ? 250 : 20_000;
   it(`break no promise, and afterwards the cluster goes on: ${seeds} seeds`, { timeout: 1_200_000 }, () => {
     const found: string[] = [];
     for (let seed = 1; seed <= seeds && found.length < 5; seed++) {

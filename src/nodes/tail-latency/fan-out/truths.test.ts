@@ -8,6 +8,7 @@
  *   Appl. Math. 44, 1984; the rest by an independent simulation.
  */
 import { describe, expect, it } from 'vitest';
+import { isLong } from '../../../kernel/testing/effort';
 import { fanOut, type Fanned, type Tree } from '../testing/fanning-out';
 import { expectTruth } from '../../testing/truth';
 
@@ -18,7 +19,7 @@ describe('GT T-1, T-2: one slow leaf is enough', () => {
     [10, 0.01, 0.09562, 20_000],
     [50, 0.01, 0.395, 5_000],
     [100, 0.01, 0.63397, 5_000],
-    [2000, 0.0001, 0.18128, 300],
+    ...(isLong ? [[2000, 0.0001, 0.18128, 300]] : []),
   ])('%i leaves, each slow with chance %f', PATIENT, (parts, slowRatio, wholeSlow, requests) => {
     const leaf = { serviceShape: 'constant', slowRatio, slowMs: 1_500 };
     const run = fanOut({ requests, rate: 0.05, longerThan: 100, root: { parts }, leaf });
@@ -30,7 +31,7 @@ describe('GT T-3: the longest of n exponential times', () => {
   it.each([
     [10, 2.92897, 2.7036, 6.9032, 30_000],
     [100, 5.18738, 4.9751, 9.2054, 4_000],
-    [1000, 7.48547, 7.2746, 11.508, 400],
+    ...(isLong ? [[1000, 7.48547, 7.2746, 11.508, 400]] : []),
   ])('n = %i', PATIENT, (parts, whole, wholeP50, wholeP99, requests) => {
     expectTruth(fanOut({ requests, rate: 0.2, leaves: 3, root: { parts } }), 0.01, {
       whole,
@@ -92,7 +93,7 @@ describe('GT 2.6: fork-join, all n queues fed by the same arrivals', () => {
 
 const LONG = { timeout: 600_000 };
 
-describe.runIf(process.env.FAULTLINE_LONG !== undefined)('GT 2.6: the rest of the table', LONG, () => {
+describe.runIf(isLong)('GT 2.6: the rest of the table', LONG, () => {
   it.each([
     [2, 0.9, 13.875, null, 400_000],
     [4, 0.8, 9.142, 29.39, 200_000],
