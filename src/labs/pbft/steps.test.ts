@@ -239,13 +239,12 @@ const REQUESTS: readonly Law<Replica>[] = [
 
 const wanting = ({ wanted }: Replica, counts: (view: number, id: string) => boolean): number =>
   [...wanted].filter(([id, view]) => counts(view, id)).length;
-const again = ({ after }: Event): number =>
-  Math.max(
-    0,
-    ...(after.newView?.changes ?? []).flatMap(({ prepared }) =>
-      prepared.map(({ seq }) => seq - after.stable),
-    ),
-  );
+/** Counts from the checkpoint at which the view begins. The same event may make a later one stable. */
+function again({ before, after }: Event): number {
+  const changes = after.newView?.changes ?? [];
+  const stable = Math.max(before.stable, ...changes.map((change) => change.stable.seq));
+  return Math.max(0, ...changes.flatMap(({ prepared }) => prepared.map(({ seq }) => seq - stable)));
+}
 
 const VIEWS: readonly Law<Replica>[] = [
   [

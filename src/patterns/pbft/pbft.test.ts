@@ -115,6 +115,14 @@ describe('agreement', () => {
     expect(cluster.sums()).toEqual([36, 36, 36, 36]);
   });
 
+  it('[PBFT1] a lie about the last free number does not lead past the high water mark', () => {
+    const cluster = new Cluster();
+    for (let id = 1; id <= 5; id++) cluster.ask('r1', id);
+    cluster.tell('r1', { type: 'lie' });
+    for (const id of [6, 7]) cluster.ask('r1', id);
+    expect(cluster.replicas.r1.durable.lastSeq).toBe(6);
+  });
+
   it('[PBFT2] a backup signs one request for a number, from the primary of its view, also after a restart', () => {
     const cluster = new Cluster();
     const signs = (from: string, one: Proposal) =>

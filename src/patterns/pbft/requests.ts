@@ -54,7 +54,8 @@ export function proposeWaiting(replica: Replica, turn: Turn, isDue = false): voi
     // A liar cannot forge a request, so it waits for a second one.
     if (first) equivocate(replica, nextProposal(replica, first), request, turn);
     first = settings.behaviour === 'equivocating' || replica.liesOnce ? request : null;
-    if (first) continue;
+    // The lie may have taken the last free number.
+    if (first || durable.lastSeq >= highWaterMark(replica)) continue;
     const proposal = nextProposal(replica, request);
     turn.facts?.push({ type: 'numbered', proposal });
     sendToAll(replica, { type: 'pre-prepare', proposal }, turn);
