@@ -55,8 +55,7 @@ export function stepThrough(session: Session, atUs: number): ToldStep | null {
 /** Stands at the last step up to the playhead, with the next letter on its wire. The run does not go back for it. */
 export function stepHere(session: Session, follows: string | null): ToldStep {
   const { events } = session.sim.world;
-  const landing = landingAt(session, stopUpTo(session, events, offTrail(follows)));
-  return land(session, { ...landing, events: Math.max(events, landing.events) });
+  return land(session, landingAt(session, stopUpTo(session, events, offTrail(follows)), events));
 }
 
 /** Tells the last step up to the playhead. It does not move the run. */
@@ -67,7 +66,7 @@ export function tellStep(session: Session, size: StepSize, follows: string | nul
   const here = isOnTrail && trailStep(session, follows, (trail) => trail.find((event) => event === events));
   if (here) return here.told;
   if (size === 'protocol')
-    return landingAt(session, stopUpTo(session, events, offTrail(follows)), events).told;
+    return landingAt(session, stopUpTo(session, events, offTrail(follows)), events, true).told;
   const heard = events === 0 ? null : new Scout(session, events - 1).next();
   let next = nextOf(model, sim.peek());
   // At a failure and its cause, the letter that happens to come next would be taken for the one that matters.
@@ -92,16 +91,17 @@ function trailStep(
 /**
  * The run stands after the step, and as much later as the next message needs to get on its wire. At the end of a case
  * it does not run ahead to the next one.
- * @param standsAt the run stands after this many events, and stays there
+ * @param passed this many events have happened: the run does not go back, and none of them comes next
+ * @param stays nor does the run go on
  */
-function landingAt(session: Session, stop: Stop | null, standsAt?: number): Landing {
+function landingAt(session: Session, stop: Stop | null, passed = 0, stays = false): Landing {
   const { model } = session;
   const [event, follows, of] = [stop?.event ?? 0, stop?.follows ?? null, caseOf(stop)];
-  const after = stopAfter(session, event, follows);
+  const after = stopAfter(session, Math.max(event, passed), follows);
   const trigger = after?.trigger ?? null;
   const sent = trigger?.kind === 'deliver' ? Math.max(event, trigger.cause) : event;
   const hasEnded = of !== undefined && follows === null;
-  const events = standsAt ?? (hasEnded ? event : sent);
+  const events = stays ? passed : Math.max(passed, hasEnded ? event : sent);
   const next = nextOf(model, trigger);
   const before = hasEnded ? `${of} is over. Then ` : leftWords(follows, caseOf(after));
   // A message that has not left yet is on no wire.

@@ -1,7 +1,7 @@
 /** Drops, delays, duplicates or delivers a message in flight, and goes on stepping from there. */
 import { parseMessageTarget, type Input } from '../../kernel/input';
 import type { Message } from '../../kernel/message';
-import { findInFlight, linkName, type InFlight } from '../../kernel/network';
+import { findInFlight, forEachInFlight, linkName, type InFlight } from '../../kernel/network';
 import { formatDuration } from '../../kernel/time';
 import { adopt } from '../steering/inherit';
 import { addInput, EditProblem, freshInputId } from '../history/log';
@@ -59,15 +59,12 @@ function goToInput(session: Session, { id }: Input): number {
  * had happened in it happen again.
  * @returns the number of its event
  */
-function actInThisMicrosecond(
-  session: Session,
-  { action, target, args }: Act,
-  { sentAtUs }: Message,
-): number {
+function actInThisMicrosecond(session: Session, { action, target, args }: Act, message: Message): number {
   const atUs = session.playheadUs;
-  if (sentAtUs === atUs)
+  if (message.sentAtUs === atUs)
     throw new EditProblem('That message arrives as soon as it is sent. Give its link some latency first.');
   const { events } = session.sim.world;
+  const stillDue = copiesDue(session, message) + (action === 'copy' ? 1 : -1);
   const input = { id: freshInputId(session.log), atUs, untilUs: null, action, target, args, muted: false };
   const { log } = addInput(session.log, input, atUs);
   const branches = log.branches.map((one) =>
@@ -79,7 +76,18 @@ function actInThisMicrosecond(
   session.seek(atUs - 1);
   const event = goToInput(session, input);
   session.seekEvent(Math.max(event, events + 1));
+  // The input cannot tell a message from its copy. If it hit the one that had arrived, the other arrives instead.
+  if (copiesDue(session, message) > stillDue) goToArrival(session, message);
   return event;
+}
+
+/** How often a message is still to arrive in this microsecond. */
+function copiesDue({ sim, playheadUs }: Session, { link, number }: Message): number {
+  let count = 0;
+  forEachInFlight(sim, (message, arrivesAtUs) => {
+    if (message.link === link && message.number === number && arrivesAtUs === playheadUs) count++;
+  });
+  return count;
 }
 
 /** Runs until a message that is due has arrived. It does not arrive at a node that is paused. */
