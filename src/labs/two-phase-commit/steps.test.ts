@@ -183,9 +183,9 @@ const OF_PARTICIPANTS: Claim<Facts>[] = [
   [around('(?:It asks|in doubt, and asks|takes over, and asks) '), (told, links) => sent(told, 'ask', links)],
   [/It voted yes|is blocked|recovers its yes/, (told) => modeOf(told) === 'prepared'],
   [/gives up .* without knowing/, (told) => modeOf(told) === 'aborting' && told.got === null],
-  [/crashes (right after|just before)/, (told) => !nodeOf(told).up],
+  [/crashes (after sending|just before)/, (told) => !nodeOf(told).up],
   [
-    around('it has sent (Prepare|Commit|Yes|Done) for trip \\S+ to '),
+    around('after sending (Prepare|Commit|Yes|Done) for trip \\S+ to '),
     (told, title, links) => sent(told, title.toLowerCase(), links) || sent(told, 'begin', links),
   ],
   [

@@ -51,7 +51,7 @@ export function crashStep(
   const [sent, next] = [firstSent(done), effects.at(done.length)];
   const record = point.what === 'prepared' ? 'its yes' : 'the commit';
   const when = sent
-    ? `right after it has sent ${TITLES[sent]} for ${of} to ${receivers(done, nameOf)}${next?.do === 'send' ? ' only' : ''}`
+    ? `after sending ${TITLES[sent]} for ${of} to ${receivers(done, nameOf)}${next?.do === 'send' ? ' only' : ''}`
     : next?.do === 'send'
       ? `just before it sends ${TITLES[next.says]} for ${of}`
       : `just before it writes ${record} of ${of} to disk`;
