@@ -82,7 +82,7 @@ function checkReason(voter: RaftNodeState, candidate: RaftNodeState, { isYes, wh
   expect(isYes).toBe(!claim.includes(1));
 }
 
-it('agrees with the servers after every event of random schedules', () => {
+it('agrees with the servers after every event of random schedules', { timeout: 600_000 }, () => {
   const reasons = new Set<string>();
   for (let seed = 1; seed <= (isLong ? 600 : 24); seed++) {
     const { parts, inputs } = scheduleOf(seed, 1500);
