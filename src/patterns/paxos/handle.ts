@@ -42,7 +42,7 @@ export function handle(
 function start(server: PaxosServer, turn: Turn): void {
   const { durable, settings } = server;
   const votes = settings.forgetsVotes ? [...durable.votes.values()] : [];
-  const promise = settings.forgetsPromise ? durable.promised : null;
+  const promise = settings.forgetsPromise && durable.promised.round > 0 ? durable.promised : null;
   if (settings.forgetsVotes) durable.votes.clear();
   if (settings.forgetsPromise) durable.promised = NO_BALLOT;
   if (votes.length > 0 || promise) turn.effects.push({ $shared: true, type: 'forgot', votes, promise });

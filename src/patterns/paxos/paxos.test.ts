@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { differences } from '../machine/testing/same-steps';
-import { emptyDisk, type Ballot, type Effect, type PaxosMessage } from './index';
+import { createServer, emptyDisk, handle, type Ballot, type Effect, type PaxosMessage } from './index';
 import { compiled, machine, type RoleEvent } from './machine';
 import { Cluster, SETTINGS, started } from './testing/cluster';
 
@@ -34,6 +34,17 @@ describe('ballots', () => {
     cluster.servers.s1 = started('s1', { ...SETTINGS, forgetsPromise: true }, cluster.servers.s1.durable);
     cluster.lead('s1');
     expect(cluster.servers.s1.durable.own).toEqual(ballot(2, 's1'));
+  });
+
+  it('a server that forgets its promise reports that only when it had made one', () => {
+    const cluster = new Cluster();
+    const forgets = (id: string): boolean => {
+      const server = createServer(id, { ...SETTINGS, forgetsPromise: true }, cluster.servers[id].durable);
+      return handle(server, { type: 'start' }, () => 0).some(({ type }) => type === 'forgot');
+    };
+    expect(forgets('s2')).toBe(false);
+    cluster.lead('s1', 's2');
+    expect(forgets('s2')).toBe(true);
   });
 
   it('[PAX2] [PAX4] an acceptor answers a repeated question again, and refuses a lower ballot after a restart', () => {
