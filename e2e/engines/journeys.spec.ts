@@ -11,7 +11,7 @@ import { expect, momentLink, sim } from '../support';
 import { test, type Tab } from './tab';
 
 /** A journey that only the long tests make. */
-const longTest = isLong ? test : test.skip;
+const longTest = isLong ? test : test.skip.bind(test);
 
 async function portOf(server: Server): Promise<number> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
