@@ -19,7 +19,7 @@ import { differs, ordealsOf } from './testing/ordeals';
 import { drawings, pick } from './testing/random';
 
 const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
-const numRuns = IS_LONG ? 2000 : 30;
+const numRuns = IS_LONG ? 2000 : 100;
 /** A setting must matter in one of so many drawings. */
 const TRIES = 6;
 
