@@ -142,8 +142,10 @@ for (const id of testedLabs) {
 
     await pressMainButton(page);
     await expectHashOfNode(page, id, (await labOf(id)).scenario.seed);
+    if (!checksLayout) return;
+    // Unit tests judge every experiment, and the keys are the same in each lab.
     await runExperimentByKeys(page);
-    if (checksLayout) await expectFitOnPhone(page);
+    await expectFitOnPhone(page);
   });
 }
 
