@@ -42,10 +42,8 @@ describe.each(exercises)(
     });
 
     it('passes the right solution', async () => {
-      const { says } = await checked(id, rightSolution(id), {
-        seeds: IS_LONG ? 10 * seeds : Math.ceil(seeds / 10),
-      });
-      expect(says).toMatch(/^No failure in [\d,]+ runs?\./);
+      const { says } = await checked(id, rightSolution(id), { seeds: IS_LONG ? 10 * seeds : seeds / 5 });
+      expect(says).toMatch(/^No failure in [\d,]+ runs\./);
     });
 
     it('tells what is wrong with the tempting one, in a run that its inputs give again', async () => {

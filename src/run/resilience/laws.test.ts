@@ -163,7 +163,7 @@ for (const [nth, scenario] of fc.sample(drawings, { numRuns, seed: 1 }).entries(
   });
 }
 
-it.runIf(isLong)('four fifths of the drawings need no excuse, and most get a mend', () => {
+it.runIf(isLong)('four fifths of the drawings need no excuse, and most get a fix', () => {
   expect(seen.capacityExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.growthExcuses).toBeLessThanOrEqual(numRuns / 5);
   expect(seen.mends).toBeGreaterThan(numRuns / 2);
