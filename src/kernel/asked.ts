@@ -2,20 +2,20 @@
  * The fate of the requests that begin at a node, by the window in which they were asked. The counters of a window
  * tell what ended in it; a loss ends a timeout after the fault that caused it.
  */
+import { firstWindowAfter } from './first-window';
 import type { FastWindow, Metrics } from './metrics';
-import { firstWindowAfter } from './readings';
+import type { Sparse } from './sparse';
 
 /**
- * Four numbers for each window of `Metrics.fast` and for the open one after them: asked, answered, given up, and
- * the fallbacks among the answers. It ends at the last window in which something was asked, or later.
+ * Three numbers for each window of `Metrics.fast` and for the open one after them: asked, answered and given up. It
+ * ends at the last window in which something was asked, or later.
  */
 export type AskedCounts = Uint32Array;
 
-const STRIDE = 4;
+const STRIDE = 3;
 const ASKED = 0;
 const ANSWERED = 1;
 const GIVEN_UP = 2;
-const FALLBACKS = 3;
 /** Room is made for so many windows at a time. */
 const WINDOWS_ADDED = 64;
 
@@ -41,19 +41,12 @@ function withRoom(counts: AskedCounts | null, windows: number): AskedCounts {
 }
 
 /** A request that was asked then has its answer, or will not get one any more. */
-export function countDecided(
-  m: Metrics,
-  node: number,
-  askedAtUs: number,
-  answered: boolean,
-  isFallback = false,
-): void {
+export function countDecided(m: Metrics, node: number, askedAtUs: number, answered: boolean): void {
   const counts = m.asked[node];
   if (counts === null) return;
   // Most requests end in the window in which they were asked, which needs no search.
   const window = askedAtUs >= m.fromUs ? m.fast.length : firstWindowAfter(m.fast, askedAtUs);
   counts[window * STRIDE + (answered ? ANSWERED : GIVEN_UP)]++;
-  if (isFallback) counts[window * STRIDE + FALLBACKS]++;
 }
 
 /** Nobody waits any more for what a node has asked. */
@@ -99,27 +92,21 @@ export function askedBetween(m: Metrics, fromUs: number, toUs: number, node?: nu
   return sums;
 }
 
-/** The answers of a fallback among those that `askedBetween` counts. @param nodes all when left out */
-export function fallbacksBetween(
-  m: Metrics,
-  fromUs: number,
-  toUs: number,
-  nodes?: readonly number[],
-): number {
-  const [first, end] = [firstWindowFrom(m, fromUs) * STRIDE, firstWindowFrom(m, toUs) * STRIDE];
-  let sum = 0;
-  for (const counts of nodes?.map((node) => m.asked[node]) ?? m.asked)
-    for (let i = first; counts && i < Math.min(end, counts.length); i += STRIDE) sum += counts[i + FALLBACKS];
-  return sum;
-}
-
-/** The time by which the oldest undecided request of some nodes was asked; Infinity when there is none. */
-export function undecidedSinceUs(m: Metrics, nodes: readonly number[]): number {
-  let first = m.fast.length;
-  for (const counts of nodes.map((node) => m.asked[node]))
-    for (let i = 0; counts && i < Math.min(first * STRIDE, counts.length); i += STRIDE)
-      if (counts[i + ASKED] > counts[i + ANSWERED] + counts[i + GIVEN_UP]) first = i / STRIDE;
-  return first < m.fast.length ? m.fast[first].toUs : Infinity;
+/**
+ * For each node with a request in flight since before the open window: the end of the window in which the oldest one
+ * began. So the request has been in flight at least since then.
+ */
+export function oldestInFlight({ asked, fast }: Metrics): Sparse {
+  const oldest: number[] = [];
+  for (let node = 0; node < asked.length; node++) {
+    const counts = asked[node];
+    if (counts === null) continue;
+    const end = Math.min(fast.length * STRIDE, counts.length);
+    let i = 0;
+    while (i < end && counts[i + ASKED] <= counts[i + ANSWERED] + counts[i + GIVEN_UP]) i += STRIDE;
+    if (i < end) oldest.push(node, fast[i / STRIDE].toUs);
+  }
+  return oldest.slice();
 }
 
 /** Place of the first window that begins at a time or later; the open one comes after the closed ones. */

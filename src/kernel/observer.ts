@@ -1,22 +1,12 @@
 /** What an observer knows of a run, and no node can: for figures such as stale reads. No node acts on it. */
 import type { SeenNode } from './kinds';
+import { latencyPlace, recordLatency } from './latencies';
 import type { Model } from './model';
 import type { ParamValues } from './params';
 import type { Plain } from './plain';
 import { talkedTo } from './talks';
-import { ENDED, noteWait } from './waits';
+import { US_PER_MS } from './time';
 import type { World } from './world';
-
-/** One count of a counter, for harm that was suffered before it was found. */
-type Backdated = { readonly $shared: true; metric: string; sufferedUs: number; foundUs: number };
-
-const BACKDATED = 'backdated counts';
-const BACKDATED_KEPT = 500;
-
-/** The newest counts that were backdated. */
-export function backdatedIn({ notes }: World): readonly Backdated[] {
-  return (notes.get(BACKDATED) as Backdated[] | undefined) ?? [];
-}
 
 /** The part of a kind in reads and writes. By default its nodes pass both on to all that their parameters name. */
 export interface DataWay<P = ParamValues> {
@@ -79,19 +69,8 @@ export class Observer {
   /** Something other than a request, such as a job, has waited so long for a node. What is lost has no wait. */
   waited(id: string, tookUs: number): void {
     const { model, world } = this.run;
-    noteWait(
-      world.metrics.waits,
-      model.nodeIndex.get(id) ?? 0,
-      Math.max(0, Math.round(tookUs)),
-      ENDED.answered,
-    );
-  }
-
-  /** A node has just counted one harm that was suffered earlier. The story chart draws it at that time. */
-  backdate(id: string, counter: string, sufferedUs: number): void {
-    const all = this.notes<Backdated[]>(BACKDATED, () => []);
-    all.push({ $shared: true, metric: `${id}.${counter}`, sufferedUs, foundUs: this.run.world.nowUs });
-    if (all.length > BACKDATED_KEPT) all.shift();
+    const place = latencyPlace(model.nodeIndex.get(id) ?? 0, false);
+    recordLatency(world.metrics.latencies, place, Math.max(0, Math.round(tookUs)) / US_PER_MS);
   }
 
   /**

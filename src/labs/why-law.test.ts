@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { US_PER_S } from '../kernel/time';
-import { victimOf } from '../run/metrics/harm-columns';
+import { victimOf } from '../scenario/signals';
 import { createLog } from '../run/history/log';
 import { entryInRing, replayTime } from '../run/history/past';
 import { play } from '../run/beats/play';

@@ -33,10 +33,10 @@ import type { Fact, Guide } from '../scenario/guide';
 import type { GuideLab, Judged, Rights } from '../scenario/guide-goal';
 import type { ChartSpec, Scenario } from '../scenario/types';
 import type { readWithKinds } from '../scenario/written/file';
+import type { ChartStretch, RowRequests } from './charts';
 import type { Frame, Position, RunId, Still } from './frame';
 import type { Opened } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
-import type { ChartStretch, StoryRequests } from './story';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -96,7 +96,7 @@ export type JobAsk<K extends JobKind = JobKind> = {
 type Nothing = { readonly nothing?: undefined };
 
 /** The requests of the page. Each gets one answer. */
-export interface Requests extends StoryRequests {
+export interface Requests extends RowRequests {
   /** Starts a run, or opens it at a saved position. */
   open: { ask: { lab: string; spec: RunSpec; at: Position | null }; answer: Opened };
   close: { ask: Nothing; answer: null };
@@ -317,9 +317,8 @@ export type { ClusterWords } from '../kernel/cluster-words';
 export type { ChartEdge, Glyph, MachineView, ModeChange, ModeChart, Shown, Tone } from '../kernel/contract';
 export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/params';
 export type { Opened, OpenedNode } from './opened';
-export type { BeatAsk, ChartStretch, StagedBeat, Story, StoryAsk, Track } from './story';
+export type * from './charts';
 export type { Plain } from '../kernel/plain';
-export type { AskedColumns } from '../run/metrics/asked-columns';
 export type { ChartData, ChartLine } from '../run/metrics/charts';
 export type { Glance, NodeDetails, ShownFace } from '../run/cards/faces';
 export type { Divergence, DifferingEvents } from '../run/steering/divergence';

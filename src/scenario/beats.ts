@@ -1,6 +1,7 @@
 /** The three beats of a lab as data: its own trouble, the cure, and what the cure costs. */
 import type { KnobValues } from './build';
 import type { Measure } from './measure';
+import { COUNTED_US, PLAIN_GRID, type StepGrid } from './signals';
 import type { Invitation, Lab } from './types';
 
 /** The real seconds after which the window of a figure ends by default. */
@@ -64,20 +65,16 @@ export interface BeatWords {
 
 type Named = Pick<Figure, 'says' | 'metric'>;
 
-/** What the large chart counts downwards, from the press on, and what it counts upwards in place of answers. */
+/** What the lesson chart draws. */
 export interface Counted extends Figure {
-  /** `less` is taken off, such as the answers to a thief. */
+  /** The chart's title, where the words behind the number make none. */
+  title?: string;
+  /** The good outcome, for a chart of its own. `less` is taken off, such as the answers to a thief. */
   opposite?: Named & { less?: string };
-  /** The name of the answers, where it must say whose they are: `answers to buyers`. */
-  answered?: string;
-  /** Refusals or the like, which stand in amber on the answers. */
+  /** Rejections or the like, for the same chart. */
   beside?: Named;
   /** A trouble that acts later than its input is marked when this counter counts: `c1 pauses`. */
   acts?: Named;
-  /** A wider gauge that rises at once, where the counted one notices late. The band reaches back along it. */
-  earlier?: string;
-  /** The fault does all harm at once, though it is found later. */
-  isAtFault?: true;
 }
 
 interface Pressed {
@@ -132,8 +129,6 @@ export interface CureBeats extends Opened {
     isHarm?: boolean;
     /** What differs in the chart from the figure. */
     chart?: Partial<Counted>;
-    /** The last row of the chart, where the price is about another node than the lab's figure. */
-    row?: Lab['figure'];
   };
 }
 
@@ -180,6 +175,17 @@ export function beatsOf(beats: Beats): Beat[] {
   return 'harm' in beats ? ofCure(beats) : ofProtocol(beats);
 }
 
+/** A first step that lasts no longer than this has short windows. */
+const SHORT_STEP = { sec: 2, windowUs: 200_000 };
+
+/** The windows of the signals during a step: they begin at its press. */
+export function stepGridOf(lab: Lab, beats: Beats, pressUs: number, untilUs: number): StepGrid {
+  const [{ words, now }] = beatsOf(beats);
+  const sec = Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? WATCHED_SEC * lab.scenario.pace);
+  const { windowUs } = sec <= SHORT_STEP.sec && !lab.hasFewRequests ? SHORT_STEP : PLAIN_GRID;
+  return { windowUs, originUs: pressUs - (pressUs % COUNTED_US), untilUs };
+}
+
 /** The beats as older links have them; null where they are the same. */
 export function formerBeats(beats: Beats): Beats | null {
   if (!('harm' in beats) || !beats.formerly) return null;
@@ -208,11 +214,8 @@ export function countedOf(beats: Beats, id: Beat['id'], figure: Counted): Counte
 }
 
 /** The third step keeps what the first two show around their harm. */
-function priceChart({
-  chart: { opposite, answered, beside, acts } = {},
-  price,
-}: CureBeats): Partial<Counted> {
-  return { opposite, answered, beside, acts, ...price.chart };
+function priceChart({ chart: { opposite, beside, acts } = {}, price }: CureBeats): Partial<Counted> {
+  return { opposite, beside, acts, ...price.chart };
 }
 
 /** Tells whether the figure of a step is a cost, which is amber. Failures, pitfalls and limits are harm, unless the lab says otherwise. */

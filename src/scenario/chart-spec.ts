@@ -17,6 +17,8 @@ export interface ChartSeries {
   /** Name of a metric, or several metrics to add. With `of`, the short name of a metric of each member. */
   metric: string | readonly string[];
   of?: string;
+  /** A counter that is taken off. Both it and the metric of a counter may be patterns. */
+  less?: string;
   /**
    * For counters: `rate` per second, `count`, `share` of a member among all members of `of`, `ratio` to `over`. For
    * histograms: `mean`, `p50`, `p95`, `p99`. For gauges: `mean` for loads and queue lengths; `last` for values that
@@ -27,39 +29,24 @@ export interface ChartSeries {
   over?: string;
   /** The trailing window of a histogram or a ratio, 5 s when left out. */
   overSec?: number;
-  /** A rate or ratio is read since its last change, so that it follows an event at once. `over` may be a pattern. */
-  isPrompt?: boolean;
   colour?: 'calm' | 'good' | 'warn' | 'bad' | 'muted';
 }
 
-/** A row of the story chart. */
-export interface LaneSpec extends ChartSpec {
-  /** The row shows waits in place of its series: of these nodes and groups, or else of the clients in the picture. */
-  waits?: { of?: readonly string[]; medianUs?: number };
-}
-
-/** What a lab says of the rows of its story chart. */
-export interface LabRows {
+/** What a lab says about its signals, where the defaults do not fit. Names are those of nodes or groups. */
+export interface LabSignals {
+  /** The clients whose requests count, without those that they mark as aside. By default the clients on screen. */
+  victims?: readonly string[];
   /**
-   * Whose time the first row shows, where that is not every request of the clients in the picture. The nodes are
-   * clients, whose requests that are aside then do not count, or report their waits to the observer. With `min`, a second is
-   * written as a minute, as on the clock of the lab's picture.
+   * Latency is that of the jobs or messages that these nodes report to the observer. `title` follows "p99". With `min`, a second is written as
+   * a minute, as on the clock in the lab's diagram.
    */
   waits?: { title: string; of: readonly string[]; unit?: 'min' };
-  /** The median covers at least this time, where a mix of quick and slow answers makes a prompt one jump. */
-  medianUs?: number;
-  /** The name of the hit ratio, and the lookups that it is a share of. */
-  hits?: { title: string; over?: string };
-  /**
-   * The lab's own figure, in the last row: the first series of the chart with this id, a series by its label with a
-   * title of its own, a series that no chart has, or `false` for none. Else it is the first chart that is neither of
-   * times nor of rates.
-   */
-  figure?:
-    | string
-    | false
-    | { chart: string; series?: string; title: string }
-    | (Pick<ChartSeries, 'metric' | 'stat'> & { title: string });
+  /** What the throughput counts, where a success is less than the whole work: `orders accepted`. */
+  successes?: string;
+  /** Patterns of the counters of hits and lookups, and what the ratio is of. By default those of all caches. */
+  hits?: { of?: string; metric?: string; over?: string };
+  /** Windows stay a second long in a short step: most shorter ones would be empty. */
+  hasFewRequests?: true;
 }
 
 export interface ChartSpec {

@@ -36,7 +36,6 @@ export function withOwnCode(lab: Lab): Lab {
     opening: openingOf(lab.scenario),
     firstBreak: `crash ${first.id}`,
     charts: [...lab.charts, MESSAGES],
-    figure: MESSAGES.id,
     invariants: ['own-verdict'],
   };
 }

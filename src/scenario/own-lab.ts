@@ -41,17 +41,12 @@ export function ownLab(scenario: Scenario, original: Lab | null = null): Lab {
   const victim = parts.find(({ kind }) => WITH_WORKERS.includes(kind)) ?? parts.at(-1);
   const first = victim?.members.find(({ present }) => present !== false);
   const charts = chartsOf(parts);
-  const chart = charts.at(0);
   const ratePerSec = scenario.nodes.reduce((sum, { params }) => sum + Number(params?.ratePerSec ?? 0), 0);
   const own: Lab = {
     scenario,
     knobs: parts.flatMap(knobsOf),
     mainKnobs: parts.flatMap((part) => knobsOf(part).at(0)?.target ?? []).slice(0, MAIN_KNOBS),
     charts: [...OF_THE_RUN, ...charts],
-    figure: chart && {
-      chart: chart.id,
-      title: `${chart.title.split(' of ')[0]} of ${chart.series[0].label}`,
-    },
     ...(ratePerSec > BUSY_PER_SEC && { opensAtSec: 0 }),
     firstBreak: first && `crash ${first.id}`,
     views: ['space-time', ...(parts.some(({ kind }) => kind === 'collector') ? ['waterfall'] : [])],
@@ -181,6 +176,6 @@ function asCopy(own: Lab, original: Lab): Lab {
     ...own,
     knobs: [...knobs, ...own.knobs.filter((one) => !knobs.some(({ target }) => target === one.target))],
     ...(hasAllKinds && { invariants, views, names }),
-    ...(hasAllKinds && charts.length > 0 && { charts: [...charts, ...chartsOf(added)], figure: undefined }),
+    ...(hasAllKinds && charts.length > 0 && { charts: [...charts, ...chartsOf(added)] }),
   };
 }

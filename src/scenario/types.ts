@@ -7,7 +7,7 @@ import type { Names } from '../nodes/serving/insides/contract';
 import type { ServiceTables } from '../nodes/serving/operations';
 import type { Capacity } from './capacity';
 import type { Outcome } from './outcome';
-import type { ChartSpec, LabRows } from './chart-spec';
+import type { ChartSpec, LabSignals } from './chart-spec';
 
 export * from './chart-spec';
 
@@ -316,7 +316,7 @@ export interface Trial {
 }
 
 /** Everything of a lab that is loaded when it is opened. Pure data. */
-export interface Lab extends LabRows {
+export interface Lab extends LabSignals {
   scenario: Scenario;
   /** The summary of its card stands there when it is left out. */
   invitation?: Invitation;

@@ -17,6 +17,7 @@ import { EditProblem } from '../run/history/log';
 import { ScenarioProblem } from '../scenario/build';
 import { formatInput } from '../scenario/words';
 import { buffersOf } from './frame';
+import { answerForecast } from './forecast';
 import { glance } from './glances';
 import type { HostOptions } from './host-options';
 import { hostJobs } from './jobs';
@@ -202,9 +203,11 @@ export class Host {
       case 'divergeFrom':
         return this.openLongTasks().divergeFrom(run, this.run(message.beside));
       case 'charts':
-      case 'story':
+      case 'row':
       case 'glances':
         return glance(session, message);
+      case 'forecast':
+        return answerForecast(session, message, this.options.clockMs);
       case 'beat':
       case 'ghost':
         return PARTS.beats.code.answerBeat(run, message, this.options.post);

@@ -1,9 +1,9 @@
 /** Bringing parts of the page to the front, whatever its width: tools on a wide screen, sheets on a narrow one. */
 import { create } from 'zustand';
-import { openTool } from './storage/prefs';
+import { openTool, usePrefs } from './storage/prefs';
 import type { ToolId } from './tools';
 
-export type SheetId = ToolId | 'labs';
+export type SheetId = ToolId | 'labs' | 'charts';
 
 /** The sheet that is open below the picture of a narrow screen; `labs` is a menu on a wide one. */
 export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }));
@@ -17,9 +17,10 @@ export const ROOMY = `${WIDE} and (min-height: 700px)`;
 /** On these screens the action bar lies under the thumb, and not at the thing. */
 export const THUMB = '(max-width: 599px), (pointer: coarse)';
 
-/** Shows a tool, or the list of labs. */
+/** Shows a tool, all charts, or the list of labs. */
 export function showPanel(id: SheetId): void {
   if (id === 'labs' || !matchMedia(WIDE).matches) useSheet.setState({ open: id });
+  else if (id === 'charts') usePrefs.setState({ moreCharts: true });
   else openTool(id);
 }
 

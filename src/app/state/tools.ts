@@ -1,13 +1,12 @@
 /** The tools at the right of the picture, and those that stored preferences had open. */
 
 /** The last four are reached through *More*. */
-export const TOOLS = ['story', 'controls', 'charts', 'more', 'inspect', 'code', 'log', 'interview'] as const;
+export const TOOLS = ['story', 'controls', 'more', 'inspect', 'code', 'log', 'interview'] as const;
 export type ToolId = (typeof TOOLS)[number];
 
 export const TOOL_TITLES: Readonly<Record<ToolId, string>> = {
   story: 'Story',
   controls: 'Knobs',
-  charts: 'Charts',
   more: 'More',
   inspect: 'Inspect',
   code: 'Code',
@@ -21,18 +20,27 @@ function toolsIn(list: unknown): ToolId[] {
   return [...new Set(found)];
 }
 
-/**
- * Earlier pages had a panel with tabs, and the charts below the picture. Whoever left the panel open finds its tab open
- * as a tool; whoever had the charts alone finds those.
- */
+/** Earlier pages had a panel with tabs. Whoever left it open finds its tab open as a tool. */
 export function toolsFrom(stored: Partial<Record<string, unknown>>): { tools: ToolId[]; pinned: ToolId[] } {
   if (Array.isArray(stored.tools)) {
     const tools = toolsIn(stored.tools);
     return { tools, pinned: toolsIn(stored.pinned).filter((id) => tools.includes(id)) };
   }
-  if (stored.showPanel !== false && (stored.showPanel === true || stored.tab !== undefined)) {
+  if (hadPanel(stored)) {
     const [tab = 'controls'] = toolsIn([stored.tab]);
     return { tools: [tab], pinned: [] };
   }
-  return { tools: stored.showCharts === true ? ['charts'] : [], pinned: [] };
+  return { tools: [], pinned: [] };
+}
+
+function hadPanel({ showPanel, tab }: Partial<Record<string, unknown>>): boolean {
+  return showPanel !== false && (showPanel === true || tab !== undefined);
+}
+
+/** Whoever left the former panel *Charts* open, or had the charts alone, finds *More charts* open. */
+export function moreChartsFrom(stored: Partial<Record<string, unknown>>): boolean {
+  if (typeof stored.moreCharts === 'boolean') return stored.moreCharts;
+  return Array.isArray(stored.tools)
+    ? stored.tools.includes('charts')
+    : !hadPanel(stored) && stored.showCharts === true;
 }

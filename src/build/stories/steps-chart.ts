@@ -9,7 +9,7 @@ import { paintCurves, paintRuns } from '../../app/charts/story-chart/paint';
 import { depthOf } from '../../app/charts/story-chart/paint-squares';
 import { pictureOf, type Picture } from '../../app/charts/story-chart/picture';
 import type { StoryShot } from '../../app/charts/story-chart/shot';
-import { subjectOf } from '../../app/charts/story-chart/subject';
+import { subjectOf } from '../../app/charts/model/subject';
 import { pixelOf } from '../../app/charts/time-axis';
 import { box, type Mark } from '../../app/diagram/instruments/marks';
 import { drawMarks } from '../../app/diagram/instruments/paint';

@@ -4,7 +4,7 @@ import { ghostPath, harmInk, levelInk } from '../../app/charts/story-chart/paint
 import type { Picture } from '../../app/charts/story-chart/picture';
 import { figureReading, rateReading, timeReading, totalReading } from '../../app/charts/story-chart/readings';
 import type { StoryShot } from '../../app/charts/story-chart/shot';
-import { recoveryAt } from '../../app/charts/story-chart/subject';
+import { recoveryAt } from '../../app/charts/model/subject';
 import { formatTimeTick } from '../../app/charts/time-axis';
 import type { Ink } from '../../app/diagram/instruments/marks';
 import { numberAt, written } from '../../app/state/beats/line';

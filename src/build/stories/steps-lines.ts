@@ -1,7 +1,7 @@
 /** The chart that a stop of an outage points at. The page draws it with Recharts, from the same data and scale. */
 import { layoutBands, namedClips } from '../../app/charts/bands';
 import { latestOf, shotOf, type ChartShot, type ShownLine } from '../../app/charts/panel/shot';
-import { formatReading, formatValueTick, shareOf } from '../../app/charts/panel/ticks';
+import { formatReading, formatValueTick, shareOf } from '../../app/charts/ticks';
 import { pixelOf, stepOf } from '../../app/charts/time-axis';
 import type { Box } from '../../app/diagram/canvas/geometry';
 import {

@@ -25,6 +25,7 @@ export function canonicalWorld(world: World): Record<string, unknown> {
     ...metrics,
     histograms: closeHistograms(metrics.histograms),
     histogramTotals: closeHistograms(metrics.histogramTotals),
+    latencies: closeHistograms(metrics.latencies),
   };
   return { ...(cutLogs({ ...rest, metrics: measured }) as Record<string, unknown>), pending };
 }

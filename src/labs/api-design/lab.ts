@@ -130,7 +130,6 @@ export const lab: Lab = {
       series: [{ label: 'bodies', metric: 'api.bodyBytes', stat: 'rate', colour: 'calm' }],
     },
   ],
-  figure: false,
   opening: {
     cards: ['shoppers', 'api', 'db'],
     columns: [1, 1, 1],

@@ -12,7 +12,6 @@ export const beats: CureBeats = {
     is: 'The gateway asks auth about each token before it applies any limit.',
     try: 'Let bot flood it with forged tokens. Who suffers?',
   },
-  chart: { answered: 'answers to users' },
   break: {
     button: 'Flood with forged tokens',
     inputs: ['0s do bot flood'],

@@ -169,8 +169,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  waits: { title: 'Users’ response time', of: ['users'] },
-  figure: { title: 'Tokens sent to auth', metric: 'auth.requests.arrived', stat: 'rate' },
+  victims: ['users'],
   opening: {
     cards: ['auth', 'gateway'],
     columns: [2],

@@ -159,8 +159,7 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['reader.policy', 'inner.policy', 'clients.ratePerSec', 'clients.arrivals'],
-  waits: { title: 'Time until written', of: ['writer'] },
-  figure: { title: 'Items waiting in writer', metric: 'writer.buffered', stat: 'last' },
+  waits: { title: 'until written', of: ['writer'] },
   views: ['space-time'],
   invariants: ['bounded-buffer', 'no-more-than-requested'],
   outcomes: [

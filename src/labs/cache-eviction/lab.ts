@@ -158,9 +158,8 @@ export const lab: Lab = {
   ],
   charts,
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
-  waits: { title: 'Readers’ wait', of: ['readers'] },
-  hits: { title: 'Hit ratio, popular pages', over: 'cache.{hits,missedAgain}' },
-  figure: false,
+  victims: ['readers'],
+  hits: { of: 'popular pages', over: 'cache.{hits,missedAgain}' },
   views: ['race', 'space-time'],
   invariants: ['cache-within-capacity', 'hits-were-stored', 'optimum-unbeaten'],
   outcomes: [

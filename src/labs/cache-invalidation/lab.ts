@@ -138,7 +138,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: false,
   mainKnobs: ['apps.onNews', 'apps.versioned', 'apps.ttlMs'],
   views: ['space-time'],
   invariants: ['no-stale-read', 'no-copy-too-old'],

@@ -46,6 +46,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    chart: { title: 'Mean write latency' },
     button: 'Slow the database',
     inputs: ['0s slow db 16'],
     figure: { says: 'ms for a write', metric: 'app.writeTimeMs', stat: 'mean' },

@@ -180,7 +180,6 @@ export const lab: Lab = {
       series: [{ label: 'unflushed', metric: 'cache.dirtyWrites', stat: 'highest', colour: 'warn' }],
     },
   ],
-  figure: false,
   mainKnobs: ['app.strategy', 'clients.writeRatio', 'clients.keys', 'clients.keySkew'],
   views: ['space-time'],
   invariants: ['acknowledged-writes-survive', 'no-stale-read', 'cache-holds-what-database-held'],

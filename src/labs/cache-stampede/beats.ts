@@ -43,6 +43,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    chart: { title: 'Readers waiting' },
     button: 'Lose that one load',
     inputs: ['0s do cache expire', '0s..0.3s cut app1->db', '0s..0.3s cut app2->db', '0s..0.3s cut app3->db'],
     figure: { says: 'readers wait', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },

@@ -171,7 +171,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: false,
   mainKnobs: ['apps.loading', 'cache.ttlMs', 'apps.warmKeys', 'clients.keys'],
   views: ['space-time'],
   invariants: ['one-load-at-a-time', 'no-copy-beyond-grace', 'missing-is-remembered'],

@@ -184,7 +184,6 @@ export const lab: Lab = {
   ],
   views: ['scoreboard', 'space-time'],
   opening: { view: { id: 'scoreboard', share: 0.44 } },
-  figure: false,
   names: {
     clients: ['In the north', 'In the south'],
     words: { title: 'Price of a ticket', noun: 'price', value: '€#' },

@@ -1,7 +1,7 @@
 import type { Lab } from '../../scenario/types';
 
 /** One of the stores between a user in the north and one in the south. */
-export function pictureOf(store: 'ap' | 'cp'): Pick<Lab, 'opening' | 'figure'> {
+export function pictureOf(store: 'ap' | 'cp'): Pick<Lab, 'opening'> {
   const [north, south] = [`north-${store}`, `south-${store}`];
   const [one, two, three] = [1, 2, 3].map((number) => `${store}${number}`);
   return {
@@ -15,11 +15,6 @@ export function pictureOf(store: 'ap' | 'cp'): Pick<Lab, 'opening' | 'figure'> {
         { id: three },
         { id: south, wide: 1.08 },
       ],
-    },
-    figure: {
-      chart: 'north',
-      series: store.toUpperCase(),
-      title: `${store.toUpperCase()} answers in the north`,
     },
   };
 }

@@ -6,7 +6,6 @@ export const beats: CureBeats = {
     is: 'Buyers need stock, and readers need reviews. Both share the 16 threads of shop.',
     try: 'Make reviews slow. Buyers never use it: are they safe?',
   },
-  chart: { answered: 'answers to buyers' },
   break: {
     button: 'Make reviews slow',
     inputs: ['0s slow reviews 200'],
@@ -38,7 +37,6 @@ export const beats: CureBeats = {
     },
   },
   price: {
-    chart: { answered: 'answers to readers' },
     button: 'Send a rush of readers',
     inputs: ['0s spike readers 3x'],
     figure: {

@@ -15,7 +15,6 @@ export const beats: CureBeats = {
     is: 'Two gateways hold 10,000 clients each. A client that is cut off comes back at once.',
     try: 'Stop gateway1.',
   },
-  chart: { answered: 'chat messages' },
   break: {
     button: 'Stop gateway1',
     inputs: ['0s do gateway1 endProcess'],

@@ -36,6 +36,8 @@ export const lab: Lab = {
     'writers.resumes',
     'history.fences',
   ],
+  hasFewRequests: true,
+  successes: 'chat messages',
   charts: [
     {
       id: 'arrivals',
@@ -94,7 +96,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: false,
   opening: {
     cards: ['writers', 'gateway1', 'gateway2'],
     columns: [1, 2],

@@ -223,7 +223,6 @@ export const lab: Lab = {
       series: [{ label: 'refused', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'warn' }],
     },
   ],
-  figure: { chart: 'calls', series: 'sent', title: 'Calls to dependency' },
   hasProtocol: true,
   views: ['statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],

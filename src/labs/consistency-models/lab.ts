@@ -142,7 +142,6 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['c.model', 'c.means', 'c.writeRatio', 'c.keys'],
-  figure: { title: 'Users waiting', metric: ['s1.waiting', 's2.waiting', 's3.waiting'], stat: 'last' },
   opening: {
     cards: ['c', 'replicas'],
     columns: [1, 1],

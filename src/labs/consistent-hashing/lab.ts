@@ -115,6 +115,8 @@ export const lab: Lab = {
       },
     },
   ],
+  // The router also counts a lookup that no cache answers.
+  hits: { metric: 'router.hits', over: 'router.lookups' },
   charts: [
     {
       id: 'moved',
@@ -185,7 +187,6 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
     },
   ],
-  figure: false,
   views: ['hash-ring', 'space-time'],
   invariants: ['only-needed-keys-move', 'copies-on-distinct-nodes', 'bounded-load'],
   outcomes: [

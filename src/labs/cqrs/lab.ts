@@ -195,7 +195,6 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['users.ownReads', 'bus.pollMs', 'bus.delivery', 'models.intake'],
-  figure: false,
   opening: {
     cards: ['users', 'writer', 'store', 'balances', 'bus'],
     columns: [1, 3, 1],

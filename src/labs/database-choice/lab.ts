@@ -62,7 +62,6 @@ export const lab: Lab = {
     { target: 'shards.serviceTimeMs', range: [1, 100], section: 'Load' },
   ],
   mainKnobs: ['key-value.multiGet', 'key-value.transactions', 'relational.transactions', 'document.ordersBy'],
-  medianUs: 2_000_000,
   charts: [
     {
       id: 'friends',
@@ -100,7 +99,6 @@ export const lab: Lab = {
       series: [{ label: 'half done', metric: 'app.halfDone', stat: 'last', colour: 'bad' }],
     },
   ],
-  figure: false,
   views: ['matrix', 'adviser'],
   opening: {
     cards: DATABASES.map(({ id }) => id),

@@ -137,7 +137,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: false,
   mainKnobs: ['clients.ttlMs', 'clients.renews', 'clients.workMs', 'clients.stallRatio'],
   opening: {
     cards: ['locks', 'clients', 'storage'],

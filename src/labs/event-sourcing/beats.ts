@@ -33,6 +33,7 @@ export const beats: CureBeats = {
       atSec: TOLD_SEC,
     },
   },
+  chart: { title: 'Slowest response' },
   harm: { says: 'ms for the slowest answer', metric: 'responseTimeMs', stat: 'max', toSec: 5 },
   cure: {
     button: 'Keep snapshots',

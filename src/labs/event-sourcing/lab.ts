@@ -167,7 +167,6 @@ export const lab: Lab = {
     'services.changesWithoutEvent',
     'users.routing',
   ],
-  figure: { chart: 'commands', title: 'Changes stored' },
   opening: { view: { id: 'event-stream', share: 0.5 } },
   views: ['event-stream', 'space-time'],
   invariants: [

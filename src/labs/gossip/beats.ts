@@ -12,7 +12,6 @@ export const beats: CureBeats = {
   notes:
     'Each circle is a server, called a member: m1 to m30. No leader watches them. Each second, every member pings one other: that is a probe. News about who is dead rides on these messages, and spreads like gossip. The hard question: is a silent member dead, or only slow?',
   broken: { 'time-to-refute': 'A living member was declared dead' },
-  chart: { answered: 'requests of clients' },
   break: {
     button: 'Pause m7 for 5 s',
     inputs: ['0s..5s pause m7'],
@@ -28,6 +27,7 @@ export const beats: CureBeats = {
         'm7 has only paused, but one missed probe was enough. The rumour spread, and {#total members} declared it dead.',
     },
   },
+  chart: { title: 'False failure reports' },
   harm: { says: 'members say m7 is dead', metric: 'turnedDead', stat: 'count' },
   cure: {
     button: 'Suspect first',
@@ -44,6 +44,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    chart: { title: 'Suspicions' },
     button: 'Crash m7 for real',
     inputs: ['0s crash m7'],
     figure: { says: 'only suspect m7', metric: 'm*.suspected', stat: 'last', toSec: 7 },

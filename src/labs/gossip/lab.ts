@@ -114,7 +114,6 @@ export const lab: Lab = {
       series: [{ label: 'know it', metric: ofAll('knowsRumour'), stat: 'last', colour: 'calm' }],
     },
   ],
-  figure: { chart: 'probes', series: 'failed', title: 'Failed probes' },
   opening: { cards: ['members'], columns: [1], opened: [{ id: 'members', asOne: true }] },
   views: ['board', 'statechart', 'space-time'],
   invariants: [

@@ -109,7 +109,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { title: 'Queries waiting', metric: 'api.waiting', stat: 'last' },
   opening: {
     cards: ['feed', 'api', 'db'],
     columns: [1, 1, 1],

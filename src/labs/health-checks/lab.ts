@@ -163,7 +163,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'servers', series: 'get requests', title: 'Servers in use' },
   mainKnobs: ['ops.readinessFailures', 'ops.readinessSuccesses', 'servers.allCritical', 'ops.keepsUnready'],
   views: ['statechart', 'space-time'],
   invariants: [

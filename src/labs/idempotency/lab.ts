@@ -162,7 +162,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: false,
   mainKnobs: ['payments.keys', 'payments.locks', 'payments.doubt', 'payments.compares'],
   views: ['statechart', 'space-time'],
   invariants: ['charged-once', 'receipts-booked', 'repeats-answered-alike'],

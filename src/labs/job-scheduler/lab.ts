@@ -154,8 +154,7 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'launches', of: 'schedulers', stat: 'rate' }],
     },
   ],
-  waits: { title: 'Delay of runs', of: ['results'], unit: 'min' },
-  figure: false,
+  waits: { title: 'of a run’s delay', of: ['results'], unit: 'min' },
   views: ['schedule', 'role-timeline', 'space-time', 'capacity'],
   opening: {
     cards: ['schedulers'],

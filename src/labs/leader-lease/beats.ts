@@ -35,6 +35,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    chart: { title: 'Time without a leader' },
     button: 'Crash the lease store',
     inputs: ['0s crash store'],
     figure: { says: 'ms without a leader', metric: 'n*.leaderlessMs', stat: 'count' },

@@ -99,8 +99,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  waits: { title: 'Time of a write', of: ['nodes'] },
-  figure: false,
+  victims: ['nodes'],
   mainKnobs: ['nodes.ttlMs', 'nodes.trustMs', 'nodes.renewMs', 'nodes.ignoresClock'],
   opening: {
     cards: ['store', 'nodes', 'storage'],

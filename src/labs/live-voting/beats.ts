@@ -20,7 +20,6 @@ export const beats: CureBeats = {
     is: 'Votes go into a log with one partition. Each partition has one tally that counts its votes.',
     try: 'Start the rush.',
   },
-  chart: { answered: 'votes accepted' },
   broken: { 'tally-is-exact': 'The result differs from the valid votes' },
   break: {
     button: 'Start the rush',

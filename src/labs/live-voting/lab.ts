@@ -33,6 +33,7 @@ export const lab: Lab = {
     'intake.partitionBy',
     'tallies.savesApart',
   ],
+  successes: 'votes accepted',
   charts: [
     {
       id: 'lag',
@@ -65,7 +66,6 @@ export const lab: Lab = {
       series: ['A', 'B', 'C', 'D'].map((label) => ({ label, metric: `display.shown${label}`, stat: 'last' })),
     },
   ],
-  figure: { chart: 'flow', series: 'counted', title: 'Votes counted' },
   views: ['capacity', 'topic-partitions', 'space-time'],
   opening: {
     cards: ['log', 'tallies', 'display'],

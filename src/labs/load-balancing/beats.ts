@@ -13,7 +13,7 @@ export const beats: CureBeats = {
     is: 'The load balancer lb hands requests to four servers, each in turn.',
     try: 'Make one server slow. Does lb notice?',
   },
-  chart: { says: 'queued at s3' },
+  chart: { title: 'Queue depth', says: 'queued at s3' },
   break: {
     button: 'Make s3 slow',
     inputs: ['0s slow s3 10'],
@@ -40,7 +40,6 @@ export const beats: CureBeats = {
     },
   },
   price: {
-    row: { title: 'Requests to s2', metric: 's2.requests.arrived', stat: 'rate' },
     button: 'Let s2 fail at once',
     inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1'],
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },

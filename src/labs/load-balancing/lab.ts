@@ -178,7 +178,6 @@ export const lab: Lab = {
       series: [{ label: '', metric: ['busyWorkers', 'queueLength'], of: 'servers', stat: 'mean' }],
     },
   ],
-  figure: { title: 'Requests to s3', metric: 's3.requests.arrived', stat: 'rate' },
   views: ['statechart', 'space-time'],
   invariants: ['no-request-to-removed', 'sticky-clients', 'spares-the-busiest'],
   outcomes: [

@@ -148,7 +148,7 @@ export const lab: Lab = {
   ],
   // A read is counted where it ends: at a level or at the disk. The clients count it later, when its answer is back.
   hits: {
-    title: 'Hit ratio',
+    of: 'all levels',
     over: '{browser.hits,cdn.hits,proxy.hits,app*.hits,shared*.hits,buffer.hits,disk.reads}',
   },
   charts: [
@@ -196,7 +196,6 @@ export const lab: Lab = {
       series: [{ label: 'stale', metric: 'staleReads', stat: 'ratio', over: 'reads', colour: 'bad' }],
     },
   ],
-  figure: false,
   mainKnobs: ['browser.on', 'cdn.on', 'proxy.on', 'buffer.on'],
   views: ['space-time'],
   invariants: ['no-copy-too-old', 'no-stale-read'],

@@ -147,7 +147,6 @@ export const lab: Lab = {
       series: [{ label: 'mean', metric: 'writeMs', stat: 'mean' }],
     },
   ],
-  figure: { chart: 'answers', series: 'writes', title: 'Writes answered' },
   capacity,
   views: ['recovery', 'capacity', 'log-grid', 'role-timeline', 'space-time'],
   parts: [

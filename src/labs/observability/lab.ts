@@ -152,7 +152,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'traces', series: 'errors kept', title: 'Errors with a trace' },
   opening: {
     cards: ['front', 'orders', 'pay', 'collector'],
     columns: [3, 1],

@@ -159,7 +159,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'flow', series: 'parcels', title: 'Parcels sent' },
   mainKnobs: ['orders.events', 'database.rollbackRatio', 'relay.reads', 'relay.ticksOffFirst'],
   opening: openingOf(),
   views: ['space-time'],

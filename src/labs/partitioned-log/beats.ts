@@ -23,7 +23,7 @@ export const beats: CureBeats = {
     is: 'Consumer c2 reads orders from a log. It marks a batch as done, or commits it, before the work.',
     try: 'Crash it in between.',
   },
-  chart: { opposite: { says: 'handled', metric: 'results.effects' }, isAtFault: true },
+  chart: { opposite: { says: 'handled', metric: 'results.effects' } },
   break: {
     button: 'Crash c2 amid a batch',
     inputs: ['0s crash c2'],

@@ -120,8 +120,7 @@ export const lab: Lab = {
     'group.sessionTimeoutMs',
     'producers.ratePerSec',
   ],
-  waits: { title: 'Time to handle', of: ['results'] },
-  figure: false,
+  waits: { title: 'until processed', of: ['results'] },
   opening: {
     cards: ['consumers'],
     isColumn: true,

@@ -116,7 +116,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: 'ballots',
   opening: { view: { id: 'board', share: 1 } },
   stepping: { view: { id: 'board', share: 0.55 }, beside: 'ring' },
   views: ['board', 'ring', 'log-grid', 'role-timeline', 'statechart', 'space-time', 'side-by-side'],

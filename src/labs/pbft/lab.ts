@@ -57,6 +57,7 @@ export const lab: Lab = {
       knobs: THREE,
     },
   ],
+  hasFewRequests: true,
   charts: [
     {
       id: 'views',
@@ -110,7 +111,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'executed', title: 'Last number carried out' },
   opening: { view: { id: 'board', share: 1 } },
   stepping: { view: { id: 'board', share: 0.55 }, beside: 'ring' },
   views: ['board', 'ring', 'role-timeline', 'statechart', 'space-time'],

@@ -38,7 +38,6 @@ export const beats: CureBeats = {
     button: 'What does it cost?',
     figure: { says: 'copies that broker holds', metric: 'broker.waiting', stat: 'last', toSec: 3.9 },
     // broker sends copies until it notices the crash, and keeps these too.
-    chart: { earlier: 'broker.held' },
     words: {
       before: 'when not durable',
       during: 'The copies for {screen} pile up. {broker} holds {#figure copy|copies} so far.',

@@ -146,8 +146,7 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'broker.waiting', stat: 'mean', colour: 'warn' }],
     },
   ],
-  waits: { title: 'Time to reach screen', of: ['screen'] },
-  figure: { chart: 'got', series: 'mail', title: 'Received by mail' },
+  waits: { title: 'until on screen', of: ['screen'] },
   mainKnobs: ['screen.subscription', 'broker.overflow', 'broker.buffer', 'broker.window'],
   opening: {
     cards: ['shops', 'mail', 'broker', 'screen'],

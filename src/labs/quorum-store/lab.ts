@@ -222,7 +222,6 @@ export const lab: Lab = {
       series: [{ label: 'returned', metric: all('revived'), stat: 'count', colour: 'bad' }],
     },
   ],
-  figure: false,
   opening: {
     cards: ['c1', 'c2', 's1', 's3', 's5'],
     columns: [2, 3],

@@ -271,7 +271,6 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'logEntries', of: 'servers', stat: 'last' }],
     },
   ],
-  figure: 'terms',
   opening: { view: { id: 'ring', share: 0.445, isLeft: true }, beside: 'log-grid' },
   views: ['ring', 'log-grid', 'role-timeline', 'statechart', 'space-time', 'side-by-side'],
   sideBySide,

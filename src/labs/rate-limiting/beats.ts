@@ -21,7 +21,7 @@ export const beats: CureBeats = {
     is: 'Two clients and one bot share api. The gateways let every request through.',
     try: 'Let the bot flood. Who pays for it?',
   },
-  chart: { says: 'requests of clients failed', answered: 'answers to clients' },
+  chart: { says: 'requests of clients failed' },
   break: {
     button: 'Let the bot flood',
     inputs: ['0s spike bot 24x'],

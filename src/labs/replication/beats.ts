@@ -12,7 +12,6 @@ export const beats: CureBeats = {
     is: 'db1 is the primary. It tells users “saved” at once, and copies their writes to db2 and db3 later.',
     try: 'Crash db1. Is every saved write still there?',
   },
-  chart: { isAtFault: true },
   broken: { 'primary-has-acknowledged-writes': 'A saved write was lost' },
   break: {
     button: 'Crash the primary',
@@ -46,7 +45,7 @@ export const beats: CureBeats = {
     button: 'What does it cost?',
     inputs: [],
     figure: { says: 'ms at p95 when calm', metric: 'responseTimeMs', stat: 'p95' },
-    chart: { says: 'ms for 95 % of answers' },
+    chart: { title: 'Latency, p95', says: 'ms for 95 % of answers' },
     words: {
       during:
         'Now every write waits for a replica. 95 % of all answers come in {#figure.before ms without waiting}, {#figure ms with it}.',

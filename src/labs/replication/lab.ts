@@ -202,7 +202,6 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'waitsForReplicasMs', of: 'dbs', stat: 'mean' }],
     },
   ],
-  figure: { chart: 'answers', series: 'writes', title: 'Writes answered' },
   mainKnobs: ['dbs.waitsFor', 'dbs.shipEveryMs', 'witness.leaseMs'],
   opening: {
     cards: ['app1', 'witness', 'dbs'],

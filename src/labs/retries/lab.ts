@@ -147,6 +147,7 @@ export const lab: Lab = {
       },
     },
   ],
+  victims: ['clients'],
   charts: [
     {
       id: 'load',
@@ -210,7 +211,6 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['clients.retryAttempts', 'clients.retryBackoff', 'clients.retryBudget', 'api.queueCapacity'],
-  figure: { chart: 'queue', series: 'waiting', title: 'Queue of api' },
   views: ['space-time'],
   invariants: ['deadline-holds', 'no-lost-update'],
   outcomes: [

@@ -29,7 +29,6 @@ export const beats: CureBeats = {
     is: 'An order takes steps in four services.',
     try: 'Let shipping refuse, and watch the money.',
   },
-  chart: { answered: 'buyers get yes or no' },
   break: {
     button: 'Let shipping refuse',
     inputs: [REFUSES],

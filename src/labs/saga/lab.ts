@@ -133,6 +133,7 @@ export const lab: Lab = {
       knobs: { 'inventory.each': 3 },
     },
   ],
+  successes: 'replies to buyers',
   charts: [
     {
       id: 'ends',
@@ -206,7 +207,6 @@ export const lab: Lab = {
     'participants.failureRatio',
     'web.ratePerSec',
   ],
-  figure: { chart: 'ends', title: 'Orders completed' },
   opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
   stepping: { cards: ['orchestrator', 'participants'], view: { id: 'sagas', share: 0.56 } },
   views: ['sagas', 'statechart', 'space-time'],

@@ -246,7 +246,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'fleet', series: 'present', title: 'Servers' },
   mainKnobs: ['clients.ratePerSec', 'lb.strategy', 'servers.inMemory', 'autoscaler.on'],
   views: ['space-time'],
   invariants: ['sessions-kept', 'parts-in-order'],

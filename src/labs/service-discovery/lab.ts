@@ -138,7 +138,6 @@ export const lab: Lab = {
       series: [{ label: 'requests', metric: 'requests.arrived', of: 'instances', stat: 'rate' }],
     },
   ],
-  figure: { chart: 'lists', series: 'balancer', title: 'Servers on the list' },
   opening: {
     cards: ['users', 'balancer', 'instances', 'registry'],
     columns: [1, 1, 1, 1],

@@ -115,6 +115,7 @@ export const lab: Lab = {
     'control.retry',
     'control.staged',
   ],
+  victims: ['users'],
   charts: [
     {
       id: 'answers',
@@ -157,7 +158,6 @@ export const lab: Lab = {
       })),
     },
   ],
-  figure: false,
   views: ['beliefs', 'statechart', 'space-time'],
   invariants: ['last-good-kept', 'only-known-peers'],
   experiments: [

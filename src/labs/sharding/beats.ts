@@ -38,6 +38,7 @@ export const beats: CureBeats = {
     },
   },
   price: {
+    chart: { title: 'Shards per report' },
     button: 'Ask for reports',
     inputs: ['0s set reports.ratePerSec 10'],
     figure: { says: 'shards for one report', metric: 'router.shardsAScan', stat: 'mean' },

@@ -103,6 +103,7 @@ export const lab: Lab = {
       knobs: { 'app.keySkew': 0.7, 'app.ratePerSec': 40, 'planner.splitsAbove': 1.6 },
     },
   ],
+  victims: ['app'],
   charts: [
     {
       id: 'load',
@@ -158,7 +159,6 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
     },
   ],
-  figure: { title: 'Requests under way', metric: 'router.inFlight', stat: 'last' },
   opening: {
     cards: ['router', 'shards'],
     columns: [1, 1],

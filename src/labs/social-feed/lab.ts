@@ -103,8 +103,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  hits: { title: 'Hit ratio of user profiles' },
-  figure: 'behind',
+  hits: { of: 'user profiles' },
   views: ['capacity', 'matrix', 'follow-plane', 'waterfall'],
   opening: {
     cards: ['readers', 'f1', 'w4', 'posts'],

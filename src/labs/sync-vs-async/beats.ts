@@ -27,7 +27,6 @@ export const beats: CureBeats = {
     is: 'For each order the shop calls stock while the customer waits.',
     try: 'Crash stock. What happens to the orders?',
   },
-  chart: { answered: 'orders accepted' },
   break: {
     button: 'Crash stock',
     inputs: ['0s crash stock'],

@@ -107,6 +107,7 @@ export const lab: Lab = {
     { target: 'queue.memoryOnly', section: 'Mistakes' },
   ],
   mainKnobs: ['steps.failureRatio', 'pay.declineRatio', 'desk.outbox', 'async.ratePerSec', 'chain.workers'],
+  successes: 'orders accepted',
   charts: [
     {
       id: 'clocks',
@@ -170,7 +171,6 @@ export const lab: Lab = {
       series: [{ label: 'done', metric: ['sync.done', 'async.done'], stat: 'rate', colour: 'good' }],
     },
   ],
-  figure: false,
   views: ['waterfall', 'space-time'],
   invariants: ['accepted-ends', 'done-means-done'],
   experiments,

@@ -179,7 +179,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { title: 'Calls to the servers', metric: ['root.asked', 'root.copies'], stat: 'rate' },
   mainKnobs: ['root.hedge', 'root.hedgeDelayMs', 'leaves.slowRatio', 'leaves.serviceTimeMs'],
   views: ['waterfall', 'space-time'],
   invariants: ['answers-have-their-parts', 'no-work-for-nobody'],

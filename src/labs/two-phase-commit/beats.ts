@@ -11,7 +11,6 @@ export const beats: CureBeats = {
     is: 'Flight, hotel and car vote, and the coordinator decides.',
     try: 'Crash it during a vote. Who must wait?',
   },
-  chart: { earlier: '*.inDoubt', answered: 'answers to trips and guests' },
   break: {
     button: 'Crash it during a vote',
     // Only up to the vote are both protocols alike, so only there do both runs crash in the same trip.

@@ -196,11 +196,6 @@ export const lab: Lab = {
     'participants.decidesAlone',
     'hotel.refusalRatio',
   ],
-  figure: {
-    title: 'Waiting for a lock',
-    metric: ['flight.waiting', 'hotel.waiting', 'car.waiting'],
-    stat: 'last',
-  },
   opening: { view: { id: 'transactions', share: 1 } },
   stepping: { cards: ['coordinator', 'participants'], view: { id: 'transactions', share: 0.52 } },
   views: ['transactions', 'statechart', 'space-time'],

@@ -91,7 +91,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: false,
   views: ['matrix', 'sql-bench', 'sanitiser'],
   matrix,
   opening: {

@@ -131,7 +131,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: 'epochs',
   opening: { view: { id: 'ring', share: 0.445, isLeft: true }, beside: 'log-grid' },
   views: ['ring', 'log-grid', 'role-timeline', 'matrix', 'statechart', 'space-time', 'side-by-side'],
   sideBySide,

@@ -117,8 +117,7 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'gateway.records', stat: 'mean', colour: 'warn' }],
     },
   ],
-  waits: { title: 'Users’ response time', of: ['ann', 'staff'] },
-  figure: false,
+  victims: ['ann', 'staff'],
   opening: {
     cards: ['auth', 'gateway'],
     columns: [2],

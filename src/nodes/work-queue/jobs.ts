@@ -7,7 +7,7 @@ import type { Delivery } from '../../patterns/work-queue/index';
 import { CONSUMER } from './kinds';
 
 type Watching = Pick<Context, 'id' | 'observer' | 'nowUs'>;
-type Job = { queue: string; id: number; consumer: string; isDone: boolean; sentUs: number };
+type Job = { queue: string; id: number; consumer: string; isDone: boolean };
 
 /** The jobs whose fate is open, by queue and position. */
 function jobsOf({ observer }: Watching): Map<string, Job> {
@@ -20,7 +20,6 @@ export function noteDelivered(ctx: Watching, consumer: string, { message, positi
     id: message.id,
     consumer,
     isDone: false,
-    sentUs: ctx.nowUs,
   });
 }
 
@@ -52,10 +51,7 @@ export function takeLost(
     if (job.queue !== ctx.id || leases.has(job.id)) continue;
     const isUndone = lost.has(job.id) && !job.isDone;
     if (isUndone && isHeld(ctx, job)) continue;
-    if (isUndone) {
-      gone.push(job.id);
-      ctx.observer.backdate(ctx.id, 'losses', job.sentUs);
-    }
+    if (isUndone) gone.push(job.id);
     jobs.delete(key);
   }
   return gone;

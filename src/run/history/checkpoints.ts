@@ -4,7 +4,7 @@
  */
 import type { Metrics } from '../../kernel/metrics';
 import type { Paged } from '../../kernel/plain';
-import { firstWindowAfter } from '../../kernel/readings';
+import { firstWindowAfter } from '../../kernel/first-window';
 import { copyWorld, type World } from '../../kernel/world';
 
 export interface Checkpoint {
@@ -117,8 +117,8 @@ function worldBytes(world: World, paged: Paged[]): number {
     queue.buckets.byteLength +
     queue.frontAtUs.byteLength * 2 +
     random.words.byteLength;
-  const histograms = [...metrics.histograms, ...metrics.histogramTotals].reduce(
-    (sum, { counts }) => sum + counts.byteLength + 300,
+  const histograms = [...metrics.histograms, ...metrics.histogramTotals, ...metrics.latencies].reduce(
+    (sum, histogram) => sum + (histogram ? histogram.counts.byteLength + 300 : 0),
     0,
   );
   const windows = (metrics.fast.length + metrics.slow.length) * 8 + metrics.counters.byteLength * 4;
@@ -141,7 +141,7 @@ function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
     200 +
       mean(
         fast.slice(-WINDOWS_WEIGHED),
-        (one) => one.counters.length + one.gauges.length + one.unknownUs.length + one.waits.length,
+        (one) => one.counters.length + one.gauges.length + one.unknownUs.length + one.latencies.length,
       ),
     150 + mean(slow.slice(-WINDOWS_WEIGHED), ({ histograms }) => histograms.length),
   ];

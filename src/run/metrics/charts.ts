@@ -2,12 +2,12 @@
 import { addClosed, addHistogram, createHistogram, meanOf, quantile } from '../../kernel/histogram';
 import type { FastWindow, MetricPlace, Metrics } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
-import { firstWindowAfter, meanOver, windowsBetween } from '../../kernel/readings';
+import { firstWindowAfter } from '../../kernel/first-window';
+import { meanOver, windowsBetween } from '../../kernel/readings';
 import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/types';
 import { DERIVED, metricsOf, placeOf } from './metrics-of';
-import { endsStep, STEADY_US, steadySums } from './steady';
 
 /** Length of the trailing window for percentiles, means of samples and ratios. */
 function trailingUs({ overSec = 5 }: ChartSeries): number {
@@ -43,9 +43,7 @@ export function chartData(
       const colour = series.colour ?? '';
       if (placeOfFirst(model, parts)?.type === 'histogram')
         return sampleLine(model, metrics, label, colour, parts, series, fromUs, toUs);
-      const isPrompt = series.isPrompt && (series.stat === 'rate' || series.stat === 'ratio');
-      const line = { label, colour, parts, id, series };
-      return (isPrompt ? promptLine : windowLine)(model, metrics, line, fromUs, toUs, stepUs);
+      return windowLine(model, metrics, { label, colour, parts, id, series }, fromUs, toUs, stepUs);
     });
   });
   return { id: spec.id, lines };
@@ -87,7 +85,8 @@ function countersOf(model: Model, names: readonly string[]): { plus: number[]; m
     if (Object.hasOwn(DERIVED, name)) {
       plus.push(...DERIVED[name].plus.map((part) => placeOf(model, part).index));
       minus.push(...DERIVED[name].minus.map((part) => placeOf(model, part).index));
-    } else plus.push(placeOf(model, name).index);
+    } else if (/[*{]/.test(name)) plus.push(...countersOf(model, metricsOf(model, name)).plus);
+    else plus.push(placeOf(model, name).index);
   }
   return { plus, minus };
 }
@@ -99,31 +98,10 @@ function count(windows: readonly FastWindow[], of: ReturnType<typeof countersOf>
   }, 0);
 }
 
-/** A rate or a ratio since its last change. A ratio has a gap while its base stands still. */
-function promptLine(
-  model: Model,
-  metrics: Metrics,
-  { label, colour, parts, id, series }: Line,
-  fromUs: number,
-  toUs: number,
-  stepUs: number,
-): ChartLine {
-  const windows = windowsBetween(metrics, fromUs - STEADY_US, toUs, toUs);
-  const countsOf = (names: readonly string[]): number[] => {
-    const counters = countersOf(model, names);
-    return windows.map((window) => count([window], counters));
-  };
-  const counts = countsOf(parts);
-  const over = series.stat === 'ratio' ? `${id === '' ? '' : `${id}.`}${series.over ?? ''}` : null;
-  const bases = over === null ? undefined : countsOf(metricsOf(model, over));
-  const points: number[] = [];
-  for (let i = firstWindowAfter(windows, fromUs); i < windows.length; i++) {
-    if (!endsStep(windows, i, stepUs)) continue;
-    const { count: sum, base } = steadySums(windows, i, counts, bases);
-    const isSilent = bases !== undefined && steadySums(windows, i, bases).count === 0;
-    points.push(windows[i].toUs / US_PER_S, isSilent ? NaN : (sum * (bases ? 1 : US_PER_S)) / base);
-  }
-  return { label, colour, points: Float64Array.from(points), samples: -1 };
+/** Tells whether a line has a point at the end of a window. Steps begin at fixed times, so old points never move. */
+function endsStep(windows: readonly FastWindow[], i: number, stepUs: number): boolean {
+  const { fromUs, toUs } = windows[i];
+  return i === windows.length - 1 || Math.floor(toUs / stepUs) > Math.floor(fromUs / stepUs);
 }
 
 function windowLine(
@@ -173,6 +151,7 @@ function valueOf(model: Model, line: Line): (windows: readonly FastWindow[]) => 
     return (windows) => indices.reduce((total, index) => total + meanOver(windows, index), 0);
   }
   const own = countersOf(model, parts);
+  if (series.less !== undefined) own.minus.push(...countersOf(model, [series.less]).plus);
   if (series.stat === 'count') return (windows) => count(windows, own);
   if (series.stat === 'rate') return (windows) => (count(windows, own) * US_PER_S) / spanOf(windows);
   const base =

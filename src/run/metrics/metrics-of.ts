@@ -46,15 +46,19 @@ export function placeOf(model: Model, name: string): MetricPlace {
 }
 
 /** The metrics that a pattern names. @throws Error when there is none, which is an error in the lab */
-export function metricsOf({ catalog }: Model, pattern: string): string[] {
+export function metricsOf(model: Model, pattern: string): string[] {
+  const names = metricsMatching(model, pattern);
+  if (names.length === 0) throw new Error(`There is no metric called ${pattern}.`);
+  return names;
+}
+
+export function metricsMatching({ catalog }: Model, pattern: string): string[] {
   const source = pattern
     .replaceAll('.', '\\.')
     .replaceAll('*', '[^.]*')
     .replace(/\{(.*?)\}/g, (_, list: string) => `(${list.replaceAll(',', '|')})`);
   const wanted = new RegExp(`^${source}$`);
-  const names = [...catalog.places.keys(), ...Object.keys(DERIVED)].filter((name) => wanted.test(name));
-  if (names.length === 0) throw new Error(`There is no metric called ${pattern}.`);
-  return names;
+  return [...catalog.places.keys(), ...Object.keys(DERIVED)].filter((name) => wanted.test(name));
 }
 
 /** Tells whether a run of the model has a metric with this name. */

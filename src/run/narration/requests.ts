@@ -1,7 +1,8 @@
 /** The fate of the requests of clients since a deed, and the clients that feel it. */
 import { askedBetween, type AskedSums } from '../../kernel/asked';
 import type { Metrics } from '../../kernel/metrics';
-import { firstWindowAfter, windowsBetween } from '../../kernel/readings';
+import { firstWindowAfter } from '../../kernel/first-window';
+import { windowsBetween } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';

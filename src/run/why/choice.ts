@@ -1,6 +1,6 @@
 /** Judges the fate of requests, and chooses the one that is told. */
 import { US_PER_MS } from '../../kernel/time';
-import { victimOf } from '../metrics/harm-columns';
+import { victimOf } from '../../scenario/signals';
 import type { Clip } from '../history/log';
 import { messageOf, type Followed, type Scan } from './scan';
 import type { Fate, ReplayAsk } from './story';

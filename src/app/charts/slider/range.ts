@@ -9,8 +9,8 @@ const MARK_SHARE = 1 / 240;
  * The range of the timeline, from 0 to somewhat after the end of the run. It grows in steps, so that the timeline
  * does not move all the time.
  */
-export function rangeOf(headUs: number): number {
-  let range = LEAST_US;
+export function rangeOf(headUs: number, leastUs = LEAST_US): number {
+  let range = leastUs;
   while (range < headUs * 1.02) range *= 1.5;
   return range;
 }

@@ -1,11 +1,26 @@
 /** The range of the timeline. */
-import type { LabState } from '../../state/run/store';
+import { create } from 'zustand';
+import { useLab, type LabState } from '../../state/run/store';
 import { rangeOf } from './range';
+
+const LEAST_FOCUS_US = 1_000_000;
+
+/** What the timeline of an exercise is about: the run up to a time, and perhaps one moment in it. */
+export const useTimelineFocus = create<{
+  focus: { untilUs: number; flag?: { atUs: number; text: string } } | null;
+}>(() => ({ focus: null }));
+
+// `timelineRange` is a selector of the lab's store, and a paused run sends no frame that would make it look again.
+useTimelineFocus.subscribe(() => {
+  useLab.setState({});
+});
 
 /** The range from 0 to after the longest branch and after every clip of the current one. */
 export function timelineRange({ headUs, log, clips }: Pick<LabState, 'headUs' | 'log' | 'clips'>): number {
   const heads = (log?.branches ?? []).map((branch) => branch.headUs);
   const ends = clips.map(({ input, endsAtUs }) => endsAtUs ?? input.atUs);
+  const { focus } = useTimelineFocus.getState();
+  if (focus) return rangeOf(Math.max(headUs, ...heads), Math.max(LEAST_FOCUS_US, focus.untilUs * 1.04));
   return rangeOf(Math.max(headUs, ...heads, ...ends));
 }
 

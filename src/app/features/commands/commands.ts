@@ -314,14 +314,14 @@ const PANELS: readonly (readonly [SheetId, string])[] = [
   ['story', 'Story'],
   ['code', 'Code'],
   ['log', 'Log'],
-  ['charts', 'Charts'],
+  ['charts', 'More charts'],
   ['more', 'More'],
   ['labs', 'Labs'],
 ];
 
 function pageCommands(): Command[] {
   const make = maker('Page');
-  const { singleKeys, tools } = usePrefs.getState();
+  const { singleKeys, tools, moreCharts } = usePrefs.getState();
   return [
     ...PANELS.map(([id, title]) =>
       make(
@@ -333,10 +333,12 @@ function pageCommands(): Command[] {
         { keywords: id === 'controls' ? ['controls', 'settings'] : [] },
       ),
     ),
-    ...PANELS.filter(([id]) => id !== 'labs' && tools.includes(id)).map(([id, title]) =>
-      make(`hide ${id}`, `Close ${title}`, () => {
-        if (id !== 'labs') closeTool(id);
-      }),
+    ...PANELS.filter(([id]) => (id === 'charts' ? moreCharts : id !== 'labs' && tools.includes(id))).map(
+      ([id, title]) =>
+        make(`hide ${id}`, `Close ${title}`, () => {
+          if (id === 'charts') usePrefs.setState({ moreCharts: false });
+          else if (id !== 'labs') closeTool(id);
+        }),
     ),
     make('fit', 'Show everything', requestFit, { keywords: ['fit view', 'zoom'] }),
     make('theme', themeInForce() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme, {

@@ -1,8 +1,9 @@
 /** Exports the current view as files: pictures of the views, the trace as a log, the metrics as a table. */
-import type { ChartData, ChartLine, ShivizLog } from '../../../protocol/messages';
+import type { ChartData, ShivizLog } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/file-names';
-import { csvOf } from '../../charts/panel/csv';
-import { WINDOW_US } from '../../charts/time-axis';
+import { csvOf } from '../../charts/csv';
+import { pairsOf } from '../../charts/model/shapes';
+import { COUNTED_US } from '../../../scenario/signals';
 import { readTokens } from '../../../ui/colours';
 import { useOverlay } from '../../diagram/canvas/overlay';
 import { shownTopology } from '../../diagram/canvas/shown-topology';
@@ -135,7 +136,7 @@ function savedWords({ events, isCut, fromUs, toUs }: ShivizLog): string {
 export async function exportMetrics(): Promise<void> {
   const specs = useLab.getState().lab?.charts ?? [];
   const range = { fromUs: 0, toUs: nowUs() };
-  const data = await controller.ask('charts', { specs, ...range, stepUs: WINDOW_US });
+  const data = await controller.ask('charts', { specs, ...range, stepUs: COUNTED_US });
   if (!data) return;
   const lines = specs.flatMap(({ title, unit }, i) => linesOf(title, unit, data[i]));
   const text = csvOf('', lines, range);
@@ -149,13 +150,6 @@ export async function exportMetrics(): Promise<void> {
 function linesOf(chart: string, unit: string, data: ChartData | undefined) {
   return (data?.lines ?? []).map((line) => ({
     title: `${chart}: ${line.label}${unit === '' ? '' : ` (${unit})`}`,
-    points: pointsOf(line),
+    points: pairsOf(line.points, 1e6),
   }));
-}
-
-function pointsOf({ points: flat }: ChartLine): { t: number; v: number | null }[] {
-  return Array.from({ length: flat.length / 2 }, (_, i) => {
-    const value = flat[2 * i + 1] ?? NaN;
-    return { t: flat[2 * i] ?? 0, v: Number.isFinite(value) ? value : null };
-  });
 }

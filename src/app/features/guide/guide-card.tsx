@@ -1,3 +1,4 @@
+import { SingleChart } from '../../charts/live/single-chart';
 import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { ToldPart } from '../../../protocol/messages';
@@ -23,8 +24,6 @@ import { scoreOf, verdictOf } from './result';
 import { ResultDialog } from './result-dialog';
 import { awaitsGuess, useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from './verdict-line';
-
-const GuideChart = part('The chart', async () => (await import('./guide-chart')).GuideChart);
 
 const OutageCard = part('The outage', async () => (await import('../outage/card')).OutageCard);
 
@@ -98,7 +97,7 @@ function Card(at: AtStop) {
         {(isPlaying || (!asks && !step && verdict && chart === undefined)) && <Told />}
         {chart !== undefined && (
           <div className={styles.chart}>
-            <GuideChart id={chart} />
+            <SingleChart id={chart} />
           </div>
         )}
       </div>

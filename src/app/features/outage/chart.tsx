@@ -1,11 +1,9 @@
-import { useLayoutEffect } from 'react';
+import { useMemo } from 'react';
 import { US_PER_S } from '../../../kernel/time';
 import type { Guide } from '../../../scenario/guide';
-import { useScript } from '../../charts/panel/view';
-import { stepOf } from '../../charts/time-axis';
+import { SingleChart } from '../../charts/live/single-chart';
 import { useGuide } from '../../state/guide';
 import { useLab } from '../../state/run/store';
-import { GuideChart } from '../guide/guide-chart';
 import { endSecOf, marksOf } from './marks';
 
 /** A chart over the whole story, with the trigger and the acts marked in it. */
@@ -14,21 +12,14 @@ export function Chart({ guide, id }: { guide: Guide; id: string }) {
   const isOwnAct = useGuide(({ act }) => act !== null);
   const call = guide.stops.findIndex(({ onCall }) => onCall);
   const isPastCall = useGuide(({ index, phase }) => index + Number(phase === 'playing') > call) || isOwnAct;
-  useLayoutEffect(() => {
+  const script = useMemo(() => {
     const inputs = clips.map(({ input }) => input);
-    const rangeTo = (isWhole: boolean) => ({ fromUs: 0, toUs: endSecOf(guide, isWhole) * US_PER_S });
-    useScript.setState({
-      // The lines keep their points when the axis grows.
-      range: { ...rangeTo(isPastCall), leastStepUs: stepOf(rangeTo(true)) },
-      names: marksOf(guide, inputs, isOwnAct),
-    });
-    return () => {
-      useScript.setState({ range: null, names: null });
-    };
+    const range = { fromUs: 0, toUs: endSecOf(guide, isPastCall) * US_PER_S };
+    return { range, names: marksOf(guide, inputs, isOwnAct) };
   }, [guide, clips, isOwnAct, isPastCall]);
   return (
     <div className="outage-chart">
-      <GuideChart id={id} />
+      <SingleChart id={id} script={script} />
     </div>
   );
 }

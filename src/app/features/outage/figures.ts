@@ -1,6 +1,7 @@
 /** What an act has changed, in the lines of the chart that stands beside it. */
 import { US_PER_S } from '../../../kernel/time';
-import { looksOf, shotOf } from '../../charts/panel/shot';
+import { linesOf, pointsOf } from '../../charts/model/lab-chart';
+import { shownUnit } from '../../charts/units';
 import { formatGlance } from '../../../ui/format';
 import type { ActOutcome } from '../../state/guide';
 import { controller } from '../../state/run/controller';
@@ -20,15 +21,14 @@ export async function figuresOf(
   const range = { fromUs: 0, toUs: afterUs };
   const data = spec && (await controller.look('charts', { specs: [spec], ...range, stepUs: US_PER_S }))?.[0];
   if (!spec || !data) return [];
-  const nodes = opened?.nodes ?? NONE;
-  const alone = { absent: new Set<string>(), hidden: [], beside: null, spreads: [], before: undefined };
-  const { lines, unit } = shotOf({ spec, nodes, range, headUs: afterUs, data, ...alone });
-  const looks = looksOf(spec, nodes);
-  return lines.map(({ label, points }) => {
-    const isRate = looks.find((look) => look.label === label)?.series.stat === 'rate';
+  const unit = shownUnit(spec);
+  return linesOf(spec, opened?.nodes ?? NONE).map((line) => {
+    const { label, series } = line;
+    const points = pointsOf(spec, data, line, afterUs - (afterUs % US_PER_S));
+    const isRate = series.stat === 'rate';
     const at = (us: number): number => {
-      const values = points.filter(({ t }) => t * US_PER_S <= us).slice(isRate ? -RATE_SEC : -1);
-      const mean = values.reduce((sum, { v }) => sum + (v ?? NaN), 0) / values.length;
+      const values = points.filter((point) => point.us <= us).slice(isRate ? -RATE_SEC : -1);
+      const mean = values.reduce((sum, { value }) => sum + value, 0) / values.length;
       return Math.abs(mean) >= 1 ? Number(mean.toFixed(1)) : Number(mean.toPrecision(1));
     };
     const after = formatGlance(at(afterUs), unit).replace(' /', '/');

@@ -28,10 +28,9 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../share/title';
 import { editCopy } from '../open-system/edit-copy';
-import { showPanel, WIDE } from '../../state/sheet';
+import { showPanel, WIDE, type SheetId } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { SPEED_STOPS } from '../timeline/speed';
-import type { ToolId } from '../../state/tools';
 import { showBeside } from '../../state/open-views';
 import { Door } from './door';
 import styles from './more.module.css';
@@ -137,7 +136,7 @@ function NarrowDoors({ hasStory }: { hasStory: boolean }) {
 }
 
 interface ToolDoorProps {
-  id: ToolId;
+  id: SheetId;
   title: string;
   icon: ReactNode;
   children: ReactNode;

@@ -4,6 +4,7 @@ import { isThere } from '../../state/run/nodes';
 import { select, notify, useLab } from '../../state/run/store';
 import { showCanvas, showPanel } from '../../state/sheet';
 import { mainKnobs } from '../../../scenario/main-knobs';
+import { signalChartOf } from '../../../scenario/signals';
 import { useKnobList } from './knob-list';
 import { LATENCY_KNOB } from '../../state/run/knob-spec';
 
@@ -49,8 +50,10 @@ export function pointAtNode(id: string): void {
 
 /** Scrolls to a chart and highlights it. */
 export function pointAtChart(id: string): void {
-  showPanel('charts');
-  whenThere(`[data-chart="${CSS.escape(id)}"]`, bringToView, 'That chart is not shown now.');
+  const shown = signalChartOf(id, useLab.getState().lab?.charts ?? []) ?? id;
+  const selector = `[data-chart="${CSS.escape(shown)}"]`;
+  if (!document.querySelector(selector)) showPanel('charts');
+  whenThere(selector, bringToView, 'That chart is not shown now.');
 }
 
 /** Scrolls to an experiment in the story and highlights it. */

@@ -8,7 +8,6 @@ import { TOOL_TITLES, type ToolId } from '../../state/tools';
 import { WhySection } from '../why/why-section';
 import styles from './tool-panel.module.css';
 
-const AllCharts = part('The charts', async () => (await import('../../charts/panel/all-charts')).AllCharts);
 const Code = part('The code', async () => (await import('./code')).Code);
 const Controls = part('The knobs', async () => (await import('./controls')).Controls);
 const Inspect = part('The inspector', async () => (await import('./inspect')).Inspect);
@@ -20,7 +19,6 @@ const Story = part('The story', async () => (await import('./story')).Story);
 const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
   story: Story,
   controls: Controls,
-  charts: AllCharts,
   more: More,
   inspect: Inspect,
   code: Code,

@@ -17,7 +17,7 @@ import type { Placed, RunStart } from '../../state/run/place';
 import { showStep } from '../../state/run/steps';
 import { notify, select, useLab } from '../../state/run/store';
 import { untilThere } from '../../state/run/until-there';
-import { bringAxis } from '../../charts/story-chart/brought';
+import { bringRange } from '../../charts/live/brought';
 import { setOpenViews } from '../../state/open-views';
 import { replayRequest } from '../../state/why/ask-why';
 import { formOf, pathOf } from '../../state/address';
@@ -204,7 +204,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
   useLab.setState({ lab, speed: moment.speed });
   select(knownSelection(moment));
   setOpenViews(moment.lab, moment.views);
-  bringAxis(moment);
+  bringRange(moment);
   const there = await controller.ask('moment', {});
   const title = labTitle(moment.lab, moment.scenario);
   useShare.setState({

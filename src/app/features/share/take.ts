@@ -9,7 +9,7 @@ import { beatNumber, pressTime } from '../../state/beats/store';
 import { loadOrSay } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { useLab, type RunPlace } from '../../state/run/store';
-import { shownAxis } from '../../charts/story-chart/feed';
+import { rangeForLink } from '../../charts/live/brought';
 import { openViews } from '../../state/open-views';
 import { replayRequest } from '../../state/why/ask-why';
 import { useWhy } from '../../state/why/store';
@@ -63,7 +63,7 @@ export async function takeMoment(again: () => void): Promise<Checked<Moment> | n
   const { log, position, hash } = facts;
   const moment = momentAt({ ...place, spec: { ...place.spec, log }, position }, hash);
   if (!moment) return null;
-  const written = writeMoment({ ...moment, why: why ?? undefined, step, chart: shownAxis() });
+  const written = writeMoment({ ...moment, why: why ?? undefined, step, chart: rangeForLink(position.us) });
   // The moment is read again as a check, so that only a valid moment is shared.
   const code = await loadOrSay('The code that checks runs', () => import('../../../scenario/moment'), again);
   return code && code.checkMoment(written);

@@ -9,8 +9,8 @@ import styles from './clips.module.css';
 import { isMoment } from '../../charts/slider/range';
 import { useClipDrag } from './use-clip-drag';
 
-/** The positions of clips in one row. If more than four clips overlap in time, some cover others. */
-const LANES = ['above', 'below', 'farAbove', 'farBelow'] as const;
+/** The most rows of clips. If more clips overlap in time, some cover others. */
+export const LANES = 3;
 
 /** A clip of the timeline. The user can move it, change its length, and use its keys and its menu. */
 export const ClipBar = memo(function ClipBar({
@@ -40,11 +40,11 @@ export const ClipBar = memo(function ClipBar({
       className={classes(
         moment ? styles.moment : styles.clip,
         !moment && endsAtUs === null && styles.open,
-        !moment && styles[LANES[row % LANES.length] ?? 'above'],
         clip.input.muted && styles.muted,
         span !== null && styles.dragged,
       )}
       style={{
+        ['--row' as string]: row % LANES,
         left: cssPercent(atUs, rangeUs),
         width: moment ? undefined : cssPercent(Math.max(0, shownEndUs - atUs), rangeUs),
       }}

@@ -1,8 +1,10 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Mark } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
-import { cssPercent, formatMoment, formatSince } from '../../../ui/format';
+import { cssPercent, formatMoment } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
+import { useChartView } from '../../charts/live/view';
+import { formatTime } from '../../charts/time-axis';
 import { thinMarks } from '../../charts/slider/range';
 import { useTimeSlider } from '../../charts/slider/time-slider';
 import styles from './timeline.module.css';
@@ -19,16 +21,16 @@ export function Scrubber({ rangeUs }: { rangeUs: number }) {
     const share = Math.min(1, Math.max(0, (event.clientX - bounds.left) / bounds.width));
     return Math.min(headUs, share * rangeUs);
   };
-  const slider = useTimeSlider('Whole run', timeAt, setHoverUs);
+  const slider = useTimeSlider('Timeline', timeAt, setHoverUs);
   return (
     <div {...slider} ref={bar} className={styles.scrubber}>
       <div className={styles.track} />
       <div className={styles.past} style={{ width: cssPercent(headUs, rangeUs) }} />
+      <ShownRange rangeUs={rangeUs} headUs={headUs} />
       {thinMarks(marks, rangeUs).map((mark) => (
         <MarkDot key={`${mark.event} ${mark.node} ${mark.text}`} mark={mark} rangeUs={rangeUs} />
       ))}
-      <span className={styles.zero}>0 s</span>
-      <span className={styles.end}>{formatSince(rangeUs)}</span>
+      <span className={styles.end}>{formatTime(rangeUs)}</span>
       {hoverUs !== null && (
         <span className={styles.hover} style={{ left: cssPercent(hoverUs, rangeUs) }}>
           {formatMoment(hoverUs)}
@@ -36,6 +38,14 @@ export function Scrubber({ rangeUs }: { rangeUs: number }) {
       )}
     </div>
   );
+}
+
+/** The part of the run that the charts show. */
+function ShownRange({ rangeUs, headUs }: { rangeUs: number; headUs: number }) {
+  const shown = useChartView((view) => view.shown);
+  if (!shown) return null;
+  const width = cssPercent(Math.max(0, Math.min(shown.toUs, headUs) - shown.fromUs), rangeUs);
+  return <div className={styles.shown} style={{ left: cssPercent(shown.fromUs, rangeUs), width }} />;
 }
 
 function MarkDot({ mark, rangeUs }: { mark: Mark; rangeUs: number }) {

@@ -13,7 +13,7 @@ export function SpeedMenu() {
   return (
     <MenuButton
       button={
-        <Button aria-label={`Speed: ${formatSpeed(speed)}${adaptive ? ', adaptive' : ''}`}>
+        <Button look="ghost" aria-label={`Speed: ${formatSpeed(speed)}${adaptive ? ', adaptive' : ''}`}>
           {formatSpeed(speed)}
           {adaptive && <small>adaptive</small>}
         </Button>

@@ -8,10 +8,11 @@ import { BookmarkFlags } from './bookmarks';
 import { BranchLines } from './branch-lines';
 import branches from './branches.module.css';
 import { pasteClip } from './clip-actions';
-import { ClipBar } from './clip-bar';
+import { ClipBar, LANES } from './clip-bar';
 import { ClipMenu } from './clip-menu';
 import { rowsOf } from '../../charts/slider/range';
 import { Scrubber } from './scrubber';
+import { TimelineNotes } from './timeline-notes';
 import styles from './timeline.module.css';
 import { linesShown, timelineRange } from '../../charts/slider/timeline-range';
 import { useTimelineClips } from './use-timeline-clips';
@@ -25,13 +26,12 @@ export function Timeline() {
   const rangeUs = useLab(timelineRange);
   const clips = useTimelineClips();
   const bars = rowsOf(clips);
-  const lanes = bars.some(({ row }) => row > 1) ? 2 : 1;
+  const lanes = Math.min(LANES, 1 + Math.max(0, ...bars.map(({ row }) => row)));
   const rows = new Map(bars.map(({ clip, row }) => [clip.input.id, row]));
   return (
     <div
       className={styles.timeline}
-      data-lanes={lanes}
-      style={{ ['--branches' as string]: linesShown(log) }}
+      style={{ ['--lanes' as string]: lanes, ['--branches' as string]: linesShown(log) }}
       role="group"
       aria-label="Run over time"
       onKeyDown={(event) => {
@@ -43,7 +43,7 @@ export function Timeline() {
       <Scrubber rangeUs={rangeUs} />
       {log && log.branches.length > 1 && <BranchLines log={log} rangeUs={rangeUs} />}
       <DivergenceMark rangeUs={rangeUs} />
-      <WhyMarks untilUs={rangeUs} />
+      <TimelineNotes rangeUs={rangeUs} />
       {clips.map((clip) => (
         <ClipBar
           key={clip.input.id}

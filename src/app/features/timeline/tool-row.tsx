@@ -12,13 +12,11 @@ import { Branches } from './branches';
 import { RunUntil } from './run-until';
 import { SpeedMenu } from './speed-menu';
 import styles from './time-tools.module.css';
-import { Timeline } from './timeline';
 
 /** Further tools for time: start over, meaningful steps, undo, branches, bookmarks, run until. */
 export function ToolRow() {
   return (
     <div className={styles.tools} role="group" aria-label="Tools of time">
-      <Timeline />
       <IconButton label="Start over" icon={<RotateCcw size={16} />} onClick={() => void startOver()} />
       <IconButton
         label="Previous meaningful event"
@@ -33,7 +31,9 @@ export function ToolRow() {
         onClick={() => void takeStep('meaningful')}
       />
       <LiveButton />
-      <SpeedMenu />
+      <div className={styles.speed}>
+        <SpeedMenu />
+      </div>
       <UndoButtons />
       <Branches />
       <Bookmarks />

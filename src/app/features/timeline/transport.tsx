@@ -1,68 +1,87 @@
-import { Pause, Play, StepBack, StepForward } from 'lucide-react';
+import { ChevronDown, ChevronUp, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { IconButton } from '../../../ui/button';
+import { Button, IconButton } from '../../../ui/button';
 import { formatMoment, formatSince } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { hasProtocol, takeStep } from '../../state/run/steps';
 import { useLab } from '../../state/run/store';
-import { StoryChart } from '../../charts/story-chart/story-chart';
-import { BookmarkFlags } from './bookmarks';
+import { ChartRow } from '../../charts/live/chart-row';
+import { useMedia } from '../../../ui/use-media';
+import { showPanel, WIDE } from '../../state/sheet';
+import { usePrefs } from '../../state/storage/prefs';
 import { speedWords } from './speed';
+import { SpeedMenu } from './speed-menu';
+import { Timeline } from './timeline';
 import { TimeTools, ToolsButton } from './time-tools';
 import styles from './transport.module.css';
 
-/** The run over time, with the clock and the buttons that move it; below them, when asked for, the further tools. */
+/** The charts above the timeline; below it, when asked for, the further tools. @param isSlim without charts */
 export function Transport({ isSlim = false }) {
+  const isWide = useMedia(WIDE);
+  const isExpanded = usePrefs((prefs) => prefs.moreCharts) && isWide;
+  const step = useLab(hasProtocol) ? 'step' : 'event';
   return (
-    <footer className={styles.transport} aria-label="Time">
-      <StoryChart isSlim={isSlim} Flags={BookmarkFlags}>
-        <Clockwork isSlim={isSlim} />
-      </StoryChart>
+    <footer aria-label="Time">
+      <div className={isSlim ? undefined : styles.withCharts} data-expanded={isExpanded}>
+        {!isSlim && <ChartRow isExpanded={isExpanded} />}
+        <div className={styles.bar}>
+          <PlayButton isMain={!isSlim} />
+          <IconButton
+            label={`Back one ${step}`}
+            shortcut="P"
+            look="ghost"
+            icon={<StepBack size={18} />}
+            onClick={() => void takeStep('step', true)}
+          />
+          <IconButton
+            label={`Next ${step}`}
+            shortcut="N"
+            look="ghost"
+            icon={<StepForward size={18} />}
+            onClick={() => void takeStep('step')}
+          />
+          <Clock />
+          <Timeline />
+          <div className={styles.speed}>
+            <Pace />
+            <SpeedMenu />
+          </div>
+          <ToolsButton />
+          {!isSlim && <MoreCharts isWide={isWide} isExpanded={isExpanded} />}
+        </div>
+      </div>
       <TimeTools />
     </footer>
   );
 }
 
-function Clockwork({ isSlim }: { isSlim: boolean }) {
-  const step = useLab(hasProtocol) ? 'step' : 'event';
-  const isStepping = useLab((state) => state.step !== null);
+function MoreCharts({ isWide, isExpanded }: { isWide: boolean; isExpanded: boolean }) {
+  const Chevron = isExpanded ? ChevronDown : ChevronUp;
   return (
-    <div className={isSlim ? styles.slim : styles.clockwork}>
-      <div className={styles.now}>
-        <Clock />
-        {!(isSlim && isStepping) && <Pace />}
-      </div>
-      <div className={styles.buttons}>
-        <PlayButton isMain={!isSlim} />
-        <IconButton
-          label={`Back one ${step}`}
-          shortcut="P"
-          look="ghost"
-          icon={<StepBack size={18} />}
-          onClick={() => void takeStep('step', true)}
-        />
-        <IconButton
-          label={`Next ${step}`}
-          shortcut="N"
-          look="ghost"
-          icon={<StepForward size={18} />}
-          onClick={() => void takeStep('step')}
-        />
-        <ToolsButton />
-      </div>
-    </div>
+    <Button
+      className={styles.more}
+      aria-expanded={isWide ? isExpanded : undefined}
+      onClick={() => {
+        if (isExpanded) usePrefs.setState({ moreCharts: false });
+        else showPanel('charts');
+      }}
+    >
+      {isExpanded ? 'Fewer charts' : isWide ? 'More charts' : 'Charts'}
+      <Chevron size={14} aria-hidden="true" />
+    </Button>
   );
 }
 
 function PlayButton({ isMain }: { isMain: boolean }) {
   const running = useLab((state) => state.life === 'running');
+  const Icon = running ? Pause : Play;
   return (
     <IconButton
       label={running ? 'Pause' : 'Play'}
       shortcut="K"
       look={isMain ? 'primary' : 'ghost'}
       className={styles.play}
-      icon={running ? <Pause size={20} fill="currentColor" /> : <Play size={20} fill="currentColor" />}
+      icon={<Icon size={16} fill="currentColor" />}
       onClick={() => {
         controller.togglePlay();
       }}
@@ -87,10 +106,7 @@ function Pace() {
   const speed = isOther ? real : asked;
   const name = isOther && !adaptive ? 'your device lags' : speed < 1 ? 'slow motion' : 'fast forward';
   return (
-    <span
-      className={styles.pace}
-      title="Speed of the simulation, compared with real time. Change it under More."
-    >
+    <span className={styles.pace} title="Speed of the simulation, compared with real time. ">
       <b>{isOther && adaptive ? 'adaptive pace' : name}</b> {speedWords(speed)}
     </span>
   );

@@ -2,7 +2,7 @@
 import type { Awaited, Until } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/typed';
 import type { ChartSeries, ChartSpec } from '../../../scenario/types';
-import { looksOf } from '../../charts/panel/shot';
+import { linesOf } from '../../charts/model/lab-chart';
 import { shownUnit } from '../../charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
@@ -51,7 +51,7 @@ export function watchedLines(
   nodes: readonly { id: string; group: string }[],
 ): WatchedLine[] {
   return charts.flatMap((chart) =>
-    looksOf(chart, nodes).map(({ label, series }) => {
+    linesOf(chart, nodes).map(({ label, series }) => {
       const unit = shownUnit(chart);
       const share = series.stat === 'share' || series.stat === 'ratio';
       return {

@@ -12,7 +12,7 @@ import { formOf, pathOf } from '../../state/address';
 import { linkedCode } from '../../features/share/linked-code';
 import { useShare } from '../../state/share';
 import { WIDE } from '../../state/sheet';
-import { useStoryChart } from '../../charts/story-chart/shot';
+import { useTimelineFocus } from '../../charts/slider/timeline-range';
 import { useWhy } from '../../state/why/store';
 import { keptCode, starterFor } from './drafts';
 import { guardDraft } from './editing';
@@ -78,25 +78,25 @@ function followWhy(): () => void {
   });
 }
 
-/** The chart ends with the run or its failure, and names the moment of the cause. */
-function fitChart(): () => void {
+/** The timeline ends with the run or its failure, and names the moment of the cause. */
+function fitTimeline(): () => void {
   const end = useCode.subscribe(({ watched }, before) => {
     if (watched === before.watched) return;
     const { atUs = watched ? endUsOf(watched.program) : UNTIL_US, cause } = watched?.failure ?? {};
-    useStoryChart.setState({
+    useTimelineFocus.setState({
       focus: { untilUs: atUs, flag: cause && { atUs: cause.atUs, text: 'that moment' } },
     });
   });
   return () => {
     end();
-    useStoryChart.setState({ focus: null });
+    useTimelineFocus.setState({ focus: null });
   };
 }
 
 /** @returns a function that leaves the exercise */
 export function enterExercise(exercise: Exercise): () => void {
   const follow = (): void => void arrive(exercise);
-  const ends = [guardDraft(exercise.id), followFindings(), followSelection(), followWhy(), fitChart()];
+  const ends = [guardDraft(exercise.id), followFindings(), followSelection(), followWhy(), fitTimeline()];
   // A tool that a lab has left open would hide the task.
   if (formOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
   controller.prepare();

@@ -1,4 +1,5 @@
 import { Dialog } from 'radix-ui';
+import { ChartRow } from '../../charts/live/chart-row';
 import { ToolContent } from '../../features/panels/tool-panel';
 import { Guard } from '../../state/loading/guard';
 import { showCanvas, type SheetId } from '../../state/sheet';
@@ -19,15 +20,29 @@ export function Sheet({ id }: { id: SheetId }) {
         }}
       >
         <div className={styles.sheetHead}>
-          <Dialog.Title>{id === 'labs' ? 'Labs' : TOOL_TITLES[id]}</Dialog.Title>
+          <Dialog.Title>{{ ...TOOL_TITLES, labs: 'Labs', charts: 'Charts' }[id]}</Dialog.Title>
           <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
         </div>
         <div key={id} className={styles.sheetBody}>
           <Guard what="This panel">
-            {id === 'labs' ? <Sidebar onLeave={showCanvas} /> : <ToolContent id={id} />}
+            {id === 'labs' ? (
+              <Sidebar onLeave={showCanvas} />
+            ) : id === 'charts' ? (
+              <ChartSheet />
+            ) : (
+              <ToolContent id={id} />
+            )}
           </Guard>
         </div>
       </Dialog.Content>
     </Dialog.Root>
+  );
+}
+
+function ChartSheet() {
+  return (
+    <div className={styles.chartSheet}>
+      <ChartRow isExpanded />
+    </div>
   );
 }

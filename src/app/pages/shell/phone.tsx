@@ -7,7 +7,6 @@ import { isLed, useGuide } from '../../state/guide';
 import { SpeakingLine } from '../../features/narration/speaking-line';
 import { Guard } from '../../state/loading/guard';
 import { part } from '../../state/loading/part';
-import { LOW } from '../../charts/story-chart/layout';
 import { Transport } from '../../features/timeline/transport';
 import { ExportMenu } from '../../features/export/export-menu';
 import { ViewArea } from '../../views/view-area';
@@ -39,9 +38,9 @@ export function Phone({ line }: { line?: ReactNode }) {
   const effectPx = useSize(effect)?.height ?? 0;
   const time = useRef<HTMLDivElement>(null);
   const timePx = useSize(time)?.height ?? 0;
-  // With the beats, the columns of the chart stay in sight too. Its lanes and the clock come by scrolling.
+  // With the guided steps, the lesson chart and the timeline stay in sight too.
   const { isOffered } = useBeatPlace();
-  const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? LOW.bottom + 8 : 0;
+  const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? timePx : 0;
   useEffect(() => {
     // The action bar pushes the line up, which must not hide what was tapped.
     picture.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });

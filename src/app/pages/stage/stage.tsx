@@ -4,14 +4,14 @@ import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
-import { GuideChart } from '../../features/guide/guide-chart';
+import { SingleChart } from '../../charts/live/single-chart';
 import { isLed, lookOf, useGuide } from '../../state/guide';
 import { followLine } from '../../features/narration/held-line';
 import { part } from '../../state/loading/part';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../../features/share/title';
 import { Notices } from '../shell/notices';
-import { StoryChart } from '../../charts/story-chart/story-chart';
+import { ChartRow } from '../../charts/live/chart-row';
 import { WhySection } from '../../features/why/why-section';
 import { Caption, End } from './caption';
 import { NextButton, Progress } from './progress';
@@ -63,11 +63,11 @@ export function Stage() {
         <>
           <ScaledPicture
             stop={stop}
-            below={!isOfOutage && <StoryChart isBare />}
+            below={!isOfOutage && <ChartRow />}
             instead={
               chart === undefined || isOfOutage ? null : (
                 <div className={styles.chart}>
-                  <GuideChart id={chart} />
+                  <SingleChart id={chart} />
                 </div>
               )
             }

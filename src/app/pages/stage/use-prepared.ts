@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { preloadLetters } from '../../diagram/canvas/letter/parts';
-import { Plot } from '../../charts/panel/lazy-plot';
+import { Plot } from '../../charts/live/lazy-plot';
 import { CardInside, Wires } from '../../diagram/inside/parts';
 import { loadDrawers } from '../../diagram/instruments/drawers';
 import { loadMenus } from '../../state/loading/menu-code';

@@ -1,7 +1,7 @@
 /** The user's preferences, stored in this browser. */
 import { create } from 'zustand';
 import { fieldsOf, recall, remember, type Form } from './storage';
-import { toolsFrom, type ToolId } from '../tools';
+import { moreChartsFrom, toolsFrom, type ToolId } from '../tools';
 
 export type Theme = 'dark' | 'light';
 interface Prefs {
@@ -15,8 +15,7 @@ interface Prefs {
   singleKeys: boolean;
   /** The further tools of time are unfolded. */
   timeTools: boolean;
-  /** Percentile lines that are switched off, by chart and label. */
-  hiddenLines: readonly string[];
+  moreCharts: boolean;
   /** The views that were left open, by lab. Other labs open with their first picture. */
   views: Readonly<Partial<Record<string, readonly string[]>>>;
 }
@@ -27,7 +26,7 @@ const DEFAULTS: Prefs = {
   pinned: [],
   singleKeys: true,
   timeTools: false,
-  hiddenLines: [],
+  moreCharts: false,
   views: {},
 };
 
@@ -45,7 +44,7 @@ function storedPrefs(): Prefs {
     ...toolsFrom(from),
     singleKeys: flag('singleKeys'),
     timeTools: flag('timeTools'),
-    hiddenLines: textsOf(from.hiddenLines).slice(0, 200),
+    moreCharts: moreChartsFrom(from),
     views: Object.fromEntries(Object.entries(fieldsOf(from.views)).map(([lab, ids]) => [lab, textsOf(ids)])),
   };
 }

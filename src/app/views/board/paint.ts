@@ -2,7 +2,7 @@
 import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/shown';
 import type { Pen as PlainPen } from '../../../ui/pen';
 import type { Box } from '../../diagram/canvas/geometry';
-import { epochToken } from '../cluster/epochs';
+import { epochToken } from '../../../ui/epochs';
 import { pillIn, runsOf, standsOut, stretchesOf, type Layout, type Table } from './layout';
 
 type Pen = PlainPen &

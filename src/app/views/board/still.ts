@@ -13,7 +13,7 @@ import {
   type Sight,
   type ViewStill,
 } from '../../diagram/still/part';
-import { epochInk } from '../cluster/epochs';
+import { epochInk } from '../../../ui/epochs';
 import { feedMarks } from './feed';
 import { layoutOf, regrouped, tableOf, type Layout, type Table } from './layout';
 import { paintBoard } from './paint';

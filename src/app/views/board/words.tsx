@@ -6,7 +6,7 @@ import type { BoardRow } from '../../../nodes/serving/shown';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { downWord } from '../../state/down-words';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../cluster/epochs';
+import { epochColour } from '../../../ui/epochs';
 import { useNodeButton } from '../ring/use-node-button';
 import { faultOn } from '../ring/words';
 import styles from './board.module.css';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MemberPicture, Membership } from '../../../nodes/serving/shown';
 import type { Glance, OpenedNode } from '../../../protocol/messages';
-import { epochToken } from './epochs';
+import { epochToken } from '../../../ui/epochs';
 import { largestGroup, memberOf, sayLeaders, sayVotes } from './members';
 import { glance as glanceOf } from './testing/glance';
 

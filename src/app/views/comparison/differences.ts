@@ -4,7 +4,7 @@ import { figureOf, figuresOf, type Figure } from '../../../run/sweep/figures';
 import type { Spread } from '../../../run/sweep/statistics';
 import type { ChartSpec } from '../../../scenario/types';
 import { shownUnit } from '../../charts/units';
-import { formatReading } from '../../charts/panel/ticks';
+import { formatReading } from '../../charts/ticks';
 
 /** The direction in which a figure improves. */
 type Better = Opened['metrics'][number]['better'];

@@ -4,9 +4,9 @@ import type { ChartData, ChartStretch, Opened, SweptRun } from '../../../protoco
 import { currentBranch } from '../../../run/history/log';
 import { spreadOf, type Spread } from '../../../run/sweep/statistics';
 import type { ChartSpec } from '../../../scenario/types';
-import { askForSteps, likelySteps } from '../../charts/panel/ranges';
-import type { SpreadBand } from '../../charts/panel/shot';
-import { useSpreads, wantedRange } from '../../charts/panel/view';
+import { askForSteps, likelySteps } from '../../charts/model/ranges';
+import type { SpreadBand } from '../../charts/model/lab-chart';
+import { useChartView, useSpreads } from '../../charts/live/view';
 import { makeManyRuns, stopManyRuns, type Job } from '../../state/run/many-runs';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import { planOf } from './plan';
@@ -44,7 +44,7 @@ export async function runManySeeds(seeds: number): Promise<void> {
   const { spec, log, opened, headUs, baseline, lab } = state;
   if (!spec || !log || !lab) return;
   const charts = lab.charts;
-  const steps = likelySteps(wantedRange(), headUs);
+  const steps = likelySteps(useChartView.getState().zoom);
   const runs = { here: new Samples(seeds), there: new Samples(seeds) };
   const most = seeds * (baseline ? 2 : 1);
   let done = 0;

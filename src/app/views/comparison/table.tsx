@@ -1,6 +1,6 @@
 import { counted } from '../../../scenario/wording';
 import { classes } from '../../../ui/classes';
-import { formatReading } from '../../charts/panel/ticks';
+import { formatReading } from '../../charts/ticks';
 import { changeOf, evidenceOf, type Change, type Row } from './differences';
 import type { Spread } from '../../../run/sweep/statistics';
 import type { ManySeeds } from './many-seeds';

@@ -1,7 +1,7 @@
 import { memo, type CSSProperties } from 'react';
 import type { ShownEvent } from '../../../nodes/events/shown';
 import { counted } from '../../../scenario/wording';
-import { epochColour } from '../cluster/epochs';
+import { epochColour } from '../../../ui/epochs';
 import styles from './event-stream.module.css';
 import { rowId, topOf } from './window';
 import { sayEvent, saySchema, sayTime } from './words';

@@ -11,7 +11,7 @@ import { useSize, type Size } from '../../../ui/use-size';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/instruments/log/columns';
 import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../state/run/store';
-import { epochColour } from '../cluster/epochs';
+import { epochColour } from '../../../ui/epochs';
 import { groupOf } from '../cluster/members';
 import { usePictures } from '../cluster/use-pictures';
 import { useWords } from '../cluster/use-words';

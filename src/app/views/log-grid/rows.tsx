@@ -1,6 +1,6 @@
 import { useState, type CSSProperties, type ReactNode } from 'react';
 import type { ShownEntry, ShownLog } from '../../../nodes/serving/shown';
-import { epochColour } from '../cluster/epochs';
+import { epochColour } from '../../../ui/epochs';
 import { isFold, SHORT_TEXT, type Column } from '../../diagram/instruments/log/columns';
 import styles from './rows.module.css';
 

@@ -3,7 +3,7 @@ import type { ElectionPicture } from '../../../nodes/serving/shown';
 import { disc, text, type Mark } from '../../diagram/instruments/marks';
 import { fitted } from '../../diagram/instruments/type';
 import { sentenceMarks, through, type Part } from '../../diagram/still/part';
-import { epochInk } from '../cluster/epochs';
+import { epochInk } from '../../../ui/epochs';
 import type { NodeClash } from '../cluster/use-clashes';
 import { talliesOf } from './answers';
 import { sidesOf, type Tally } from './clash';

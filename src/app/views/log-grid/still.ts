@@ -17,7 +17,7 @@ import {
   type Sight,
   type ViewStill,
 } from '../../diagram/still/part';
-import { epochInk } from '../cluster/epochs';
+import { epochInk } from '../../../ui/epochs';
 import { epochWord } from '../ring/still';
 import { withHoles } from './clash';
 import { leaderOf, logsOf, sayLog, shownLog, STATE_WORDS, type NodeLog } from './logs';

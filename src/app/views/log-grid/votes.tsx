@@ -2,7 +2,7 @@ import { Check, X } from 'lucide-react';
 import type { ElectionPicture, ShownVoter } from '../../../nodes/serving/shown';
 import { VoteRow } from '../../diagram/instruments/votes/index';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../cluster/epochs';
+import { epochColour } from '../../../ui/epochs';
 import { linesOf, sayAnswers, spelledOut, talliesOf, votesOf } from './answers';
 import type { Tally } from './clash';
 import styles from './log-grid.module.css';

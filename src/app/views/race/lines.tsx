@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import type { RaceRow } from '../../../nodes/caching/shown';
-import { pathOf } from '../../charts/panel/path';
+import { pathOf } from '../../charts/path';
 import { useSize } from '../../../ui/use-size';
 import styles from './race.module.css';
 import { lookOf, spread } from './words';

@@ -11,7 +11,7 @@ import { beatOn, isCalm } from '../../state/beats/store';
 import { isThere } from '../../state/run/nodes';
 import { openClips } from '../../state/run/open-clips';
 import { NONE, select, useLab } from '../../state/run/store';
-import { epochColour, epochToken } from '../cluster/epochs';
+import { epochColour, epochToken } from '../../../ui/epochs';
 import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';
 import { useClashes } from '../cluster/use-clashes';
 import { usePictures } from '../cluster/use-pictures';

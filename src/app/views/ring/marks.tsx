@@ -7,7 +7,7 @@ import { around, group, ORIGIN } from '../../diagram/instruments/marks';
 import { pieceMarks, pieceWidth } from '../../diagram/instruments/signs';
 import { openClips } from '../../state/run/open-clips';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../cluster/epochs';
+import { epochColour } from '../../../ui/epochs';
 import { useClashes, type NodeClash } from '../cluster/use-clashes';
 import { usePictures } from '../cluster/use-pictures';
 import { useWords } from '../cluster/use-words';

@@ -3,7 +3,7 @@ import { memo, type CSSProperties } from 'react';
 import type { Point } from '../../diagram/canvas/geometry';
 import { formatSpan } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
-import { epochColour } from '../cluster/epochs';
+import { epochColour } from '../../../ui/epochs';
 import { sayVotes, type Member } from '../cluster/members';
 import { useWords } from '../cluster/use-words';
 import { downWord } from '../../state/down-words';

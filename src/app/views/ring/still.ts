@@ -8,7 +8,7 @@ import { fitted } from '../../diagram/instruments/type';
 import { bodyMarks } from '../../diagram/still/condition';
 import { splitOf, through, type Sight, type ViewStill } from '../../diagram/still/part';
 import { downWord } from '../../state/down-words';
-import { epochInk } from '../cluster/epochs';
+import { epochInk } from '../../../ui/epochs';
 import { chord, layoutRing } from './layout';
 import { faultOn, sayClients } from './words';
 

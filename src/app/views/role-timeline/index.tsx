@@ -9,7 +9,7 @@ import { Key } from './key';
 import { Lanes } from './lanes';
 import { Empty, Loading } from '../frame';
 import styles from './role-timeline.module.css';
-import { lanesOf, type Lane } from './spans';
+import { lanesOf, type Lane } from '../../charts/roles/spans';
 import { firstWidthUs, zoomed, type Chosen } from './window';
 
 const ZOOM = 2;

@@ -1,7 +1,7 @@
 import { KeyList } from '../frame';
-import { familyOf, lookOf } from './roles';
+import { familyOf, lookOf } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
-import type { Lane } from './spans';
+import type { Lane } from '../../charts/roles/spans';
 import { electionPath } from './elections';
 
 /** The meaning of the bars and marks for the roles in these lanes. */

@@ -3,10 +3,10 @@ import { widthOf } from '../../../ui/text-width';
 import { placeOfMenu } from '../../diagram/canvas/hit';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { select, useLab } from '../../state/run/store';
-import { epochColour } from '../cluster/epochs';
-import { epochOf, familyOf, lookOf, saySpan, type Family } from './roles';
+import { epochColour } from '../../../ui/epochs';
+import { epochOf, familyOf, lookOf, saySpan, type Family } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
-import { laneName, type Lane, type Span } from './spans';
+import { laneName, type Lane, type Span } from '../../charts/roles/spans';
 import type { Window } from './window';
 
 /** One machine over time. */

@@ -5,9 +5,9 @@ import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { electionPath, sayElection, type Election } from './elections';
 import { LaneRow } from './lane-row';
-import { familyOf, saySpan } from './roles';
+import { familyOf, saySpan } from '../../charts/roles/roles';
 import styles from './role-timeline.module.css';
-import { changeBeside, laneName, spansIn, type Lane } from './spans';
+import { changeBeside, laneName, spansIn, type Lane } from '../../charts/roles/spans';
 import { panned, tickText, ticksIn, windowOf, zoomed, type Chosen, type Window } from './window';
 
 /** The width of a name, the same as in the style sheet. */

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { Download } from 'lucide-react';
 import { fileStem } from '../../../scenario/file-names';
 import { Button } from '../../../ui/button';
-import { csvText } from '../../charts/panel/csv';
+import { csvText } from '../../charts/csv';
 import { shownUnit } from '../../charts/units';
 import { pointsOf, sweepRows, useSweep, type Sweep } from './sweeps';
 import { saveBlob } from '../../../ui/save-file';

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
-import { bandPath, pathOf } from '../../charts/panel/path';
-import { formatValueTick, shareOf, valueScale } from '../../charts/panel/ticks';
+import { bandPath, pathOf } from '../../charts/path';
+import { formatValueTick, shareOf, valueScale } from '../../charts/ticks';
 import { useSize } from '../../../ui/use-size';
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';

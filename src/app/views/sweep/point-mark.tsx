@@ -1,5 +1,5 @@
 import { counted } from '../../../scenario/wording';
-import { formatReading } from '../../charts/panel/ticks';
+import { formatReading } from '../../charts/ticks';
 import { openPoint, type Point } from './sweeps';
 import { pointWords, type Shown } from './shown';
 import styles from './sweep.module.css';

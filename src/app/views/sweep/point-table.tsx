@@ -1,5 +1,5 @@
 import { Button } from '../../../ui/button';
-import { formatReading } from '../../charts/panel/ticks';
+import { formatReading } from '../../charts/ticks';
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';
 import { useLab } from '../../state/run/store';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { formatReading, formatValueTick, shareOf, valueScale } from '../../charts/panel/ticks';
+import { formatReading, formatValueTick, shareOf, valueScale } from '../../charts/ticks';
 import { useSize } from '../../../ui/use-size';
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { builtIn } from '../../../scenario/parts';
-import { formatReading } from '../../charts/panel/ticks';
+import { formatReading } from '../../charts/ticks';
 import { chain } from '../../../run/testing/sessions';
 import { Session } from '../../../run/session';
 import { figureOf, figuresOf } from '../../../run/sweep/figures';
@@ -199,7 +199,7 @@ describe('many seeds', () => {
   it('gives each figure of both runs as those seeds have it, and the change seed by seed', async () => {
     const { state, pinBaseline, startWith, end } = await openPage();
     const { runManySeeds, useManySeeds, isOfThisRun } = await import('../comparison/many-seeds');
-    const { useSpreads, spreadsOf } = await import('../../charts/panel/view');
+    const { useSpreads, spreadsOf } = await import('../../charts/live/view');
     await pinBaseline(false);
     await startWith({ 'back.workers': 1 }, ['back.workers']);
     await vi.waitFor(() => {

@@ -66,7 +66,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: false,
   views: [],
   invariants: [],
   experiments: [],

@@ -137,7 +137,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: 'servers',
   views: [],
   invariants: [],
   experiments: [],

@@ -143,7 +143,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: 'loop',
   views: [],
   invariants: [],
   experiments: [],

@@ -25,7 +25,6 @@ import type { NewsBody } from '../../serving/messages';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import { BROKER } from '../kinds';
-import { notePublished } from '../published';
 import type { PubSubMessages } from '../messages';
 import { brokerMetrics } from './metrics';
 import { brokerParams } from './params';
@@ -95,7 +94,6 @@ function take(ctx: BrokerContext, state: BrokerState, message: Message): void {
   const { params } = ctx;
   const news = publish(state.durable.topic, key + 1, ctx.nowUs, message.request, params.history);
   ctx.count('published');
-  notePublished(ctx, news);
   const all = [...state.durable.subscriptions.values()];
   for (const [subscriber, subscription] of state.durable.subscriptions) {
     if (!isFor(all, subscription, news)) continue;

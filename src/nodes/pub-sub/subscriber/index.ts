@@ -19,7 +19,6 @@ import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import type { PubSubMessages } from '../messages';
 import { SUBSCRIBER } from '../kinds';
-import { noteMissed } from '../published';
 import { subscriberParams } from './params';
 import type { SubscriberState } from './state';
 
@@ -126,7 +125,6 @@ function see(
   ctx.observer.waited(ctx.id, ctx.nowUs - publishedAtUs);
   if (missed > 0) {
     ctx.count('missed', missed);
-    noteMissed(ctx, subject, last, number);
     state.note = `${missed} missed on subject ${subject}`;
     ctx.log(state.note, { detail: true });
   }

@@ -2,13 +2,12 @@
  * The job store: the jobs with their schedules, and the notes of launches, all on its disk. It takes notes only from
  * the scheduler with the highest token.
  */
-import { choice, counter, defineNode, failEverything, int, onOff, US_PER_S } from '../../../kernel/index';
+import { choice, counter, defineNode, failEverything, int, onOff } from '../../../kernel/index';
 import type { Asked, Context, Face } from '../../../kernel/index';
 import {
   AUTUMN_DAY,
   clockText,
   DAY,
-  dueTimes,
   instantOf,
   noteLaunched,
   noteStep,
@@ -114,7 +113,6 @@ function write(
   const notes = durable.notes.find((one) => one.job.name === job);
   if (notes === undefined) return;
   const step = message.type === 'aboutTo' ? message.body.step : null;
-  const before = notes.through;
   const isNew =
     message.type === 'aboutTo' ? noteStep(notes, message.body.step) : noteLaunched(notes, message.body.due);
   if (!isNew) return;
@@ -123,11 +121,6 @@ function write(
   if (step !== null && step.missed > 0) {
     durable.missed += step.missed;
     ctx.count('missed', step.missed);
-    const lastMissed = step.last === 'missed' ? step.through : step.through - 1;
-    for (const due of dueTimes(notes.job, before, lastMissed).slice(-step.missed)) {
-      const dueAtUs = (due - durable.start) * US_PER_S;
-      ctx.observer.backdate(ctx.id, 'missed', dueAtUs);
-    }
     ctx.log(
       `due times of ${job} counted as missed: ${step.missed}`,
       notes.job.group === undefined ? {} : { detail: true },

@@ -110,7 +110,6 @@ function takeEffect(ctx: StorageContext, disk: Disk, run: Run, times: number): O
   }
   if (delayMin < 1) return 'onTime';
   ctx.count('late');
-  ctx.observer.backdate(ctx.id, 'late', run.dueAtUs);
   return 'late';
 }
 

@@ -1,0 +1,34 @@
+/** The zoom that a link carries. Without a zoom the moment alone gives the range. */
+import type { Moment } from '../../../scenario/moment';
+import { create } from 'zustand';
+import type { Opened } from '../../../protocol/messages';
+import { useLab } from '../../state/run/store';
+import { stepOf, type Range } from '../time-axis';
+import { useChartView } from './view';
+
+export const useBrought = create<{ link: { range: Range; opened: Opened | null; us: number } | null }>(
+  () => ({
+    link: null,
+  }),
+);
+
+/** Call this when the run of the moment is on screen. */
+export function bringRange({ chart, us }: Moment): void {
+  const { opened } = useLab.getState();
+  const isUsable = chart !== undefined && chart.fromUs < Math.min(us, chart.toUs);
+  useBrought.setState({
+    link: isUsable ? { range: { fromUs: chart.fromUs, toUs: chart.toUs }, opened, us } : null,
+  });
+}
+
+/** The range that the user has chosen, or that of the link while the run stands at its moment. */
+export function chosenRange(playheadUs: number): Range | null {
+  const { link } = useBrought.getState();
+  const isThere = link?.opened === useLab.getState().opened && link.us === playheadUs;
+  return useChartView.getState().zoom ?? (isThere ? link.range : null);
+}
+
+export function rangeForLink(playheadUs: number): Moment['chart'] {
+  const range = chosenRange(playheadUs);
+  return range ? { fromUs: range.fromUs, toUs: range.toUs, columnUs: stepOf(range) } : undefined;
+}

@@ -1,0 +1,98 @@
+import { useId, useMemo, useRef, type CSSProperties, type ReactNode } from 'react';
+import type { Lab } from '../../../scenario/types';
+import { classes } from '../../../ui/classes';
+import { useSize } from '../../../ui/use-size';
+import type { Chart, Reading } from '../model/chart';
+import type { Look } from '../model/layout';
+import { cssColour } from '../model/paint';
+import { describeChart } from '../model/readout';
+import type { Row } from '../model/row';
+import { ChartMenu } from './chart-menu';
+import styles from './charts.module.css';
+import { Drawing, usePlaced } from './drawing';
+import { Surface } from './surface';
+
+interface ChartCardProps {
+  row: Row;
+  lab: Lab;
+  chart: Chart;
+  /** Its place in the row. The first chart names the faults. */
+  index: number;
+  fontSize?: number;
+  /** The number stands beside the title, and not below it. */
+  isLow?: boolean;
+  /** More for the line of the title. */
+  children?: ReactNode;
+}
+
+/** One chart: its title, its large numbers and its plot. */
+export function ChartCard({
+  row,
+  lab,
+  chart,
+  index,
+  fontSize = 12,
+  isLow = false,
+  children,
+}: ChartCardProps) {
+  const id = useId();
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const { isLesson = false, readings } = chart;
+  const look = useMemo(
+    (): Look | null =>
+      size && { ...size, fontSize, namesFaults: index === 0, ground: isLesson ? 'raised' : 'panel' },
+    [size, fontSize, index, isLesson],
+  );
+  const placed = usePlaced(chart, row.frame, look, index);
+  const above =
+    readings.length === 1 ? 1 - Math.min(1, (readings[0]?.value ?? 0) / chart.top || 0) : undefined;
+  return (
+    <figure
+      className={classes(styles.chart, isLesson ? styles.lesson : isLow && styles.low)}
+      data-chart={chart.id}
+      aria-labelledby={id}
+    >
+      <div className={styles.head} title={`${chart.title}: ${chart.subtitle}. ${chart.help}`}>
+        <h2 id={id}>
+          {chart.node !== undefined && <span className={styles.node}>{chart.node} </span>}
+          {chart.title}
+        </h2>
+        <span className={styles.subtitle}>{chart.subtitle}</span>
+        {children}
+      </div>
+      <div className={styles.numbers} data-numbers style={{ '--above': above } as CSSProperties}>
+        {readings.map((reading, i) => (
+          <LargeNumber key={i} {...reading} />
+        ))}
+      </div>
+      <div ref={box} className={styles.plot}>
+        {placed && (
+          <Surface
+            row={row}
+            lab={lab}
+            chart={chart}
+            plot={placed.layout.plot}
+            range={placed.frame.range}
+            describedBy={`${id}words`}
+          >
+            <Drawing {...placed} />
+          </Surface>
+        )}
+      </div>
+      <ChartMenu chart={chart} frame={row.frame} />
+      <p id={`${id}words`} hidden>
+        {describeChart(chart)} {chart.help}
+      </p>
+    </figure>
+  );
+}
+
+function LargeNumber({ number, words, ink, before }: Reading) {
+  return (
+    <p style={{ color: cssColour(ink) }} data-ink={ink} data-long={number.length > 4}>
+      {before !== undefined && <span className={styles.before}>{before} → </span>}
+      <b>{number}</b> <span>{words}</span>
+    </p>
+  );
+}

@@ -1,0 +1,59 @@
+import { Ellipsis } from 'lucide-react';
+import { withCode } from '../../state/loading/on-demand';
+import { MenuButton } from '../../state/loading/menus';
+import { useLab } from '../../state/run/store';
+import type { Chart, Frame } from '../model/chart';
+import { rangeBetween } from '../model/ranges';
+import styles from './charts.module.css';
+import { resetZoom, useChartView } from './view';
+
+/** The zoom of all charts, and the downloads of one. The code of those is loaded on demand. */
+export function ChartMenu({ chart, frame }: { chart: Chart; frame: Frame }) {
+  const download = (form: 'CSV' | 'PNG') => (): void => {
+    void withCode(
+      'The code that saves charts',
+      () => import('./downloads'),
+      async ({ downloadCsv, downloadPng }) => {
+        if (form === 'CSV') downloadCsv(chart, frame);
+        else await downloadPng(chart, frame);
+      },
+      `${chart.title} could not be saved as ${form}.`,
+    );
+  };
+  const showWholeRun = (): void => {
+    const { headUs } = useLab.getState();
+    useChartView.setState({ zoom: rangeBetween(0, headUs, headUs) });
+  };
+  return (
+    <MenuButton
+      button={
+        <button
+          type="button"
+          className={styles.menuButton}
+          aria-label={`More of ${`${chart.node ?? ''} ${chart.title}`.trim()}`}
+        >
+          <Ellipsis size={14} aria-hidden="true" />
+        </button>
+      }
+      align="end"
+      groups={() => [
+        {
+          title: chart.help,
+          items: [
+            { id: 'csv', title: 'Download the points (CSV)', run: download('CSV') },
+            { id: 'png', title: 'Download a picture (PNG)', run: download('PNG') },
+          ],
+        },
+        {
+          title: 'To zoom, drag with Shift or press + and −',
+          items: [
+            { id: 'whole', title: 'Show the whole run', run: showWholeRun },
+            ...(useChartView.getState().zoom
+              ? [{ id: 'follow', title: 'Follow the run', run: resetZoom }]
+              : []),
+          ],
+        },
+      ]}
+    />
+  );
+}

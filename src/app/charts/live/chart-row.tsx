@@ -1,0 +1,104 @@
+import { useEffect, useRef, type CSSProperties } from 'react';
+import type { Lab } from '../../../scenario/types';
+import { classes } from '../../../ui/classes';
+import { useSize } from '../../../ui/use-size';
+import type { Row } from '../model/row';
+import { ChartCard } from './chart-card';
+import styles from './charts.module.css';
+import { useRow } from './use-row';
+import { useChartView } from './view';
+
+/** In less room only the first chart is drawn, and the others are numbers. */
+const LEAST_WIDTH = 720;
+/** In a row that is lower or narrower, numbers stand beside their titles. */
+const ROOMY = { height: 180, width: 1000 };
+
+/** The row of charts, which fills the box around it. With `isExpanded`, rows of further charts follow, and scroll. */
+export function ChartRow({ isExpanded = false }: { isExpanded?: boolean }) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const shown = useRow(isExpanded ? 'all' : 'row');
+  const { fromUs, toUs } = shown?.row.frame.range ?? {};
+  useEffect(() => {
+    useChartView.setState({ shown: fromUs === undefined || toUs === undefined ? null : { fromUs, toUs } });
+  }, [fromUs, toUs]);
+  const isNarrow = size !== null && size.width < LEAST_WIDTH;
+  return (
+    <div
+      ref={box}
+      className={classes(styles.charts, isExpanded && styles.expanded, isNarrow && styles.narrow)}
+      role="group"
+      aria-label="Charts"
+    >
+      {shown &&
+        size &&
+        (isNarrow && !isExpanded ? (
+          <FirstChart {...shown} />
+        ) : (
+          <AllCharts
+            {...shown}
+            isLow={isNarrow || (!isExpanded && size.height < ROOMY.height && size.width >= ROOMY.width)}
+          />
+        ))}
+    </div>
+  );
+}
+
+function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: boolean }) {
+  const { first, more } = row;
+  const columns = !first[0]?.isLesson ? 'even' : first.length > 3 ? 'cache' : 'usual';
+  return (
+    <>
+      <div className={styles.row} data-columns={columns} style={{ '--count': first.length } as CSSProperties}>
+        {first.map((chart, i) => (
+          <ChartCard
+            key={chart.id}
+            row={row}
+            lab={lab}
+            chart={chart}
+            index={i}
+            isLow={isLow && columns !== 'cache'}
+          />
+        ))}
+      </div>
+      {more.length > 0 && (
+        <div className={styles.more}>
+          {more.map((chart, i) => (
+            <ChartCard key={chart.id} row={row} lab={lab} chart={chart} index={first.length + i} isLow />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+function FirstChart({ row, lab }: { row: Row; lab: Lab }) {
+  const [chart, ...others] = row.first;
+  const figures = chart?.isLesson
+    ? others.flatMap(({ id, readings }) =>
+        readings.map(({ number, words, ink }, i) => {
+          const name =
+            { 'hit-ratio': 'hits', throughput: i === 0 ? 'req/s' : 'errors' }[id] ??
+            (ink === 'warn' ? words : 'p99');
+          return (
+            <span key={name} data-ink={ink}>
+              <b>{number}</b> {name}
+            </span>
+          );
+        }),
+      )
+    : [];
+  return (
+    chart && (
+      <div className={styles.row}>
+        <ChartCard row={row} lab={lab} chart={chart} index={0} isLow />
+        <p
+          className={styles.figures}
+          title={others.map(({ title, subtitle }) => `${title}: ${subtitle}`).join('\n')}
+        >
+          {figures}
+        </p>
+      </div>
+    )
+  );
+}

@@ -1,0 +1,68 @@
+import { memo, useEffect, useMemo, useState } from 'react';
+import { controller } from '../../state/run/controller';
+import type { Chart, Frame } from '../model/chart';
+import { layoutChart, type Layout, type Look, type Patch } from '../model/layout';
+import { cssColour, labelPaint, patchPaint } from '../model/paint';
+import { Plot } from './lazy-plot';
+
+export interface Placed {
+  chart: Chart;
+  frame: Frame;
+  look: Look;
+  layout: Layout;
+}
+
+/** While the run plays, each chart of a row is drawn this much later than the one before, so that no frame is long. */
+const TURN_MS = 45;
+const TURNS = 4;
+
+export function usePlaced(chart: Chart, frame: Frame, look: Look | null, turn: number): Placed | null {
+  const [late, setLate] = useState({ chart, frame });
+  useEffect(() => {
+    const timer = setTimeout(
+      () => {
+        setLate({ chart, frame });
+      },
+      controller.playing ? (turn % TURNS) * TURN_MS : 0,
+    );
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [chart, frame, turn]);
+  return useMemo(
+    () => look && { ...late, look, layout: layoutChart(late.chart, late.frame, look) },
+    [late, look],
+  );
+}
+
+function patches(all: readonly Patch[]) {
+  return all.map((patch, i) => <rect key={i} {...patchPaint(patch, cssColour)} />);
+}
+
+/** The layers of a chart: the grid, the series, and the words. */
+export const Drawing = memo(function Drawing({ chart, frame, look, layout }: Placed) {
+  const { width, height } = look;
+  return (
+    <>
+      <svg width={width} height={height} aria-hidden="true">
+        {patches(layout.under)}
+      </svg>
+      <Plot
+        series={chart.series}
+        top={chart.top}
+        range={frame.range}
+        box={layout.plot}
+        width={width}
+        height={height}
+      />
+      <svg width={width} height={height} aria-hidden="true">
+        {patches(layout.over)}
+        {layout.labels.map((label, i) => (
+          <text key={i} {...labelPaint(label, look, cssColour)}>
+            {label.text}
+          </text>
+        ))}
+      </svg>
+    </>
+  );
+});

@@ -1,0 +1,166 @@
+/** Keeps a row of charts up to date. It is requested only when something has changed on which it depends. */
+import type { RowAsk, RowData } from '../../../protocol/messages';
+import { mendOnScreen } from '../../state/resilience/on-screen';
+import { controller } from '../../state/run/controller';
+import { useForecast } from '../../state/run/forecast';
+import { usePinnedRun } from '../../state/run/pinned-run';
+import { besideOf, useLab } from '../../state/run/store';
+import { namedClips, titledClips } from '../bands';
+import { rowAsk, type RowSetting } from '../model/ask';
+import type { Chart } from '../model/chart';
+import { withSpreads } from '../model/lab-chart';
+import { forecastRange, rangeAt } from '../model/ranges';
+import { rowOf, type Row, type RowInput } from '../model/row';
+import { stepAt } from '../model/subject';
+import type { Range } from '../time-axis';
+import { chosenRange, useBrought } from './brought';
+import { spreadsOf, useChartView, useSpreads } from './view';
+
+/** A prepared run has one range from its start to its end, and a name for some of its inputs, by their ids. */
+export interface Script {
+  range: Range;
+  names: ReadonlyMap<string, string>;
+}
+
+/** The least real time between two requests. Nobody reads a moving number faster. */
+const EVERY_MS = { playing: 200, paused: 30 };
+
+function playheadNow(): { branch: string; us: number; events: number } {
+  return controller.frames.latest?.position ?? useLab.getState().position;
+}
+
+function dependencies(): readonly unknown[] {
+  const state = useLab.getState();
+  const { branch, us, events } = playheadNow();
+  const { zoom, scrubbed } = useChartView.getState();
+  const stores = [useForecast, useBrought, useSpreads].map((store) => store.getState());
+  const { opened, clips, marks, step } = state;
+  return [
+    opened,
+    clips,
+    marks,
+    step === null,
+    besideOf(state)?.run,
+    usePinnedRun.getState().us,
+    branch,
+    us,
+    events,
+    zoom,
+    scrubbed,
+    ...stores,
+  ];
+}
+
+/** Reads the rows of the run on screen, one after the other. */
+export class RowReader {
+  /** The last row lacked data that were still being computed. */
+  isUnfinished = false;
+  private readonly setting: RowSetting;
+  private readonly script: Script | undefined;
+  private firstRun: RowData | null = null;
+  private comparedUs = -1;
+  private last: Row | null = null;
+
+  constructor(setting: RowSetting, script?: Script) {
+    this.setting = setting;
+    this.script = script;
+  }
+
+  async read(): Promise<Row | null> {
+    const { setting, script } = this;
+    const { held } = useForecast.getState();
+    const { us } = playheadNow();
+    const range = held ? forecastRange(us) : this.rangeAt(us);
+    const ask = rowAsk(setting, range, us, held !== null);
+    this.isUnfinished = false;
+    const [data, forecast, other] = await Promise.all([
+      controller.look('row', ask),
+      held && controller.look('forecast', { act: held.act, row: ask }),
+      held ? undefined : this.otherRun(ask, us),
+    ]);
+    if (!data) return null;
+    this.isUnfinished ||= forecast !== null && forecast.atUs < range.toUs;
+    const { clips, marks, faces } = useLab.getState();
+    const goesOn =
+      !held && this.last && this.last.frame.forecast === undefined && this.last.atUs <= data.atUs;
+    const row = rowOf({
+      ...{ ...setting, range, data, marks, other },
+      clips: script ? namedClips(clips, script.names) : titledClips(clips, setting.opened.nodes),
+      absent: new Set(Object.values(faces).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
+      forecast: held && forecast ? { words: held.words, data: forecast } : undefined,
+      earlier: goesOn && stepAt(setting.subject, us) ? this.last?.first : undefined,
+    });
+    const spread = (chart: Chart): Chart => withSpreads(chart, held ? [] : spreadsOf(chart.id, data.stepUs));
+    return (this.last = { ...row, first: row.first.map(spread), more: row.more.map(spread) });
+  }
+
+  private rangeAt(us: number): Range {
+    const isStepping = useLab.getState().step !== null;
+    return (
+      useChartView.getState().scrubbed ??
+      chosenRange(us) ??
+      this.script?.range ??
+      rangeAt(this.setting.subject, us, isStepping)
+    );
+  }
+
+  private async otherRun(ask: RowAsk, us: number): Promise<RowInput['other']> {
+    const state = useLab.getState();
+    const beside = besideOf(state);
+    if (beside) {
+      const data = await controller.look('row', ask, beside.run);
+      this.isUnfinished = data !== null && data.atUs < us && data.atUs !== this.comparedUs;
+      this.comparedUs = data?.atUs ?? -1;
+      return data ? { name: beside.title, data, isFirstRun: false } : undefined;
+    }
+    // These runs are whole, so each is read once.
+    const [step, unfixed] = [stepAt(this.setting.subject, us), mendOnScreen(state)?.ghost];
+    const whole = (fromUs: number, toUs: number): RowAsk => ({ ...ask, range: { fromUs, toUs } });
+    if (step?.firstRun) {
+      const { now, endUs } = step.staged;
+      const row = { ...whole(now.atUs, endUs), lesson: null, specs: [], node: undefined };
+      this.firstRun ??= await controller.look('ghost', { ...step.firstRun.ask, row });
+      return this.firstRun
+        ? { name: step.firstRun.names.before, data: this.firstRun, isFirstRun: true }
+        : undefined;
+    }
+    if (!unfixed || us > unfixed.toUs) return undefined;
+    this.firstRun ??= await controller.look('ghost', { ...unfixed, row: whole(0, unfixed.toUs) });
+    return this.firstRun ? { name: 'without the fix', data: this.firstRun, isFirstRun: false } : undefined;
+  }
+}
+
+/** @returns a function that ends the requests */
+export function feedRow(reader: RowReader, show: (row: Row) => void): () => void {
+  let requested: readonly unknown[] = [];
+  let askedAtMs = -Infinity;
+  /** Set from the planning of a request until its answer. */
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let hasEnded = false;
+  const request = async (): Promise<void> => {
+    [requested, askedAtMs] = [dependencies(), performance.now()];
+    const { opened } = useLab.getState();
+    const row = await reader.read();
+    if (row && !hasEnded && opened === useLab.getState().opened) show(row);
+    timer = undefined;
+    plan();
+  };
+  const plan = (): void => {
+    const { life } = useLab.getState();
+    // While a run is being opened, the page may already show another lab than the worker.
+    if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || hasEnded) return;
+    if (!reader.isUnfinished && dependencies().every((one, i) => one === requested[i])) return;
+    const dueMs = askedAtMs + (life === 'running' ? EVERY_MS.playing : EVERY_MS.paused) - performance.now();
+    timer = setTimeout(() => void request(), Math.max(0, dueMs));
+  };
+  const stores = [useLab, controller.frames, useChartView, useForecast, useBrought, useSpreads, usePinnedRun];
+  const ends = stores.map((store) => store.subscribe(plan));
+  document.addEventListener('visibilitychange', plan);
+  plan();
+  return () => {
+    hasEnded = true;
+    clearTimeout(timer);
+    document.removeEventListener('visibilitychange', plan);
+    for (const end of ends) end();
+  };
+}

@@ -1,0 +1,84 @@
+/** The series of a chart, drawn by Recharts. */
+import { useId } from 'react';
+import { Area, ComposedChart, Curve, Line, XAxis, YAxis, type LineDrawShapeProps } from 'recharts';
+import type { Chart, Point } from '../model/chart';
+import type { Box } from '../model/labels';
+import { areaPaint, cssColour, HATCH, linePaint } from '../model/paint';
+import type { Range } from '../time-axis';
+
+export interface PlotProps extends Pick<Chart, 'series' | 'top'> {
+  range: Range;
+  /** The plot within the whole size. */
+  box: Box;
+  width: number;
+  height: number;
+}
+
+const STILL = { dot: false, activeDot: false, isAnimationActive: false };
+/** The scales reach so many pixels beyond the plot, which leaves a dot at its edge whole. */
+const BEYOND = 4;
+
+const readValue = ({ value }: Point): number | null => (Number.isNaN(value) ? null : value);
+const readRange = ({ base = 0, value }: Point): [number, number] | null =>
+  Number.isNaN(value) ? null : [base, value];
+
+export function Plot({ series, top, range, box, width, height }: PlotProps) {
+  const hatch = useId();
+  const [beyondUs, beyond] = [
+    ((range.toUs - range.fromUs) * BEYOND) / box.width,
+    (top * BEYOND) / box.height,
+  ];
+  const margin = {
+    left: box.x,
+    top: box.y - BEYOND,
+    right: width - box.x - box.width - BEYOND,
+    bottom: height - box.y - box.height - BEYOND,
+  };
+  return (
+    <ComposedChart width={width} height={height} margin={margin} accessibilityLayer={false}>
+      <defs>
+        <pattern id={hatch} {...HATCH.pattern}>
+          <rect {...HATCH.stripe(cssColour)} />
+        </pattern>
+      </defs>
+      <XAxis
+        hide
+        type="number"
+        dataKey="us"
+        domain={[range.fromUs, range.toUs + beyondUs]}
+        allowDataOverflow
+      />
+      <YAxis hide type="number" domain={[-beyond, top + beyond]} allowDataOverflow />
+      {series.map(
+        (one) =>
+          one.fill && (
+            <Area
+              key={`${one.id} area`}
+              data={one.points}
+              dataKey={readRange}
+              {...areaPaint(one, cssColour, hatch)}
+              {...STILL}
+            />
+          ),
+      )}
+      {series.map(
+        (one) =>
+          one.stroke !== undefined && (
+            <Line
+              key={one.id}
+              data={one.points}
+              dataKey={readValue}
+              shape={Stroke}
+              {...linePaint(one, cssColour)}
+              {...STILL}
+            />
+          ),
+      )}
+    </ComposedChart>
+  );
+}
+
+/** Without a ref, the library does not measure the length of a line at every render. */
+function Stroke(props: LineDrawShapeProps) {
+  return <Curve {...props} pathRef={undefined} />;
+}

@@ -1,0 +1,136 @@
+import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import type { Lab } from '../../../scenario/types';
+import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
+import type { Chart } from '../model/chart';
+import type { Box } from '../model/labels';
+import { clampTo, rangeBetween, zoomBy } from '../model/ranges';
+import { readoutAt, type Readout } from '../model/readout';
+import type { Row } from '../model/row';
+import { pixelOf, timeAt, type Range } from '../time-axis';
+import styles from './charts.module.css';
+import { Tooltip } from './tooltip';
+import { resetZoom, useChartView } from './view';
+
+interface SurfaceProps {
+  row: Row;
+  lab: Lab;
+  chart: Chart;
+  /** The plot within the surface, and the range that it shows. */
+  plot: Box;
+  range: Range;
+  describedBy: string;
+  children: ReactNode;
+}
+
+const ZOOM_STEP = 2;
+
+/** Pointing marks a window in all charts, dragging moves the playhead, and dragging with Shift selects a zoom. */
+export function Surface({ row, lab, chart, plot, range, describedBy, children }: SurfaceProps) {
+  const cursor = useChartView((view) => view.cursor);
+  const selected = useChartView((view) => view.selected);
+  const surface = useRef<HTMLDivElement>(null);
+  const selectsFromUs = useRef<number | null>(null);
+  const readout = cursor && readoutAt(row, lab, chart, cursor.us);
+  const isPointed = cursor?.chart === chart.id;
+  const timeOf = ({ clientX, currentTarget }: PointerEvent): number => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    // On a stage the page is scaled.
+    const x = ((clientX - left) * currentTarget.clientWidth) / width;
+    return Math.round(timeAt(range, plot.width, x - plot.x));
+  };
+  const follow = (event: PointerEvent): void => {
+    const [us, fromUs] = [timeOf(event), selectsFromUs.current];
+    if (useChartView.getState().scrubbed) void controller.seek(Math.min(useLab.getState().headUs, us));
+    else if (fromUs !== null)
+      useChartView.setState({ selected: { fromUs: Math.min(fromUs, us), toUs: Math.max(fromUs, us) } });
+    else useChartView.setState({ cursor: { us: clampTo(range, us), chart: chart.id } });
+  };
+  const endDrag = (): void => {
+    selectsFromUs.current = null;
+    useChartView.setState({ scrubbed: null, selected: null });
+  };
+  const leave = (): void => {
+    if (isPointed) useChartView.setState({ cursor: null });
+  };
+  const marked = selected ?? readout?.window;
+  const [left = 0, right = 0] = marked
+    ? [marked.fromUs, marked.toUs].map((us) => plot.x + pixelOf(range, plot.width, clampTo(range, us)))
+    : [];
+  return (
+    <div
+      ref={surface}
+      className={styles.surface}
+      role="slider"
+      tabIndex={0}
+      aria-label={`Cursor of ${`${chart.node ?? ''} ${chart.title}`.trim()}`}
+      aria-describedby={describedBy}
+      aria-valuemin={Math.round(range.fromUs / 1000)}
+      aria-valuemax={Math.round(range.toUs / 1000)}
+      aria-valuenow={Math.round((cursor?.us ?? range.fromUs) / 1000)}
+      aria-valuetext={readout ? readOut(readout) : 'not set'}
+      onPointerDown={(event) => {
+        // A finger reads values and scrolls the page; the timeline is near for scrubbing.
+        if (event.button === 0 && event.pointerType !== 'touch') {
+          event.currentTarget.setPointerCapture(event.pointerId);
+          if (event.shiftKey) selectsFromUs.current = timeOf(event);
+          useChartView.setState({ cursor: null, scrubbed: event.shiftKey ? null : range });
+        }
+        follow(event);
+      }}
+      onPointerMove={follow}
+      onPointerUp={() => {
+        if (selected)
+          useChartView.setState({
+            zoom: rangeBetween(selected.fromUs, selected.toUs, useLab.getState().headUs),
+          });
+        endDrag();
+      }}
+      onPointerCancel={endDrag}
+      onPointerLeave={({ pointerType }) => {
+        if (pointerType !== 'touch') leave();
+      }}
+      onBlur={leave}
+      onKeyDown={(event) => {
+        if (event.ctrlKey || event.metaKey || !takeKey(event, row, chart.id)) return;
+        event.preventDefault();
+        event.stopPropagation();
+      }}
+    >
+      {children}
+      {marked && (
+        <div
+          className={styles.marked}
+          style={{ left, width: right - left, top: plot.y, height: plot.height }}
+        />
+      )}
+      {readout && isPointed && <Tooltip readout={readout} over={surface} left={left} right={right} />}
+    </div>
+  );
+}
+
+function readOut({ title, rows }: Readout): string {
+  return [title, ...rows.map((row) => row.join(' '))].join(', ');
+}
+
+/** @returns whether the key has a function here */
+function takeKey({ key }: KeyboardEvent, { frame, signals }: Row, chart: string): boolean {
+  const { cursor, zoom } = useChartView.getState();
+  const { windows } = signals;
+  const at = cursor ? windows.findIndex(({ toUs }) => toUs > cursor.us) : windows.length;
+  const wanted = { Home: 0, End: windows.length, ArrowLeft: at - 1, ArrowRight: at + 1 }[key];
+  const window =
+    wanted === undefined ? undefined : windows[Math.max(0, Math.min(windows.length - 1, wanted))];
+  const zoomAround = (factor: number): void => {
+    const about = clampTo(frame.range, cursor?.us ?? frame.playheadUs);
+    useChartView.setState({ zoom: zoomBy(frame.range, about, factor, useLab.getState().headUs) });
+  };
+  if (window) useChartView.setState({ cursor: { us: window.fromUs, chart } });
+  else if (key === '+' || key === '=') zoomAround(1 / ZOOM_STEP);
+  else if (key === '-' || key === '_') zoomAround(ZOOM_STEP);
+  else if (key === 'Enter' && cursor) void controller.seek(cursor.us);
+  else if (key === 'Escape' && cursor) useChartView.setState({ cursor: null });
+  else if (key === '0' || (key === 'Escape' && zoom)) resetZoom();
+  else return false;
+  return true;
+}

@@ -1,0 +1,42 @@
+import { Fragment, useLayoutEffect, useRef, type RefObject } from 'react';
+import { createPortal } from 'react-dom';
+import type { Readout } from '../model/readout';
+import styles from './charts.module.css';
+
+interface TooltipProps {
+  readout: Readout;
+  /** The chart, and the edges of the marked window in it. */
+  over: RefObject<HTMLElement | null>;
+  left: number;
+  right: number;
+}
+
+const GAP = 10;
+
+/** The exact values of a window. It stands beside the window, and may be higher than the chart. */
+export function Tooltip({ readout, over, left, right }: TooltipProps) {
+  const tip = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (!tip.current || !over.current) return;
+    const chart = over.current.getBoundingClientRect();
+    const scale = chart.width / over.current.clientWidth;
+    const { offsetWidth: width, offsetHeight: height, style } = tip.current;
+    const beside = chart.left + right * scale + GAP;
+    style.left = `${beside + width < innerWidth ? beside : Math.max(0, chart.left + left * scale - GAP - width)}px`;
+    style.top = `${Math.max(0, chart.bottom - 2 * GAP - height)}px`;
+  });
+  return createPortal(
+    <div ref={tip} className={styles.tooltip} role="tooltip">
+      <b>{readout.title}</b>
+      <dl>
+        {readout.rows.map(([name, value], i) => (
+          <Fragment key={i}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </Fragment>
+        ))}
+      </dl>
+    </div>,
+    document.fullscreenElement ?? document.body,
+  );
+}

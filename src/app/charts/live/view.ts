@@ -1,0 +1,55 @@
+/** What the user has done to the charts: their zoom, and the window that is pointed at. */
+import { create } from 'zustand';
+import type { Opened } from '../../../protocol/messages';
+import { currentBranch } from '../../../run/history/log';
+import { NONE, useLab } from '../../state/run/store';
+import type { SpreadBand } from '../model/lab-chart';
+import type { Range } from '../time-axis';
+
+interface ChartView {
+  /** The range that the user has chosen. With null, the range follows the run. */
+  zoom: Range | null;
+  /** The range that stands still while a drag moves the playhead. */
+  scrubbed: Range | null;
+  /** The range that the user is selecting for a zoom. */
+  selected: Range | null;
+  /** The time under the pointer, and the id of the chart that it is in. */
+  cursor: { us: number; chart: string } | null;
+  /** The range on screen, which the timeline shows brighter. */
+  shown: Range | null;
+}
+
+export const useChartView = create<ChartView>(() => ({
+  zoom: null,
+  scrubbed: null,
+  selected: null,
+  cursor: null,
+  shown: null,
+}));
+
+export function resetZoom(): void {
+  useChartView.setState({ zoom: null, selected: null });
+}
+
+useLab.subscribe((state, before) => {
+  if (state.opened !== before.opened) resetZoom();
+});
+
+/** The ranges that contain nine of ten runs that differ only in their seed. */
+interface Spreads {
+  /** The run and the inputs from which the ranges were computed. They do not apply to any other run. */
+  of: Opened | null;
+  inputs: unknown;
+  /** The ranges by the interval that each point covers, because values over short intervals spread more. */
+  steps: ReadonlyMap<number, Readonly<Record<string, readonly SpreadBand[]>>>;
+}
+
+export const useSpreads = create<Spreads>(() => ({ of: null, inputs: null, steps: new Map() }));
+
+/** The ranges to draw behind the lines of a chart. */
+export function spreadsOf(chart: string, stepUs: number): readonly SpreadBand[] {
+  const { of, inputs, steps } = useSpreads.getState();
+  const { opened, log } = useLab.getState();
+  const fits = of !== null && of === opened && log !== null && inputs === currentBranch(log).inputs;
+  return (fits && steps.get(stepUs)?.[chart]) || NONE;
+}

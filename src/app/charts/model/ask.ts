@@ -1,0 +1,89 @@
+/** What the row of charts asks of a run. */
+import type { Opened, RowAsk } from '../../../protocol/messages';
+import { gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
+import type { ChartSpec, Lab } from '../../../scenario/types';
+import type { Range } from '../time-axis';
+import type { Subject } from './subject';
+
+/** What the charts depend on besides the data of the run. */
+export interface RowSetting {
+  lab: Lab;
+  opened: Pick<Opened, 'nodes' | 'metrics'>;
+  subject: Subject;
+  /** The nodes and groups on screen, where those are not all. */
+  shown: readonly string[] | null;
+  /** Which charts: the row, those of *More charts* too, or the one with this id. */
+  charts: 'row' | 'all' | { id: string };
+  /** The selected node, whose own signals *More charts* shows. */
+  node?: string;
+}
+
+/** A system without requests shows so many charts of its own in the row. */
+const OWN_IN_ROW = 3;
+
+export function hasRequests({ nodes }: Pick<Opened, 'nodes'>): boolean {
+  return nodes.some(({ isSource }) => isSource);
+}
+
+/** The good outcomes and the rejections that a lesson counts beside its figure. */
+function outcomeSpecs({ subject: { figure } }: RowSetting): ChartSpec[] {
+  const { opposite, beside } = figure ?? {};
+  if (!opposite) return [];
+  const series: ChartSpec['series'] = [
+    { label: opposite.says, metric: opposite.metric, less: opposite.less, stat: 'rate', colour: 'calm' },
+    ...(beside ? [{ label: beside.says, metric: beside.metric, stat: 'rate', colour: 'warn' } as const] : []),
+  ];
+  const title = opposite.says.charAt(0).toUpperCase() + opposite.says.slice(1);
+  return [
+    {
+      id: 'lesson-outcomes',
+      title,
+      unit: '/s',
+      help: 'What went well, beside the figure of the lesson.',
+      series,
+    },
+  ];
+}
+
+const NODE_GAUGES = [
+  { metric: 'busyWorkers', title: 'Utilisation', unit: 'busy workers' },
+  { metric: 'queueLength', title: 'Queue depth', unit: 'queued' },
+];
+
+export function nodeSpecs({ node, opened, charts }: RowSetting): ChartSpec[] {
+  return NODE_GAUGES.flatMap(({ metric, title, unit }) => {
+    const known = charts === 'all' && opened.metrics.find(({ name }) => name === `${node ?? ''}.${metric}`);
+    if (!known) return [];
+    return {
+      id: `node-${metric}`,
+      title,
+      unit,
+      help: known.help,
+      series: [{ label: title, metric: known.name, stat: 'last' }],
+    };
+  });
+}
+
+export function labSpecs(setting: RowSetting): ChartSpec[] {
+  const { lab, charts, opened } = setting;
+  if (charts === 'all') return [...outcomeSpecs(setting), ...lab.charts];
+  if (charts === 'row') return hasRequests(opened) ? [] : lab.charts.slice(0, OWN_IN_ROW);
+  return lab.charts.filter(({ id }) => id === charts.id);
+}
+
+export function rowAsk(setting: RowSetting, range: Range, playheadUs: number, isForecast = false): RowAsk {
+  const { lab, subject, shown, charts } = setting;
+  const { figure, step } = subject;
+  return {
+    range: { fromUs: range.fromUs, toUs: range.toUs },
+    grid: isForecast ? PLAIN_GRID : gridAt(step?.grid, playheadUs),
+    scope: scopeOf(lab, shown, figure?.metric),
+    lesson: {
+      figure: figure && { metric: figure.metric, stat: figure.stat },
+      pressUs: step?.staged.now.atUs,
+      acts: step ? figure?.acts?.metric : undefined,
+    },
+    specs: [...labSpecs(setting), ...nodeSpecs(setting)],
+    node: charts === 'all' ? setting.node : undefined,
+  };
+}

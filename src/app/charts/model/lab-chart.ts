@@ -1,0 +1,163 @@
+/** A chart that a lab declares. */
+import type { ChartData } from '../../../protocol/messages';
+import { isLevel, type ChartSeries, type ChartSpec } from '../../../scenario/types';
+import type { Ink } from '../../../ui/colours';
+import { epochInk } from '../../../ui/epochs';
+import { formatLatency } from '../../../ui/format';
+import { formatReading } from '../ticks';
+import { formatTime } from '../time-axis';
+import { isShare, shownUnit } from '../units';
+import type { Chart, Frame, Point, Series } from './chart';
+import { highest, pairsOf, topOf, valueAt } from './shapes';
+
+type Nodes = readonly { id: string; group: string }[];
+
+/** The range that holds nine of ten runs that differ only in their seed, along one line. */
+export interface SpreadBand {
+  label: string;
+  points: readonly (readonly [sec: number, low: number, high: number])[];
+}
+
+export interface LabChartInput {
+  spec: ChartSpec;
+  data: ChartData;
+  nodes: Nodes;
+  /** Nodes that are not part of the system now. */
+  absent: ReadonlySet<string>;
+  frame: Frame;
+  /** The length of a window, and the end of the last whole one. */
+  stepUs: number;
+  wholeUs: number;
+  other?: { name: string; data: ChartData };
+  /** The most lines that are drawn. */
+  most: number;
+}
+
+interface Line {
+  label: string;
+  /** The member of a group that it belongs to. */
+  node: string | null;
+  ink: Ink;
+  series: ChartSeries;
+}
+
+const INKS = { calm: 'acc', good: 'ok', warn: 'warn', bad: 'bad', muted: 'ink3' } as const;
+
+/** The lines of a chart, in the order in which the worker sends them. */
+export function linesOf(spec: ChartSpec, nodes: Nodes): Line[] {
+  return spec.series.flatMap((series, index): Line[] => {
+    const inkAt = (i: number): Ink => (series.colour ? INKS[series.colour] : epochInk(i + 1));
+    if (series.of === undefined) return [{ label: series.label, node: null, ink: inkAt(index), series }];
+    return nodes
+      .filter(({ id, group }) => group === series.of || id === series.of)
+      .map(({ id }, i) => ({ label: `${id} ${series.label}`.trim(), node: id, ink: inkAt(i), series }));
+  });
+}
+
+/** The points of a line in its shown unit. A count or a rate of a window under way would mislead, and is left out. */
+export function pointsOf(spec: ChartSpec, { lines }: ChartData, line: Line, wholeUs: number): Point[] {
+  const flat = lines.find(({ label }) => label === line.label)?.points ?? [];
+  const points = pairsOf(flat, 1e6, isShare(spec) ? 100 : 1);
+  return isLevel(line.series.stat) ? points : points.filter(({ us }) => us <= wholeUs);
+}
+
+function outline(points: readonly Point[], { series }: Line): Point[] {
+  if (!isLevel(series.stat)) return [...points];
+  return points.flatMap((point, i) => [{ ...point, us: points[i - 1]?.us ?? point.us }, point]);
+}
+
+type Drawn = Line & { points: Point[] };
+
+/** Of a group's members the extremes, since one that lags matters as much as one that leads; else the highest lines. */
+function chosen(lines: readonly Drawn[], most: number): readonly Drawn[] {
+  if (lines.length <= most) return lines;
+  const isGroup = lines.every(({ node }) => node !== null);
+  const size = ({ points }: Drawn): number =>
+    isGroup ? points.reduce((sum, { value }) => sum + (value || 0), 0) : highest(points);
+  const sorted = lines.toSorted((a, b) => size(b) - size(a));
+  const kept = isGroup ? [...sorted.slice(0, most - 1), ...sorted.slice(-1)] : sorted.slice(0, most);
+  return lines.filter((line) => kept.includes(line));
+}
+
+function windowWords({ stat, overSec = 5 }: ChartSeries, { stepUs, data }: LabChartInput): string {
+  if (isLevel(stat)) return 'now';
+  const isTrailing = stat === 'ratio' || data.lines.some(({ samples }) => samples >= 0);
+  return `last ${formatTime(isTrailing ? overSec * 1e6 : stepUs)}`;
+}
+
+export function labChart(input: LabChartInput): Chart {
+  const { spec, data, frame, wholeUs, other } = input;
+  const unit = shownUnit(spec);
+  const all = linesOf(spec, input.nodes)
+    .map((line) => ({ ...line, points: pointsOf(spec, data, line, wholeUs) }))
+    .filter(({ node, points }) => node === null || !input.absent.has(node) || highest(points) > 0);
+  const drawn = chosen(all, input.most);
+  const labelled = (text: string, points: readonly Point[]): Series['label'] => ({
+    text,
+    anchors: points.filter(({ us, value }) => us >= frame.range.fromUs && !Number.isNaN(value)).reverse(),
+  });
+  const series = drawn.flatMap((line, i): Series[] => {
+    const { label, ink, points } = line;
+    const own: Series = {
+      id: label,
+      ink,
+      points: outline(points, line),
+      stroke: 2,
+      ...(all.length === 1 ? { fill: 'tint' } : { label: labelled(label, points) }),
+    };
+    if (!other) return [own];
+    const before = pointsOf(spec, other.data, line, wholeUs).filter(({ us }) => us <= frame.playheadUs);
+    const name = i === 0 ? labelled(`dashed: ${other.name}`, before) : undefined;
+    return [
+      own,
+      { id: `${label} other`, ink, points: outline(before, line), stroke: 1.5, dash: '4 4', label: name },
+    ];
+  });
+  const now = ({ points }: Drawn): number => valueAt(points, Infinity);
+  const [lead] = drawn.every(({ node }) => node !== null)
+    ? all.toSorted((a, b) => (now(b) || 0) - (now(a) || 0))
+    : drawn;
+  const value = lead ? now(lead) : NaN;
+  const format = (one: number): string =>
+    unit === 'ms' ? formatLatency(one) : formatReading(Number.isNaN(one) ? null : one, unit);
+  const words = [
+    unit === 'ms' || unit === '%' ? '' : unit,
+    lead?.node ? `at ${lead.node}` : all.length > 1 ? lead?.label : '',
+  ];
+  const wanted = (spec.top ?? 0) * (isShare(spec) ? 100 : 1);
+  const fits = wanted > 0 && series.every(({ points }) => highest(points) <= wanted);
+  const top = fits
+    ? wanted
+    : topOf(series, frame.range, series.some(({ points }) => highest(points) > 0) ? 0 : 1) || 1;
+  return {
+    id: spec.id,
+    title: spec.title,
+    subtitle: [
+      lead && windowWords(lead.series, input),
+      drawn.length < all.length && `${drawn.length} of ${all.length} drawn`,
+    ]
+      .filter(Boolean)
+      .join(', '),
+    help: spec.help,
+    readings: [{ number: format(value), words: words.filter(Boolean).join(' '), ink: 'ink' }],
+    series,
+    top,
+    topLabel: format(top),
+    table: { unit, columns: all.map(({ label, points }) => ({ title: label, points })) },
+  };
+}
+
+/** The chart with the spread over other seeds behind its lines. */
+export function withSpreads(chart: Chart, bands: readonly SpreadBand[]): Chart {
+  const factor = chart.table.unit === '%' ? 100 : 1;
+  const behind = bands.flatMap(({ label, points }): Series | [] => {
+    const ink = chart.series.find(({ id }) => id === label)?.ink;
+    const range = points.map(([sec, low, high]) => ({
+      us: sec * 1e6,
+      base: low * factor,
+      value: high * factor,
+    }));
+    return ink ? { id: `${label} spread`, ink, fill: 'tint', points: range } : [];
+  });
+  return behind.length === 0 ? chart : { ...chart, series: [...behind, ...chart.series] };
+}

@@ -1,0 +1,125 @@
+/** Finds free places for the words in a chart. No two of them overlap. */
+import type { Ink } from '../../../ui/colours';
+import { widthOf } from '../../../ui/text-width';
+import { pixelOf, type Range } from '../time-axis';
+import type { Chart, Point } from './chart';
+
+export interface Box {
+  x: number;
+  y: number;
+  width: number;
+  height: number;
+}
+
+export interface Label {
+  text: string;
+  x: number;
+  /** Of the baseline. */
+  y: number;
+  anchor: 'start' | 'middle' | 'end';
+  ink: Ink;
+  isBold?: true;
+  /** An outline in the colour of the ground keeps it legible over a series. */
+  hasHalo?: true;
+}
+
+const MOST_ANCHORS = 24;
+/** A label would rather move by so many anchors than cover a series. */
+const COVERING_COST = 30;
+const GAP = 3;
+
+function overlap(a: Box, b: Box): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
+export class Labels {
+  readonly placed: Label[] = [];
+  private readonly size: number;
+
+  constructor(fontSize: number) {
+    this.size = fontSize;
+  }
+
+  widthOf(text: string): number {
+    return widthOf(text, { size: this.size, isBold: true });
+  }
+
+  shortened(text: string, width: number): string {
+    let kept = text;
+    while (kept.length > 1 && this.widthOf(kept) > width) kept = `${kept.slice(0, -2).trimEnd()}…`;
+    return kept;
+  }
+
+  boxOf({ text, x, y, anchor }: Label): Box {
+    const width = this.widthOf(text);
+    const left = x - { start: 0, middle: width / 2, end: width }[anchor];
+    return { x: left - 1, y: y - 0.8 * this.size, width: width + 2, height: this.size };
+  }
+
+  put(label: Label): void {
+    if (label.text !== '') this.placed.push(label);
+  }
+
+  putIfFree(label: Label): boolean {
+    const isFree = this.isFree(label);
+    if (isFree) this.put(label);
+    return isFree;
+  }
+
+  private isFree(label: Label): boolean {
+    const box = this.boxOf(label);
+    return !this.placed.some((other) => overlap(box, this.boxOf(other)));
+  }
+
+  /** Writes the label of each series above or below one of its anchors, where it covers the least. */
+  nameSeries(chart: Chart, range: Range, plot: Box): void {
+    const at = ({ us }: Point, value: number) => ({
+      x: plot.x + pixelOf(range, plot.width, us),
+      y: plot.y + plot.height * (1 - Math.min(1, value / chart.top)),
+    });
+    const drawn = chart.series.flatMap(({ points, fill }) =>
+      points.flatMap((point, i): Box | [] => {
+        const before = points[i - 1];
+        if (!before || Number.isNaN(before.value + point.value)) return [];
+        const [a, b] = [at(before, before.value), at(point, point.value)];
+        const bottom = fill === 'solid' ? at(point, point.base ?? 0).y : Math.max(a.y, b.y);
+        return {
+          x: a.x,
+          y: Math.min(a.y, b.y),
+          width: b.x - a.x + 1,
+          height: bottom - Math.min(a.y, b.y) + 1,
+        };
+      }),
+    );
+    for (const { label, ink } of chart.series) {
+      if (!label) continue;
+      const text = this.shortened(label.text, plot.width);
+      const half = this.widthOf(text) / 2;
+      const inside = label.anchors.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
+      const anchors = inside.filter((_, i) => i % Math.ceil(inside.length / MOST_ANCHORS) === 0);
+      const places = anchors.flatMap((anchor, i) => {
+        const { x, y } = at(anchor, anchor.value);
+        const middle = Math.min(plot.x + plot.width - half, Math.max(plot.x + half, x));
+        const above = Math.max(0.8 * this.size, y - GAP - 2);
+        return [above, y + GAP + this.size, above - this.size - 1].flatMap((baseline, way) => {
+          const one: Label = {
+            text,
+            x: middle,
+            y: baseline,
+            anchor: 'middle',
+            ink,
+            isBold: true,
+            hasHalo: true,
+          };
+          if (baseline < 0.8 * this.size || baseline > plot.y + plot.height - 2 || !this.isFree(one))
+            return [];
+          const box = this.boxOf(one);
+          const covers = drawn.some((other) => overlap(box, other));
+          return { one, cost: i + way * (COVERING_COST / 3) + (covers ? COVERING_COST : 0) };
+        });
+      });
+      const [best] = places.sort((a, b) => a.cost - b.cost);
+      if (best) this.put(best.one);
+    }
+  }
+}

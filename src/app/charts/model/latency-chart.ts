@@ -1,0 +1,120 @@
+/** The chart of latency: p99 and p50, and the longest wait while requests are stuck. */
+import type { Signals } from '../../../protocol/messages';
+import type { LabSignals } from '../../../scenario/chart-spec';
+import { formatLatency, formatRate } from '../../../ui/format';
+import type { Chart, Point, Reading, Series } from './chart';
+import { anchorsOf, dots, highest, pairsOf, steps, topOf } from './shapes';
+import {
+  hasFewRequests,
+  otherSeries,
+  plainInk,
+  signalChart,
+  windowWords,
+  type SignalInput,
+} from './signal-charts';
+
+const LEAST_TOP_MS = 10;
+const MOST_SERIES = 3;
+
+/** Writes the latencies of a lab. One with a clock of its own writes a second as a minute. */
+export function latencyFormat({ waits }: LabSignals): (ms: number) => string {
+  return waits?.unit === 'min'
+    ? (ms) => (Number.isNaN(ms) ? '–' : `${formatRate(ms / 1000)} min`)
+    : formatLatency;
+}
+
+function differsByHalf(a: number, b: number): boolean {
+  return Math.max(a, b) > 1.5 * Math.min(a, b);
+}
+
+/** Percentiles count only what has ended, so they are silent about a standstill until its first timeout. */
+function isStuck({ data, lab }: SignalInput, { waitingMs, p99Ms }: Signals): boolean {
+  return !lab.waits && waitingMs > 1.2 * (p99Ms || 0) && waitingMs > 2 * (data.baseline.p50Ms || Infinity);
+}
+
+function waitingSeries(input: SignalInput): Series[] {
+  const { data, atUs } = input;
+  const whole = data.windows.filter((one) => one.toUs <= atUs || isStuck(input, data.now));
+  const points = whole.flatMap((window, i): Point[] => {
+    const [us, before] = [Math.min(window.toUs, atUs), whole[i - 1]];
+    if (!isStuck(input, window)) return [{ us, value: NaN }];
+    const end = { us, value: window.waitingMs };
+    if (before && isStuck(input, before)) return [end];
+    // The request was younger by as much as the time before.
+    const backMs = Math.min(window.waitingMs, (us - window.fromUs) / 1000);
+    return [{ us: us - backMs * 1000, value: window.waitingMs - backMs }, end];
+  });
+  const anchors = points.filter(({ value }) => value > 0).reverse();
+  if (anchors.length === 0) return [];
+  return [
+    { id: 'waiting', ink: 'warn', points, stroke: 2, dash: '0.1 5', label: { text: 'waiting', anchors } },
+  ];
+}
+
+function p99Series(input: SignalInput): Series[] {
+  const { data, atUs, lab } = input;
+  const single = hasFewRequests(data) && data.latencies ? pairsOf(data.latencies) : null;
+  const all = single?.toReversed() ?? anchorsOf(data.windows, ({ p99Ms }) => p99Ms);
+  const peak = highest(all);
+  const isPeak = peak > 2 * (data.now.p99Ms || Infinity);
+  const label = isPeak
+    ? { text: `peak ${latencyFormat(lab)(peak)}`, anchors: all.filter(({ value }) => value === peak) }
+    : { text: single ? 'one request' : 'p99', anchors: all };
+  if (single) return [{ id: 'requests', ink: 'acc', points: dots(single), stroke: 6, label }];
+  const points = steps(data.windows, ({ p99Ms }) => p99Ms, atUs);
+  return [{ id: 'p99', ink: 'acc', points, fill: 'tint', stroke: 2, label }];
+}
+
+function p50Series({ data, atUs }: SignalInput): Series[] {
+  const read = ({ p50Ms }: Signals): number => p50Ms;
+  const label = { text: 'p50', anchors: anchorsOf(data.windows, read).reverse() };
+  return hasFewRequests(data)
+    ? []
+    : [{ id: 'p50', ink: 'ink2', points: steps(data.windows, read, atUs), stroke: 1, label }];
+}
+
+export function latencyChart(input: SignalInput): Chart {
+  const { data, frame, present, lab, other } = input;
+  const { now } = data;
+  const format = latencyFormat(lab);
+  const compared = otherSeries(input, ({ fromUs, p99Ms }) => {
+    const own = data.windows.find((window) => window.fromUs === fromUs)?.p99Ms ?? NaN;
+    return !other?.isFirstRun || Number.isNaN(own) || differsByHalf(own, p99Ms) ? p99Ms : NaN;
+  });
+  const series = [...p99Series(input), ...waitingSeries(input), ...compared, ...p50Series(input)].slice(
+    0,
+    MOST_SERIES,
+  );
+  const isWaiting = !present && isStuck(input, now);
+  const reading: Reading = isWaiting
+    ? { number: format(now.waitingMs), words: 'longest wait', ink: 'warn' }
+    : {
+        number: format(now.p99Ms),
+        words: Number.isNaN(now.p99Ms)
+          ? now.errors > 0
+            ? 'only errors'
+            : 'none ended'
+          : present
+            ? ''
+            : 'now',
+        ink: plainInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
+        before: present && format(present.p99Ms),
+      };
+  const p99 = !isWaiting ? 'p99' : Number.isNaN(now.p99Ms) ? 'no response' : `p99 ${format(now.p99Ms)}`;
+  const top = topOf(series, frame.range, Math.max(LEAST_TOP_MS, input.leastTop('latency')));
+  return {
+    id: 'latency',
+    title: 'Latency',
+    subtitle: windowWords(input, lab.waits ? `${p99} ${lab.waits.title}` : p99, false),
+    help: 'p99 is the time within which 99 % of the requests ended, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. “Waiting” is the age of the oldest request in flight.',
+    readings: [reading],
+    series,
+    top,
+    topLabel: format(top),
+    ...signalChart(input, 'ms', {
+      p50: (one) => one.p50Ms,
+      p99: (one) => one.p99Ms,
+      waiting: (one) => one.waitingMs,
+    }),
+  };
+}

@@ -1,0 +1,146 @@
+/** Places a chart in pixels: the plot, and what is drawn under and over its series. */
+import type { Ink } from '../../../ui/colours';
+import { widthOf } from '../../../ui/text-width';
+import { formatTime, pixelOf } from '../time-axis';
+import type { Chart, Frame } from './chart';
+import { Labels, type Box, type Label } from './labels';
+
+export interface Look {
+  width: number;
+  height: number;
+  fontSize: number;
+  /** The first chart of a row names the faults for all. */
+  namesFaults: boolean;
+  /** The colour behind the chart. */
+  ground: Ink;
+}
+
+/** A rectangle; lines are thin ones. */
+export interface Patch extends Box {
+  ink: Ink;
+  opacity?: number;
+}
+
+export interface Layout {
+  plot: Box;
+  under: Patch[];
+  over: Patch[];
+  labels: Label[];
+}
+
+/** The opacity of the ground's colour over what is not final. */
+const PALE = 0.5;
+const FAULT_ROWS = 3;
+
+function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: Look): Box {
+  const names = [
+    chart.topLabel,
+    ...(chart.notes ?? []).flatMap(({ text, us }) => (us === undefined ? text : [])),
+  ];
+  // A least width keeps the plot still while its scale changes.
+  const x =
+    Math.ceil(Math.max(2.6 * fontSize, ...names.map((name) => widthOf(name, { size: fontSize })))) + 6;
+  const y = namesFaults ? fontSize + 5 : Math.ceil(fontSize / 2) + 1;
+  return { x, y, width: Math.max(1, width - x - 5), height: Math.max(1, height - y - fontSize - 6) };
+}
+
+function axisLabels(chart: Chart, frame: Frame, plot: Box, labels: Labels, size: number): void {
+  const { range, playheadUs, forecast } = frame;
+  const y = plot.y + plot.height + size + 3;
+  const xOf = (us: number): number => plot.x + pixelOf(range, plot.width, us);
+  const yOf = (value: number): number => plot.y + plot.height * (1 - value / chart.top) + size * 0.35;
+  const isNow =
+    forecast === undefined && playheadUs <= range.toUs && xOf(playheadUs) > plot.x + plot.width * 0.9;
+  labels.put({ text: chart.topLabel, x: plot.x - 6, y: yOf(chart.top), anchor: 'end', ink: 'ink3' });
+  labels.put({ text: formatTime(range.fromUs), x: plot.x, y, anchor: 'start', ink: 'ink3' });
+  labels.put({
+    text: isNow ? 'now' : formatTime(range.toUs),
+    x: plot.x + plot.width,
+    y,
+    anchor: 'end',
+    ink: 'ink3',
+  });
+  if (forecast !== undefined)
+    labels.putIfFree({ text: 'now', x: xOf(playheadUs), y, anchor: 'middle', ink: 'ink2' });
+  const rowPx = plot.height / chart.top;
+  for (const { text, value, ink, us, withinUs = 0 } of chart.notes ?? []) {
+    const fits = widthOf(text, { size, isBold: true }) + 4 < xOf(withinUs) - xOf(0) && rowPx >= size;
+    if (us === undefined) labels.putIfFree({ text, x: plot.x - 6, y: yOf(value), anchor: 'end', ink });
+    else if (fits) labels.put({ text, x: xOf(us), y: yOf(value), anchor: 'middle', ink, isBold: true });
+  }
+}
+
+/** The newest name comes first, so that it is the last to lack room. */
+function faultLabels(
+  { range, faults, forecast, playheadUs }: Frame,
+  plot: Box,
+  labels: Labels,
+  look: Look,
+  rows: number,
+): void {
+  const named =
+    forecast === undefined
+      ? faults.toReversed()
+      : [{ fromUs: playheadUs, toUs: range.toUs, words: forecast }];
+  for (const { fromUs, toUs, words } of named) {
+    if (words === '' || toUs < range.fromUs || fromUs > range.toUs) continue;
+    const text = labels.shortened(words, look.width - plot.x - 4);
+    const wanted = plot.x + Math.max(0, pixelOf(range, plot.width, fromUs)) + 4;
+    const x = Math.min(wanted, look.width - labels.widthOf(text));
+    for (let row = 0; row < rows; row++) {
+      const y = plot.y - 5 + row * (look.fontSize + 4);
+      if (labels.putIfFree({ text, x, y, anchor: 'start', ink: 'you', isBold: true, hasHalo: true })) break;
+    }
+  }
+}
+
+export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
+  const { range, faults, forecast, playheadUs } = frame;
+  const plot = plotOf(chart, look);
+  const xOf = (us: number): number =>
+    plot.x + Math.min(plot.width, Math.max(0, pixelOf(range, plot.width, us)));
+  const across = (fromUs: number, toUs: number): Box => ({
+    ...plot,
+    x: xOf(fromUs),
+    width: xOf(toUs) - xOf(fromUs),
+  });
+  const line = (us: number, ink: Ink): Patch => ({
+    ...plot,
+    x: xOf(us) - 0.75,
+    width: 1.5,
+    height: plot.height + 3,
+    ink,
+  });
+  const under: Patch[] = [
+    ...(look.namesFaults && !chart.notes ? faults : []).map(({ fromUs, toUs }): Patch => ({
+      ...across(fromUs, toUs),
+      ink: 'you',
+      opacity: 0.09,
+    })),
+    ...(chart.notes ? [] : [{ ...plot, height: 1, ink: 'line' } as const]),
+    { ...plot, y: plot.y + plot.height, height: 1, ink: 'line2' },
+  ];
+  const paleFromUs = forecast === undefined ? chart.paleFromUs : playheadUs;
+  const over: Patch[] = [
+    ...(paleFromUs === undefined
+      ? []
+      : [
+          {
+            ...across(paleFromUs, range.toUs),
+            y: plot.y + 1,
+            height: plot.height - 1,
+            ink: look.ground,
+            opacity: PALE,
+          },
+        ]),
+    ...faults
+      .filter(({ fromUs }) => fromUs >= range.fromUs && fromUs <= range.toUs)
+      .map(({ fromUs }) => line(fromUs, 'you')),
+    ...(forecast === undefined ? [] : [line(playheadUs, 'ink')]),
+  ];
+  const labels = new Labels(look.fontSize);
+  axisLabels(chart, frame, plot, labels, look.fontSize);
+  if (look.namesFaults) faultLabels(frame, plot, labels, look, chart.notes ? 1 : FAULT_ROWS);
+  labels.nameSeries(chart, range, plot);
+  return { plot, under: under.filter(({ width }) => width > 0), over, labels: labels.placed };
+}

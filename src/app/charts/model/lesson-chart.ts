@@ -1,0 +1,156 @@
+/** The first chart of the row: the figure that the lab is about, ending in the narration's number. */
+import type { LessonData, StagedBeat, Track } from '../../../protocol/messages';
+import type { Counted } from '../../../scenario/beats';
+import type { Ink } from '../../../ui/colours';
+import { afterNumber, formatNumber } from '../../../ui/format';
+import { written } from '../../state/beats/line';
+import { formatTime } from '../time-axis';
+import type { Chart, Frame, Point, Reading, Series } from './chart';
+import { dots, pairsOf, topOf, valueAt } from './shapes';
+import { stepAt, type Step, type Subject } from './subject';
+
+export interface LessonInput {
+  subject: Subject;
+  data: LessonData;
+  frame: Frame;
+  atUs: number;
+  /** The run that this one is compared with outside a step. */
+  other?: { name: string; data: LessonData };
+  leastTop: number;
+}
+
+/** One run's course of the figure. */
+interface Course {
+  points: Point[];
+  value: number;
+  words: string;
+}
+
+const FAILED: Counted = { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' };
+const LEAST_TOP = 4;
+
+/** During a step the chart draws the very numbers from which the narration is written. */
+function trackPoints(
+  { now, everyUs }: StagedBeat,
+  track: Track,
+  name: string,
+  untilUs: number,
+  isCount: boolean,
+): Point[] {
+  return (track.numbers[name] ?? [])
+    .map((value, i) => ({ us: now.atUs + i * everyUs, value: isCount && Number.isNaN(value) ? 0 : value }))
+    .filter(({ us }) => us <= untilUs);
+}
+
+function coursesInStep({ data, atUs }: LessonInput, step: Step, figure: Counted): [Course, Course?] {
+  const { staged, firstRun } = step;
+  const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
+  const isCount = figure.stat === 'count';
+  const earlier = isCount ? [] : pairsOf(data.points).filter(({ us }) => us < staged.now.atUs);
+  const course = (track: Track, words: string, before: Point[]): Course => {
+    const points = [...before, ...trackPoints(staged, track, recovery ? 'figure' : 'total', atUs, isCount)];
+    return { points, value: points.at(-1)?.value ?? (isCount ? 0 : NaN), words };
+  };
+  if (!firstRun?.figure) return [course(staged.now, recovery ?? figure.says, earlier)];
+  const isSame = firstRun.figure.says === figure.says;
+  const { before, now } = isSame ? firstRun.names : { before: firstRun.figure.says, now: figure.says };
+  const unit = isSame ? (/^m?s /.exec(figure.says)?.[0] ?? '') : '';
+  return [course(staged.now, unit + now, earlier), course(staged.before, unit + before, [])];
+}
+
+function coursesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Counted): [Course, Course?] {
+  const says = data.member ? figure.says.replace(data.member.named, data.member.fullest) : figure.says;
+  const words = frame.forecast === undefined ? says : `${says} at ${formatTime(atUs)}`;
+  const own = { points: pairsOf(data.points), value: data.value, words };
+  if (!other) return [own];
+  const points = pairsOf(other.data.points).filter(({ us }) => us <= atUs);
+  const value = valueAt(points, atUs);
+  return Number.isNaN(value)
+    ? [own]
+    : [
+        { ...own, words: 'in this run' },
+        { points, value, words: other.name },
+      ];
+}
+
+function subtitleOf({ stat }: Counted, { member }: LessonData, sinceUs: number): string {
+  if (stat === 'last') return member ? 'now, at the fullest server' : 'now';
+  return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
+}
+
+function inksOf(step: Step | null, value: number, isCaused: boolean): { curve: Ink; number: Ink } {
+  if (step?.tone === 'fixed')
+    return value === 0 ? { curve: 'ok', number: 'ok' } : { curve: 'bad', number: 'ink' };
+  if (!isCaused) return { curve: 'acc', number: 'ink' };
+  const curve = step?.tone === 'cost' ? 'warn' : 'bad';
+  return { curve, number: value > 0 ? curve : 'ink' };
+}
+
+function readingOf({ value, words }: Course, ink: Ink): Reading {
+  const number = value < 1e6 || Number.isNaN(value) ? written(value) : formatNumber(value);
+  return { number, words: afterNumber(number, words), ink, value };
+}
+
+export function lessonChart(input: LessonInput): Chart {
+  const { subject, data, frame, atUs } = input;
+  const figure = subject.figure ?? FAILED;
+  const step = subject.figure && frame.forecast === undefined ? stepAt(subject, atUs) : null;
+  const [own, other] = step ? coursesInStep(input, step, figure) : coursesInFreePlay(input, figure);
+  const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
+  const { curve, number } = inksOf(
+    step ?? subject.step,
+    own.value,
+    data.sinceUs > 0 && data.sinceUs <= atUs + 1,
+  );
+  const end = (course: Course): Point[] => dots(course.points.slice(-1));
+  const series: Series[] = [
+    ...(other
+      ? [
+          {
+            id: 'other',
+            ink: 'ink2',
+            points: other.points,
+            fill: 'hatch',
+            stroke: 1.5,
+            dash: '4 4',
+          } as const,
+          { id: 'other end', ink: 'ink2', points: end(other), stroke: 8 } as const,
+        ]
+      : []),
+    // A solid area would hide a first run that is lower.
+    {
+      id: 'own',
+      ink: curve,
+      points: own.points,
+      stroke: 2,
+      fill: curve === 'acc' || (other && other.value < own.value) ? 'tint' : 'solid',
+    },
+    { id: 'own end', ink: curve, points: end(own), stroke: 8 },
+  ];
+  const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(own, number)];
+  const top = topOf(series, frame.range, Math.max(LEAST_TOP, input.leastTop));
+  const title = recovery ?? figure.title ?? figure.says;
+  const fromUs =
+    data.sinceUs +
+    (recovery && step
+      ? (step.staged.now.numbers.figure?.findIndex((one) => one >= 0) ?? 0) * step.staged.everyUs
+      : 0);
+  return {
+    id: 'lesson',
+    title: title.charAt(0).toUpperCase() + title.slice(1),
+    subtitle: subtitleOf(figure, data, fromUs),
+    help: 'What this lab is about. A total counts from the first fault or change.',
+    isLesson: true,
+    readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),
+    series,
+    top,
+    topLabel: written(top),
+    table: {
+      unit: '',
+      columns: [own, ...(other ? [other] : [])].map(({ words, points }) => ({
+        title: other ? words : figure.says,
+        points,
+      })),
+    },
+  };
+}

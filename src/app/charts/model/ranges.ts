@@ -1,0 +1,73 @@
+/** The time range that the charts show. Times are microseconds of simulated time. */
+import { gridAt, PLAIN_GRID, windowStart } from '../../../scenario/signals';
+import { stepOf, type Range } from '../time-axis';
+import { stepAt, type Subject } from './subject';
+
+const US_PER_S = 1_000_000;
+const FREE_PLAY_US = 15 * US_PER_S;
+/** At the start of a run, and while somebody steps from event to event. */
+const SHORT_US = 4 * US_PER_S;
+/** The time that a step shows before its press; less for a step that is no longer than that. */
+const LEAD_US = 2 * US_PER_S;
+const FORECAST = { pastUs: 10 * US_PER_S, aheadUs: 20 * US_PER_S };
+const LEAST_END_US = 20 * US_PER_S;
+const CLOSEST_US = US_PER_S;
+
+/** A step from before its press to its outcome; otherwise the last seconds, up to the end of the window under way. */
+export function rangeAt(subject: Subject, playheadUs: number, isStepping = false): Range {
+  const step = stepAt(subject, playheadUs);
+  const grid = gridAt(step?.grid, playheadUs);
+  const endUs = windowStart(grid, playheadUs - 1) + grid.windowUs;
+  if (step) {
+    const { toldUs, now } = step.staged;
+    const fromUs = Math.max(0, grid.originUs - (toldUs - now.atUs <= LEAD_US ? LEAD_US / 2 : LEAD_US));
+    if (playheadUs >= fromUs) return { fromUs, toUs: playheadUs <= toldUs ? toldUs : endUs };
+  }
+  const toUs = Math.max(SHORT_US, endUs);
+  return { fromUs: Math.max(0, toUs - (isStepping ? SHORT_US : FREE_PLAY_US)), toUs };
+}
+
+export function forecastRange(playheadUs: number): Range {
+  const nowUs = windowStart(PLAIN_GRID, playheadUs - 1) + PLAIN_GRID.windowUs;
+  return { fromUs: Math.max(0, nowUs - FORECAST.pastUs), toUs: nowUs + FORECAST.aheadUs };
+}
+
+/** The range between two times in any order. It lies inside the run and has at least the shortest length. */
+export function rangeBetween(aUs: number, bUs: number, headUs: number): Range {
+  const [low, high] = aUs < bUs ? [aUs, bUs] : [bUs, aUs];
+  const width = Math.max(CLOSEST_US, high - low);
+  return within((low + high - width) / 2, width, headUs);
+}
+
+/** A range that is longer or shorter by a factor, while one time keeps its position. */
+export function zoomBy(range: Range, aboutUs: number, factor: number, headUs: number): Range {
+  const width = range.toUs - range.fromUs;
+  const wanted = Math.max(CLOSEST_US, width * factor);
+  const share = (aboutUs - range.fromUs) / width;
+  return within(aboutUs - share * wanted, wanted, headUs);
+}
+
+function within(fromUs: number, widthUs: number, headUs: number): Range {
+  const endUs = Math.max(headUs, LEAST_END_US);
+  const width = Math.min(widthUs, endUs);
+  const from = Math.round(Math.min(Math.max(0, fromUs), endUs - width));
+  return { fromUs: from, toUs: Math.round(from + width) };
+}
+
+/** The time in a range that is nearest to a given time. */
+export function clampTo(range: Range, us: number): number {
+  return Math.min(range.toUs, Math.max(range.fromUs, us));
+}
+
+/** Points for a whole run are kept only for its last part, up to this number. */
+const MOST_POINTS = 600;
+
+/** The step of the charts without a zoom, and that of the zoom. */
+export function likelySteps(zoom: Range | null): number[] {
+  return [...new Set([PLAIN_GRID.windowUs, ...(zoom ? [stepOf(zoom)] : [])])];
+}
+
+/** The range to request for points with this step: the whole run or its last part. */
+export function askForSteps(stepUs: number, headUs: number): Range & { stepUs: number } {
+  return { fromUs: Math.max(0, headUs - MOST_POINTS * stepUs), toUs: headUs, stepUs };
+}

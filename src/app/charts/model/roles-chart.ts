@@ -1,0 +1,136 @@
+/** The lesson chart of a protocol with a leader: the role of each server, and the time without a leader. */
+import type { Mark, Opened } from '../../../protocol/messages';
+import type { Ink } from '../../../ui/colours';
+import { epochInk } from '../../../ui/epochs';
+import { epochOf, familyOf, lookOf } from '../roles/roles';
+import { lanesOf, spansIn, type Lane, type Span } from '../roles/spans';
+import { formatTime, type Range } from '../time-axis';
+import type { Chart, Frame, Point, Series } from './chart';
+
+export interface RolesInput {
+  nodes: Opened['nodes'];
+  marks: readonly Mark[];
+  frame: Frame;
+  sinceUs: number;
+}
+
+/** The height of a bar, as a share of its row. */
+const THICK: Readonly<Record<string, number>> = {
+  leader: 0.84,
+  down: 0.84,
+  candidate: 0.5,
+  preCandidate: 0.3,
+};
+const THIN = 0.1;
+
+function serverLanes({ nodes, marks }: RolesInput): Lane[] {
+  const hasJoined = (id: string): boolean => marks.some(({ node }) => node === id);
+  const servers = nodes.filter(({ id, isSource, present }) => !isSource && (present || hasJoined(id)));
+  const seeds = servers.map(({ id, mode }) => ({ id, first: mode, mode: '' }));
+  return lanesOf(
+    servers.map(({ id }) => id),
+    marks,
+    seeds,
+  )
+    .filter(({ machine }) => machine === '')
+    .map((lane) => ({ ...lane, words: nodes.find(({ id }) => id === lane.node)?.cluster }));
+}
+
+/** The periods of a range in which no running server has the role of the leader. */
+function leaderless(lanes: readonly Lane[], { fromUs, toUs }: Range): Range[] {
+  const led = lanes
+    .flatMap((lane) =>
+      spansIn(lane, fromUs, toUs, toUs).filter(
+        (span) => !span.paused && lookOf(span, familyOf(lane)) === 'leader',
+      ),
+    )
+    .sort((a, b) => a.fromUs - b.fromUs);
+  const gaps: Range[] = [];
+  let us = fromUs;
+  for (const span of [...led, { fromUs: toUs, toUs }]) {
+    if (span.fromUs > us) gaps.push({ fromUs: us, toUs: span.fromUs });
+    us = Math.max(us, span.toUs);
+  }
+  return gaps;
+}
+
+function box({ fromUs, toUs }: Range, base: number, value: number): Point[] {
+  return [
+    { us: fromUs, base, value },
+    { us: toUs, base, value },
+    { us: toUs, value: NaN },
+  ];
+}
+
+function barOf(lane: Lane, span: Span): { ink: Ink; isHatched: boolean; thick: number; text: string } {
+  const family = familyOf(lane);
+  const [look, epoch] = [lookOf(span, family), epochOf(span, family)];
+  if (span.down || span.paused)
+    return { ink: 'ink3', isHatched: true, thick: THICK.down ?? 0, text: span.down ? 'down' : 'paused' };
+  const leads = `${lane.words?.leader ?? 'leader'}${epoch === null ? '' : `, ${family?.epoch ?? ''} ${epoch}`}`;
+  return {
+    ink: epochInk(epoch ?? 0),
+    isHatched: false,
+    thick: THICK[look] ?? THIN,
+    text: look === 'leader' ? leads : '',
+  };
+}
+
+export function rolesChart(input: RolesInput): Chart {
+  const { frame, sinceUs } = input;
+  const { range, playheadUs } = frame;
+  const lanes = serverLanes(input);
+  const gaps = leaderless(lanes, { fromUs: range.fromUs, toUs: Math.min(range.toUs, playheadUs) });
+  const series = new Map<string, Series & { points: Point[] }>();
+  series.set('', {
+    id: 'no leader',
+    ink: 'bad',
+    fill: 'tint',
+    points: gaps.flatMap((gap) => box(gap, 0, lanes.length)),
+  });
+  const notes = lanes.flatMap((lane, i): NonNullable<Chart['notes']> => {
+    const value = lanes.length - i - 0.5;
+    const named = spansIn(lane, range.fromUs, range.toUs, playheadUs).flatMap((span) => {
+      const { ink, isHatched, thick, text } = barOf(lane, span);
+      const id = `${ink} ${isHatched}`;
+      const one = series.get(id) ?? { id, ink, fill: isHatched ? 'hatch' : 'solid', points: [] };
+      one.points.push(...box(span, value - thick / 2, value + thick / 2));
+      series.set(id, one);
+      const place = { us: (span.fromUs + span.toUs) / 2, withinUs: span.toUs - span.fromUs };
+      return text === ''
+        ? []
+        : { text, value, ink: isHatched ? ('ink' as const) : ('panel' as const), ...place };
+    });
+    return [{ text: lane.node, value, ink: 'ink2' }, ...named];
+  });
+  const lostUs = leaderless(lanes, { fromUs: sinceUs, toUs: playheadUs }).reduce(
+    (sum, gap) => sum + gap.toUs - gap.fromUs,
+    0,
+  );
+  const { leader = 'leader', epoch = 'term' } = lanes[0]?.words ?? {};
+  const number = `${Number((lostUs / 1e6).toFixed(lostUs < 1e6 ? 2 : 1))} s`;
+  const edges = gaps.flatMap(({ fromUs, toUs }) => [
+    { us: fromUs, value: 0 },
+    { us: toUs, value: 1 },
+  ]);
+  return {
+    id: 'lesson',
+    title: `${leader.charAt(0).toUpperCase()}${leader.slice(1)} and ${epoch}`,
+    subtitle: `total since ${formatTime(sinceUs)}`,
+    help: `A thick bar is a ${leader}, a thinner one takes part in an election, and a line follows. Each ${epoch} has a colour. A server that is cut off may still hold the role.`,
+    isLesson: true,
+    readings: [
+      {
+        number,
+        words: `without a ${leader}`,
+        ink: lostUs > 0 && sinceUs > 0 ? 'bad' : 'ink',
+        value: lanes.length,
+      },
+    ],
+    series: [...series.values()],
+    top: Math.max(1, lanes.length),
+    topLabel: '',
+    notes,
+    table: { unit: '', columns: [{ title: `without a ${leader}`, points: edges }] },
+  };
+}

@@ -1,0 +1,164 @@
+/** The row of charts at one moment. Pure: the page, films and story pages all make it here. */
+import type { Clip, Mark, RowData, SignalData } from '../../../protocol/messages';
+import { signalChartOf } from '../../../scenario/signals';
+import { bandsFor } from '../bands';
+import { isMoment } from '../slider/range';
+import type { Range } from '../time-axis';
+import { hasRequests, labSpecs, nodeSpecs, type RowSetting } from './ask';
+import type { Chart, Fault, Frame } from './chart';
+import { labChart } from './lab-chart';
+import { latencyChart } from './latency-chart';
+import { lessonChart } from './lesson-chart';
+import { rolesChart } from './roles-chart';
+import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
+import { stepAt } from './subject';
+
+export interface RowInput extends RowSetting {
+  range: Range;
+  data: RowData;
+  clips: readonly Clip[];
+  marks: readonly Mark[];
+  /** Nodes that are not part of the system now. */
+  absent: ReadonlySet<string>;
+  /** The first run of a step, or a run that the user compares. */
+  other?: { name: string; data: RowData; isFirstRun: boolean };
+  forecast?: { words: string; data: RowData };
+  /** The charts of a moment before in the same step, whose scales do not shrink. */
+  earlier?: readonly Chart[];
+}
+
+export interface Row {
+  frame: Frame;
+  /** The row itself, and what *More charts* adds. */
+  first: Chart[];
+  more: Chart[];
+  signals: SignalData;
+  /** How far the data reach. */
+  atUs: number;
+}
+
+/** A chart that stands alone has room for more lines. */
+const MOST_LINES = { inRow: 3, alone: 6 };
+
+function faultsOf({ clips, subject, data }: RowInput): Fault[] {
+  const { step, figure } = subject;
+  if (data.acts.length > 0)
+    return data.acts.map(({ node, us }) => ({
+      fromUs: us,
+      toUs: us,
+      words: `${node} ${figure?.acts?.says ?? ''}`,
+    }));
+  return bandsFor(clips)
+    .filter(({ input }) => input.atUs <= data.atUs + 1)
+    .map((clip, i) => ({
+      fromUs: clip.input.atUs,
+      toUs: isMoment(clip) ? clip.input.atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),
+      // A step has one name for all its inputs.
+      words: step?.fault ? (i === 0 ? step.fault : '') : clip.words,
+    }));
+}
+
+function signalInput(
+  input: RowInput,
+  frame: Frame,
+  pick: (data: RowData) => SignalData | null,
+  prefix = '',
+): SignalInput | null {
+  const { data, forecast, other, subject, earlier } = input;
+  const [own, compared] = [pick(forecast?.data ?? data), other && !forecast ? pick(other.data) : null];
+  return (
+    own && {
+      data: own,
+      frame,
+      atUs: (forecast?.data ?? data).atUs,
+      lab: prefix === '' ? input.lab : {},
+      present: forecast && pick(data)?.now,
+      other:
+        other && compared
+          ? { ...other, windows: compared.windows.filter(({ toUs }) => toUs <= other.data.atUs) }
+          : undefined,
+      isInStep: !forecast && stepAt(subject, data.atUs) !== null,
+      leastTop: (id) => earlier?.find((chart) => chart.id === prefix + id)?.top ?? 0,
+    }
+  );
+}
+
+function lessonOf(input: RowInput, frame: Frame): Chart[] {
+  const { subject, forecast, other, opened, marks, earlier } = input;
+  const { lesson, atUs } = forecast?.data ?? input.data;
+  if (!lesson) return [];
+  // A forecast records no changes of roles.
+  if (subject.showsRoles && !forecast)
+    return [rolesChart({ nodes: opened.nodes, marks, frame, sinceUs: lesson.sinceUs })];
+  const compared =
+    other?.data.lesson && !other.isFirstRun && !forecast
+      ? { name: other.name, data: other.data.lesson }
+      : undefined;
+  const leastTop = earlier?.find(({ isLesson }) => isLesson)?.top ?? 0;
+  return [lessonChart({ subject, data: lesson, frame, atUs, other: compared, leastTop })];
+}
+
+function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: Chart[] } {
+  const { opened, absent, forecast, other, node } = input;
+  const { charts, stepUs, atUs } = forecast?.data ?? input.data;
+  const own = labSpecs(input);
+  const all = [...own, ...nodeSpecs(input)].flatMap((spec) => {
+    const data = charts.find(({ id }) => id === spec.id);
+    const compared =
+      other?.isFirstRun === false && !forecast
+        ? other.data.charts.find(({ id }) => id === spec.id)
+        : undefined;
+    if (!data) return [];
+    return labChart({
+      ...{ spec, data, absent, frame, stepUs, nodes: opened.nodes, wholeUs: atUs - (atUs % stepUs) },
+      other: other && compared && { name: other.name, data: compared },
+      most: typeof input.charts === 'object' ? MOST_LINES.alone : MOST_LINES.inRow,
+    });
+  });
+  return {
+    own: all.slice(0, own.length),
+    ofNode: all.slice(own.length).map((chart) => ({ ...chart, node })),
+  };
+}
+
+function nodeSignals(input: RowInput, frame: Frame): Chart[] {
+  const signals = signalInput(input, frame, ({ node }) => node && { ...node, whose: [] }, 'node-');
+  if (!signals) return [];
+  const { hasCache, hasLatency } = signals.data;
+  return [
+    throughputChart(signals),
+    ...(hasLatency ? [latencyChart(signals)] : []),
+    ...(hasCache ? [hitRatioChart(signals)] : []),
+  ].map((chart) => ({ ...chart, id: `node-${chart.id}`, node: input.node }));
+}
+
+export function rowOf(input: RowInput): Row {
+  const { range, data, forecast, charts, opened, lab } = input;
+  const frame = { range, playheadUs: data.atUs, faults: faultsOf(input), forecast: forecast?.words };
+  const { signals, atUs } = forecast?.data ?? data;
+  const { own, ofNode } = declaredCharts(input, frame);
+  const read = hasRequests(opened) ? signalInput(input, frame, (one) => one.signals) : null;
+  const usual = read
+    ? [...(signals.hasCache ? [hitRatioChart(read)] : []), throughputChart(read), latencyChart(read)]
+    : [];
+  const inFlight = read && charts !== 'row' ? [inFlightChart(read)] : [];
+  if (typeof charts === 'object') {
+    const id = signalChartOf(charts.id, lab.charts) ?? charts.id;
+    return {
+      frame,
+      signals,
+      atUs,
+      first: [...own, ...usual, ...inFlight].filter((chart) => chart.id === id),
+      more: [],
+    };
+  }
+  const first = read ? [...lessonOf(input, frame), ...usual] : own.splice(0, MOST_LINES.inRow);
+  // The selected node comes before the lab's other charts, so that its own are in sight.
+  return {
+    frame,
+    signals,
+    atUs,
+    first,
+    more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...own],
+  };
+}

@@ -1,0 +1,82 @@
+/** The outlines of steps, bars and dots, and the top of a scale. */
+import type { Range } from '../time-axis';
+import type { Point, Series } from './chart';
+
+const GAP = NaN;
+/** The share of a window, and of a block's height, that stays free. */
+const BETWEEN = { bars: 0.14, blocks: 0.2 };
+
+/** A value holds for its window, and no further than `untilUs`. */
+export function steps<W extends Range>(
+  windows: readonly W[],
+  read: (window: W) => number,
+  untilUs = Infinity,
+): Point[] {
+  return windows.flatMap((window) => {
+    const value = read(window);
+    return [window.fromUs, Math.min(window.toUs, untilUs)].map((us) => ({ us, value }));
+  });
+}
+
+/** @param block the height of one request, where each is drawn by itself */
+export function bars<W extends Range>(
+  windows: readonly W[],
+  read: (window: W) => { base: number; value: number },
+  block?: number,
+): Point[] {
+  return windows.flatMap((window) => {
+    const { base, value } = read(window);
+    const margin = ((window.toUs - window.fromUs) * BETWEEN.bars) / 2;
+    const box = (low: number, high: number): Point[] => [
+      { us: window.fromUs + margin, base: low, value: high },
+      { us: window.toUs - margin, base: low, value: high },
+      { us: window.toUs, value: GAP },
+    ];
+    if (block === undefined) return value > base ? box(base, value) : [];
+    return Array.from({ length: Math.round((value - base) / block) }, (_, i) =>
+      box(base + i * block, base + (i + 1 - BETWEEN.blocks) * block),
+    ).flat();
+  });
+}
+
+/** Strokes without a length, which round caps turn into dots. */
+export function dots(points: readonly Point[]): Point[] {
+  return points.flatMap((point) => [point, point, { us: point.us, value: GAP }]);
+}
+
+export function pairsOf(flat: ArrayLike<number>, usPerUnit = 1, factor = 1): Point[] {
+  return Array.from({ length: flat.length / 2 }, (_, i) => ({
+    us: Math.round((flat[2 * i] ?? 0) * usPerUnit),
+    value: (flat[2 * i + 1] ?? NaN) * factor,
+  }));
+}
+
+/** The middle of each window that has a value, the newest first. */
+export function anchorsOf<W extends Range>(windows: readonly W[], read: (window: W) => number): Point[] {
+  return windows
+    .map((window) => ({ us: (window.fromUs + window.toUs) / 2, value: read(window) }))
+    .filter(({ value }) => !Number.isNaN(value))
+    .reverse();
+}
+
+export function highest(points: readonly Point[]): number {
+  return points.reduce((most, { value }) => (value > most ? value : most), 0);
+}
+
+/** The last value up to a time; NaN when there is none. */
+export function valueAt(points: readonly Point[], us: number): number {
+  return points.findLast((point) => point.us <= us)?.value ?? NaN;
+}
+
+const ROUND = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
+/** Leaves room for a label above the highest value. */
+const HEADROOM = 1.1;
+
+/** A round top for all that some series have in a range. */
+export function topOf(series: readonly Series[], { fromUs, toUs }: Range, least: number): number {
+  const shown = series.flatMap(({ points }) => points.filter(({ us }) => us >= fromUs && us <= toUs));
+  const wanted = highest(shown) * HEADROOM;
+  if (wanted <= least) return least;
+  const power = 10 ** Math.floor(Math.log10(wanted));
+  return Number(((ROUND.find((one) => one * power >= wanted) ?? 10) * power).toPrecision(2));
+}

@@ -1,0 +1,242 @@
+/** The charts of throughput, hit ratio and requests in flight. */
+import type { SignalData, Signals } from '../../../protocol/messages';
+import type { LabSignals } from '../../../scenario/chart-spec';
+import type { Ink } from '../../../ui/colours';
+import { formatRate, formatRatio } from '../../../ui/format';
+import { formatTime } from '../time-axis';
+import type { Chart, Frame, Reading, Series } from './chart';
+import { anchorsOf, bars, steps, topOf } from './shapes';
+
+export interface SignalInput {
+  /** During a forecast, that of the forecast. */
+  data: SignalData;
+  frame: Frame;
+  /** How far the data reach. */
+  atUs: number;
+  lab: LabSignals;
+  /** During a forecast, the signals of the run itself. */
+  present?: Signals;
+  /** The run that this one is compared with. The first run of a step shows only its p99. */
+  other?: { name: string; windows: readonly Signals[]; isFirstRun: boolean };
+  /** A number is grey unless the step has changed it. */
+  isInStep: boolean;
+  /** The least top of a chart, so that no scale shrinks during a step. */
+  leastTop: (id: string) => number;
+}
+
+/** A forecast's rates are means over its last seconds. */
+const FORECAST_MEAN_US = 10_000_000;
+const FEW = { perSec: 10, inOneWindow: 20 };
+
+export function secondsOf({ fromUs, toUs }: Signals): number {
+  return (toUs - fromUs) / 1e6;
+}
+
+/** Tells whether each request is drawn by itself. */
+export function hasFewRequests({ baseline, windows }: SignalData): boolean {
+  return (
+    baseline.offered < FEW.perSec &&
+    windows.every(
+      (one) => secondsOf(one) <= 1 && (one.throughput + one.errors) * secondsOf(one) <= FEW.inOneWindow,
+    )
+  );
+}
+
+/** Tells whether two counts differ by more than a fifth and by more than randomness explains. */
+function exceeds(count: number, other: number): boolean {
+  return count - other > Math.max(count / 5, 2 * Math.sqrt(count));
+}
+
+/** The subtitle: what is counted, and the window of the number. */
+export function windowWords(
+  { data, present, atUs }: SignalInput,
+  what: string | undefined,
+  isMean: boolean,
+): string {
+  const { now, windows } = data;
+  const last = `last ${formatTime(now.toUs - now.fromUs)}`;
+  const drawnSec = secondsOf(windows[0] ?? now);
+  const merged = drawnSec > secondsOf(now) ? `drawn per ${drawnSec} s` : undefined;
+  const ahead = forecastWindows(data, present, atUs);
+  const later = isMean
+    ? `mean of ${(ahead[0]?.fromUs ?? 0) / 1e6}–${formatTime(now.toUs)}`
+    : `at ${formatTime(now.toUs)}`;
+  return [what, present ? `${last} → ${later}` : last, merged].filter(Boolean).join(', ');
+}
+
+function forecastWindows(
+  { windows, now }: SignalData,
+  present: Signals | undefined,
+  atUs: number,
+): Signals[] {
+  const sinceUs = Math.max(present?.toUs ?? Infinity, now.toUs - FORECAST_MEAN_US);
+  const whole = windows.filter(({ fromUs, toUs }) => fromUs >= sinceUs && toUs <= atUs);
+  return whole.length > 0 ? whole : [now];
+}
+
+/** A signal now, or its mean at the end of a forecast. */
+function shownValue({ data, present, atUs }: SignalInput, read: (window: Signals) => number): number {
+  const values = forecastWindows(data, present, atUs)
+    .map(read)
+    .filter((value) => !Number.isNaN(value));
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+export function plainInk({ isInStep }: SignalInput, hasChanged: boolean): Ink {
+  return isInStep && !hasChanged ? 'ink2' : 'ink';
+}
+
+/** The parts that all charts of signals have in common. */
+export function signalChart(
+  { data, atUs }: SignalInput,
+  unit: string,
+  columns: Readonly<Record<string, (window: Signals) => number>>,
+): Pick<Chart, 'paleFromUs' | 'table'> {
+  const whole = data.windows.filter(({ toUs }) => toUs <= atUs);
+  return {
+    paleFromUs: data.windows.at(whole.length)?.fromUs,
+    table: {
+      unit,
+      columns: Object.entries(columns).map(([title, read]) => ({
+        title,
+        points: whole.map((window) => ({ us: window.toUs, value: read(window) })),
+      })),
+    },
+  };
+}
+
+const STACK = [
+  { id: 'ok', ink: 'acc', base: () => 0 },
+  { id: 'fallback', ink: 'warn', base: ({ ok }: Signals) => ok },
+  { id: 'errors', ink: 'bad', base: ({ throughput }: Signals) => throughput },
+] as const;
+
+function outcomeBars({ data }: SignalInput): Series[] {
+  const block = hasFewRequests(data) ? 1 / secondsOf(data.windows[0] ?? data.now) : undefined;
+  return STACK.flatMap(({ id, ink, base }): Series | [] => {
+    const some = data.windows.filter((window) => window[id] > 0);
+    if (some.length === 0) return [];
+    const points = bars(some, (window) => ({ base: base(window), value: base(window) + window[id] }), block);
+    // A label above a bar names its uppermost part.
+    const onTop = some.filter(
+      (window) => base(window) + window[id] >= window.throughput + window.errors - 1e-9,
+    );
+    const anchors = anchorsOf(onTop.length > 0 ? onTop : some, (window) => window.throughput + window.errors);
+    return { id, ink, points, fill: 'solid', label: { text: id, anchors } };
+  });
+}
+
+/** The offered load, where it is clearly above what ends. */
+function offeredSeries({ data, atUs }: SignalInput): Series[] {
+  const isAbove = (one: Signals): boolean =>
+    one.toUs <= atUs && exceeds(one.offered * secondsOf(one), (one.throughput + one.errors) * secondsOf(one));
+  const read = (window: Signals): number => (isAbove(window) ? window.offered : NaN);
+  const anchors = anchorsOf(data.windows, read);
+  if (anchors.length === 0) return [];
+  const peak = Math.max(...anchors.map(({ value }) => value));
+  const text = peak > 2 * data.now.offered ? `offered, peak ${formatRate(peak)}` : 'offered';
+  const points = steps(data.windows, read);
+  return [{ id: 'offered', ink: 'ink2', points, fill: 'tint', stroke: 1.25, label: { text, anchors } }];
+}
+
+export function otherSeries({ other, atUs }: SignalInput, read: (window: Signals) => number): Series[] {
+  const windows = other?.windows.filter(({ toUs }) => toUs <= atUs) ?? [];
+  const anchors = anchorsOf(windows, read);
+  if (!other || anchors.length === 0) return [];
+  const label = { text: other.name, anchors };
+  return [{ id: 'other', ink: 'ink2', points: steps(windows, read), stroke: 1.5, dash: '4 4', label }];
+}
+
+export function throughputChart(input: SignalInput): Chart {
+  const { data, frame, present, lab, other } = input;
+  const outcomes = outcomeBars(input);
+  const compared = other?.isFirstRun === false ? otherSeries(input, ({ throughput }) => throughput) : [];
+  const isFull = outcomes.length + compared.length >= STACK.length;
+  const series = [...(isFull ? [] : offeredSeries(input)), ...outcomes, ...compared];
+  const [throughput, errors] = [
+    shownValue(input, (one) => one.throughput),
+    shownValue(input, (one) => one.errors),
+  ];
+  const [count, usual] = [throughput * secondsOf(data.now), data.baseline.throughput * secondsOf(data.now)];
+  const readings: Reading[] = [
+    {
+      number: formatRate(throughput),
+      words: present || errors > 0 ? 'req/s' : 'req/s now',
+      ink: plainInk(input, errors > 0 || exceeds(count, usual) || exceeds(usual, count)),
+      before: present && formatRate(present.throughput),
+    },
+  ];
+  const errorRate = present ? errors / (throughput + errors) : data.now.errorRate;
+  if (errors > 0) readings.push({ number: formatRatio(errorRate), words: 'errors', ink: 'bad' });
+  const top = topOf(series, frame.range, Math.max(FEW.perSec, input.leastTop('throughput')));
+  return {
+    id: 'throughput',
+    title: 'Throughput',
+    subtitle: windowWords(input, lab.successes ?? data.whose.join(', '), true),
+    help: 'Requests that succeed per second, fallbacks included. A request counts when it ends. The error rate is the share of errors among all that ended.',
+    readings,
+    series,
+    top,
+    topLabel: formatRate(top),
+    ...signalChart(input, 'req/s', {
+      offered: (one) => one.offered,
+      ok: (one) => one.ok,
+      fallback: (one) => one.fallback,
+      errors: (one) => one.errors,
+    }),
+  };
+}
+
+/** A step has changed a hit ratio that differs by so much from the baseline. */
+const OTHER_RATIO = 0.1;
+
+export function hitRatioChart(input: SignalInput): Chart {
+  const { data, present, lab, atUs, other } = input;
+  const read = ({ hitRatio }: Signals): number => 100 * hitRatio;
+  const ratio = shownValue(input, ({ hitRatio }) => hitRatio);
+  const own: Series = {
+    id: 'hit ratio',
+    ink: 'acc',
+    points: steps(data.windows, read, atUs),
+    fill: 'tint',
+    stroke: 2,
+  };
+  return {
+    id: 'hit-ratio',
+    title: 'Hit ratio',
+    subtitle: windowWords(input, lab.hits?.of, true),
+    help: 'The share of cache lookups that are hits.',
+    readings: [
+      {
+        number: formatRatio(ratio),
+        words: Number.isNaN(ratio) ? 'no lookups' : present ? '' : 'now',
+        ink: plainInk(input, Math.abs(ratio - data.baseline.hitRatio) > OTHER_RATIO),
+        before: present && formatRatio(present.hitRatio),
+      },
+    ],
+    series: [own, ...(other?.isFirstRun === false ? otherSeries(input, read) : [])],
+    top: 100,
+    topLabel: '100 %',
+    ...signalChart(input, '%', { 'hit ratio': read }),
+  };
+}
+
+export function inFlightChart(input: SignalInput): Chart {
+  const { data, frame, atUs, present } = input;
+  const points = data.windows.map(({ toUs, inFlight }) => ({ us: Math.min(toUs, atUs), value: inFlight }));
+  const series: Series[] = [{ id: 'in flight', ink: 'acc', points, fill: 'tint', stroke: 2 }];
+  const top = topOf(series, frame.range, Math.max(FEW.perSec, input.leastTop('in-flight')));
+  const before = present && formatRate(present.inFlight);
+  return {
+    id: 'in-flight',
+    title: 'In flight',
+    subtitle: `at ${formatTime(Math.min(atUs, data.now.toUs))}`,
+    help: 'Requests that have begun and not ended.',
+    readings: [{ number: formatRate(data.now.inFlight), words: 'requests', ink: 'ink', before }],
+    series,
+    top,
+    topLabel: formatRate(top),
+    ...signalChart(input, 'requests', { 'in flight': ({ inFlight }) => inFlight }),
+    paleFromUs: undefined,
+  };
+}

@@ -1,0 +1,49 @@
+import type { CSSProperties } from 'react';
+import { cssPercent } from '../../../ui/format';
+import { forecastRange } from '../../charts/model/ranges';
+import { useTimelineFocus } from '../../charts/slider/timeline-range';
+import { namesOf } from '../../state/beats/line';
+import { beatOn, beatsFor } from '../../state/beats/store';
+import { beatsOf } from '../../../scenario/beats';
+import { useForecast } from '../../state/run/forecast';
+import { useLab, type LabState } from '../../state/run/store';
+import styles from './timeline.module.css';
+
+/** The name of the run with which the step on screen is compared. */
+function firstRunName(state: LabState): string | undefined {
+  const [beats, staged] = [beatsFor(state), beatOn(state)];
+  const beat = beats && 'harm' in beats && staged && staged.index > 0 && beatsOf(beats)[staged.index];
+  return beat ? namesOf(beats, beat).before : undefined;
+}
+
+/** What the timeline shows besides the run: a forecast, the first run of a step, and the moment of an exercise's cause. */
+export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
+  const held = useForecast((state) => state.held);
+  const nowUs = useLab(({ position }) => (held ? position.us : 0));
+  const staged = useLab(beatOn);
+  const firstRun = useLab(firstRunName);
+  const flag = useTimelineFocus(({ focus }) => focus?.flag);
+  const between = (fromUs: number, toUs: number): CSSProperties => ({
+    left: cssPercent(fromUs, rangeUs),
+    width: cssPercent(Math.min(toUs, rangeUs) - fromUs, rangeUs),
+  });
+  return (
+    <>
+      {held && (
+        <div className={styles.forecast} style={between(nowUs, forecastRange(nowUs).toUs)}>
+          <span role="status">{held.change}: release to apply, Esc to cancel</span>
+        </div>
+      )}
+      {staged && firstRun !== undefined && (
+        <div className={styles.firstRun} style={between(staged.now.atUs, staged.toldUs)}>
+          <span>{firstRun}</span>
+        </div>
+      )}
+      {flag && (
+        <span className={styles.flag} style={{ left: cssPercent(flag.atUs, rangeUs) }}>
+          {flag.text}
+        </span>
+      )}
+    </>
+  );
+}

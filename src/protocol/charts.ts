@@ -1,0 +1,26 @@
+/** The requests for the row of charts, and for the guided steps that it shows. Types only. */
+import type { BeatAsk, StagedBeat } from '../run/beats/stage';
+import type { RowAsk, RowData } from '../run/metrics/row';
+import type { Act, RunSpec } from '../run/session';
+
+export type { BeatAsk, StagedBeat, Track } from '../run/beats/stage';
+export type { LessonData } from '../run/metrics/lesson';
+export type { RowAsk, RowData, SignalData } from '../run/metrics/row';
+export type { ErrorReason, Signals } from '../run/metrics/signals';
+
+/** The period that charts show, and the part of it that each point of a rate or share covers. */
+export interface ChartStretch {
+  fromUs: number;
+  toUs: number;
+  stepUs: number;
+}
+
+export interface RowRequests {
+  row: { ask: RowAsk; answer: RowData };
+  /** The row of a copy of the run that gets an input now. Ask again until `atUs` is the end of the range. */
+  forecast: { ask: { act: Act; row: RowAsk }; answer: RowData };
+  /** Plays both runs of a beat to their end, unseen. */
+  beat: { ask: BeatAsk; answer: StagedBeat };
+  /** The row of the run with which a step or a fix is compared. */
+  ghost: { ask: (BeatAsk | { spec: RunSpec; toUs: number }) & { row: RowAsk }; answer: RowData };
+}

@@ -1,0 +1,57 @@
+/** Counts from an exact time on. A window of the metrics also holds what happened in it before that time. */
+import type { Input } from '../../kernel/input';
+import type { FastWindow } from '../../kernel/metrics';
+import type { Model } from '../../kernel/model';
+import { Simulation } from '../../kernel/simulation';
+import { copyWorld } from '../../kernel/world';
+import { checkpointAtTime } from '../history/checkpoints';
+import type { Session } from '../session';
+import { countIn, storedWindows, type MeasuredRun } from './signals';
+
+export type ReplayableRun = MeasuredRun & Pick<Session, 'kept' | 'branch'>;
+
+/** The running total of some counters from a time on, at the end of each window. The last is that at the playhead. */
+export function totalsSince(
+  run: ReplayableRun,
+  counters: readonly number[],
+  sinceUs: number,
+): { us: number; total: number }[] {
+  if (sinceUs > run.playheadUs) return [];
+  const windows = storedWindows(run, sinceUs);
+  const [first] = windows;
+  const hasEarlier = first.fromUs < sinceUs && countIn([first], counters) > 0;
+  const earlier = hasEarlier
+    ? windowsBefore(run, sinceUs).filter(({ fromUs }) => fromUs >= first.fromUs)
+    : [];
+  let total = 0 - countIn(earlier, counters);
+  return windows.map((window) => ({ us: window.toUs, total: (total += countIn([window], counters)) }));
+}
+
+interface Past {
+  atUs: number;
+  /** The inputs that led there. */
+  inputs: readonly Input[];
+  windows: FastWindow[];
+}
+
+const pasts = new WeakMap<Model, Past[]>();
+const PASTS_KEPT = 8;
+
+/** The windows of the metrics as they were just before a time, from a replay. */
+function windowsBefore({ model, kept, branch }: ReplayableRun, atUs: number): FastWindow[] {
+  const inputs = branch.inputs.filter((input) => input.atUs < atUs);
+  const isSame = (past: Past): boolean =>
+    past.atUs === atUs &&
+    past.inputs.length === inputs.length &&
+    past.inputs.every((one, i) => one === inputs[i]);
+  const known = pasts.get(model) ?? [];
+  const found = known.find(isSame);
+  if (found) return found.windows;
+  const sim = new Simulation(model, { without: ['hash'] });
+  sim.restore(copyWorld(checkpointAtTime(kept, atUs - 1).world));
+  sim.setInputs(branch.inputs);
+  sim.advance(atUs - 1, Infinity);
+  const windows = storedWindows({ model, sim, playheadUs: atUs - 1 }, 0);
+  pasts.set(model, [{ atUs, inputs, windows }, ...known.slice(0, PASTS_KEPT - 1)]);
+  return windows;
+}

@@ -1,0 +1,26 @@
+/** A copy of a run that has got one more input. The run itself does not change. */
+import { Simulation } from '../../kernel/simulation';
+import { copyWorld } from '../../kernel/world';
+import { currentBranch } from '../history/log';
+import type { Act, Session } from '../session';
+import type { ReplayableRun } from './exact-count';
+
+const SLICE_EVENTS = 500;
+
+export function beginForecast(session: Session, act: Act): ReplayableRun {
+  const { model, playheadUs } = session;
+  const branch = currentBranch(session.logWith(act).log);
+  const sim = new Simulation(model, { without: ['hash'] });
+  sim.restore(copyWorld(session.sim.world));
+  sim.setInputs(branch.inputs);
+  return { model, sim, playheadUs, branch, kept: session.kept.filter(({ nowUs }) => nowUs <= playheadUs) };
+}
+
+/** Continues towards a time, in slices, until `hasTime` returns false. */
+export function advanceForecast(run: ReplayableRun, untilUs: number, hasTime: () => boolean): void {
+  while (run.playheadUs < untilUs) {
+    const isThere = run.sim.advance(untilUs, SLICE_EVENTS) < SLICE_EVENTS;
+    run.playheadUs = isThere ? untilUs : run.sim.world.nowUs;
+    if (!hasTime()) return;
+  }
+}

@@ -1,0 +1,115 @@
+/** The course of the figure that a lab is about: a running total, a level, or a statistic of samples. */
+import { valueAt } from '../../kernel/sparse';
+import { US_PER_S } from '../../kernel/time';
+import type { Figure } from '../../scenario/beats';
+import { victimOf, type SignalScope } from '../../scenario/signals';
+import { totalsSince, type ReplayableRun } from './exact-count';
+import { isSampled, measure } from './measure';
+import { metricsOf, placeOf } from './metrics-of';
+import { sourcesOf } from './scope';
+import { endCounters, ERROR_REASONS, storedWindows, type Span } from './signals';
+
+export interface LessonAsk {
+  /** Null for failed requests. */
+  figure: Pick<Figure, 'metric' | 'stat'> | null;
+  /** The press of a guided step. Without one the figure counts from the first input. */
+  pressUs?: number;
+  /** Counters that tell when the fault of the step acts, where that is later than its input. */
+  acts?: string;
+}
+
+export interface LessonData {
+  /** The time from which the figure counts. */
+  sinceUs: number;
+  /** Pairs of microseconds and values. */
+  points: number[];
+  /** At the playhead. */
+  value: number;
+  /** The figure names one member of a group, and the fullest one is drawn. */
+  member?: { named: string; fullest: string };
+}
+
+const MOST_SAMPLED_POINTS = 40;
+
+/** Infinity when the run has none. */
+export function firstInputUs({ branch }: ReplayableRun): number {
+  return branch.inputs.reduce((first, { atUs, muted }) => (muted ? first : Math.min(first, atUs)), Infinity);
+}
+
+/** For each node of a pattern of counters, the first window since a time in which it has counted. */
+export function firstCounts(
+  run: ReplayableRun,
+  pattern: string,
+  sinceUs: number,
+): { node: string; us: number }[] {
+  const windows = storedWindows(run, sinceUs);
+  return metricsOf(run.model, pattern).flatMap((name) => {
+    const first = windows.find(({ counters }) => valueAt(counters, placeOf(run.model, name).index) > 0);
+    return first ? { node: name.split('.')[0], us: Math.max(sinceUs, first.fromUs) } : [];
+  });
+}
+
+export function lessonData(run: ReplayableRun, scope: SignalScope, ask: LessonAsk, range: Span): LessonData {
+  const { model, playheadUs } = run;
+  const firstUs = firstInputUs(run);
+  // An input comes a microsecond after its press.
+  const sinceUs = ask.pressUs === undefined ? (firstUs <= playheadUs + 1 ? firstUs : 0) : ask.pressUs + 1;
+  const { metric = 'errorsPerSec', stat = 'count' } = ask.figure ?? {};
+  if (metric === 'errorsPerSec' || victimOf(metric) !== '')
+    return runningTotal(run, endCounters(sourcesOf(model, scope), ERROR_REASONS), sinceUs, range);
+  const names = metricsOf(model, metric);
+  const indices = names.map((name) => placeOf(model, name).index);
+  if (stat === 'count' || stat === 'broken') return runningTotal(run, indices, sinceUs, range);
+  if (!isSampled(run, names)) return { sinceUs, ...level(run, names, ask.pressUs === undefined, range) };
+  const stepUs = US_PER_S * Math.ceil((range.toUs - range.fromUs) / US_PER_S / MOST_SAMPLED_POINTS);
+  const at = (us: number): number => measure(run, stat, names, us <= sinceUs ? us - stepUs : sinceUs, us);
+  const endUs = Math.min(range.toUs, playheadUs);
+  const points: number[] = [];
+  for (let us = Math.ceil(range.fromUs / stepUs) * stepUs; us < endUs; us += stepUs) points.push(us, at(us));
+  return { sinceUs, points: [...points, endUs, at(endUs)], value: at(playheadUs) };
+}
+
+function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, range: Span): LessonData {
+  const totals = [{ us: sinceUs, total: 0 }, ...totalsSince(run, counters, sinceUs)];
+  const shown = totals.filter(({ us }) => us >= range.fromUs && us <= range.toUs);
+  return {
+    sinceUs,
+    points: shown.flatMap(({ us, total }) => [us, total]),
+    value: totals[totals.length - 1].total,
+  };
+}
+
+/** @param isOfGroup a gauge of one member stands for its group, since a fault can hit any member */
+function level(
+  run: ReplayableRun,
+  names: string[],
+  isOfGroup: boolean,
+  range: Span,
+): Omit<LessonData, 'sinceUs'> {
+  const { model } = run;
+  const [named, gauge] = names[0].split('.');
+  const group = model.nodes.find(({ id }) => isOfGroup && names.length === 1 && id === named)?.group;
+  const members = model.nodes
+    .filter((node) => node.group === group && model.catalog.places.has(`${node.id}.${gauge}`))
+    .map(({ id }) => id);
+  // The named member comes first, so that it wins a tie.
+  const ids = members.length > 1 ? [named, ...members.filter((id) => id !== named)] : [];
+  const sums = (ids.length > 0 ? ids.map((id) => [`${id}.${gauge}`]) : [names]).map((some) =>
+    some.map((name) => placeOf(model, name).index),
+  );
+  const windows = storedWindows(run, range.fromUs - 1);
+  const levels = windows.map(({ ends }) =>
+    sums.map((some) => some.reduce((sum, i) => sum + valueAt(ends, i), 0)),
+  );
+  const highest = levels.map((all) =>
+    all.every(Number.isNaN) ? NaN : Math.max(...all.map((one) => one || 0)),
+  );
+  const value = highest[highest.length - 1];
+  return {
+    points: windows.flatMap(({ toUs }, i) => (toUs <= range.toUs ? [toUs, highest[i]] : [])),
+    value,
+    ...(ids.length > 0 && {
+      member: { named, fullest: ids[Math.max(0, levels[levels.length - 1].indexOf(value))] },
+    }),
+  };
+}

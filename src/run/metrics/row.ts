@@ -1,0 +1,87 @@
+/** Everything that the row of charts shows, read at one moment. */
+import { US_PER_S } from '../../kernel/time';
+import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals';
+import type { ChartSpec } from '../../scenario/types';
+import { chartData, type ChartData } from './charts';
+import type { ReplayableRun } from './exact-count';
+import { firstCounts, firstInputUs, lessonData, type LessonAsk, type LessonData } from './lesson';
+import { sourcesOf } from './scope';
+import { signalsIn, signalsNow, singleLatencies, windowsOf, type Signals, type Span } from './signals';
+
+export interface RowAsk {
+  range: Span;
+  grid: Grid;
+  scope: SignalScope;
+  /** Null where the lesson has no figure. */
+  lesson: LessonAsk | null;
+  /** Charts of the lab. */
+  specs: readonly ChartSpec[];
+  /** A node whose own signals are shown too. */
+  node?: string;
+}
+
+export interface SignalData {
+  /** The last one may be under way. */
+  windows: Signals[];
+  now: Signals;
+  /** The run before its first input, and at most its first ten seconds. */
+  baseline: Signals;
+  /** See `singleLatencies`. */
+  latencies: number[] | null;
+  /** The clients that count, when there are others. */
+  whose: readonly string[];
+  hasCache: boolean;
+  hasLatency: boolean;
+}
+
+export interface RowData {
+  atUs: number;
+  signals: SignalData;
+  lesson: LessonData | null;
+  acts: { node: string; us: number }[];
+  charts: ChartData[];
+  /** The time that a point of those charts covers. */
+  stepUs: number;
+  node: SignalData | null;
+}
+
+/** More windows would be narrower than a bar can be drawn. */
+const MOST_WINDOWS = 60;
+const MOST_SINGLE_LATENCIES = 400;
+const BASELINE_US = 10 * US_PER_S;
+
+export function rowData(run: ReplayableRun, { range, grid, scope, lesson, specs, node }: RowAsk): RowData {
+  const signals = signalData(run, scope, grid, range);
+  const [{ fromUs, toUs } = signals.now] = signals.windows;
+  const stepUs = toUs - fromUs;
+  const endUs = Math.min(range.toUs, run.playheadUs);
+  const { metrics } = run.sim.world;
+  const isKnown = node !== undefined && run.model.groups.has(node);
+  const own = isKnown && sourcesOf(run.model, { node });
+  return {
+    atUs: run.playheadUs,
+    signals,
+    lesson: lesson && lessonData(run, scope, lesson, range),
+    acts: lesson?.acts === undefined ? [] : firstCounts(run, lesson.acts, lesson.pressUs ?? 0),
+    charts: specs.map((spec) =>
+      chartData(run.model, metrics, spec, range.fromUs - 2 * stepUs, endUs, stepUs),
+    ),
+    stepUs,
+    node: own ? signalData(run, { node }, own.isServer ? PLAIN_GRID : grid, range) : null,
+  };
+}
+
+function signalData(run: ReplayableRun, scope: SignalScope, grid: Grid, range: Span): SignalData {
+  const { names, lookups, isServer, serverLatency } = sourcesOf(run.model, scope);
+  const untilUs = Math.min(BASELINE_US, firstInputUs(run), run.playheadUs);
+  const baseline = { fromUs: 0, toUs: Math.max(1, Math.floor(untilUs / US_PER_S)) * US_PER_S };
+  return {
+    windows: signalsIn(run, scope, windowsOf(run, grid, range, MOST_WINDOWS)),
+    now: signalsNow(run, scope, grid),
+    baseline: signalsIn(run, scope, [baseline])[0],
+    latencies: isServer ? null : singleLatencies(run, scope, range, MOST_SINGLE_LATENCIES),
+    whose: names,
+    hasCache: lookups.length > 0,
+    hasLatency: !isServer || serverLatency !== null,
+  };
+}

@@ -1,0 +1,75 @@
+/** The counters and histograms that the signals of a scope read. */
+import { latencyPlace } from '../../kernel/latencies';
+import type { Model } from '../../kernel/model';
+import type { SignalScope } from '../../scenario/signals';
+import { metricsMatching, placeOf } from './metrics-of';
+
+export interface Sources {
+  /** Indices of the nodes whose requests count. */
+  nodes: readonly number[];
+  /** Their names, when other clients exist. */
+  names: readonly string[];
+  /** The index of the counter `requests.arrived` of each; the counters of the statuses follow it. */
+  requests: readonly number[];
+  /** The one node serves requests. */
+  isServer: boolean;
+  /** Places in the latencies of a window. */
+  latencies: readonly number[];
+  /** A server's histogram in the catalogue; null when it has none. */
+  serverLatency: number | null;
+  hits: readonly number[];
+  lookups: readonly number[];
+}
+
+const known = new WeakMap<Model, Map<string, Sources>>();
+
+export function sourcesOf(model: Model, scope: SignalScope): Sources {
+  const ofModel = known.get(model) ?? new Map<string, Sources>();
+  const key = JSON.stringify(scope);
+  const sources = ofModel.get(key) ?? findSources(model, scope);
+  known.set(model, ofModel.set(key, sources));
+  return sources;
+}
+
+function findSources(model: Model, scope: SignalScope): Sources {
+  const isClient = (index: number): boolean => model.nodes[index].kind.isSource === true;
+  const shown = scope.shown?.filter((name) => indicesOf(model, [name]).some(isClient));
+  const names = scope.node === undefined ? (scope.victims ?? shown ?? []) : [scope.node];
+  const named = indicesOf(model, names);
+  const nodes = named.length > 0 ? named : [...model.nodes.keys()];
+  const isServer = scope.node !== undefined && !nodes.every(isClient);
+  const hasOthers = [...model.nodes.keys()].some((index) => isClient(index) && !nodes.includes(index));
+  const histogram = isServer ? model.catalog.places.get(`${scope.node ?? ''}.responseTimeMs`) : undefined;
+  const waits = indicesOf(model, scope.waits?.of ?? []);
+  const timed = waits.length > 0 ? waits : nodes;
+  const asides = scope.victims ? [false] : [false, true];
+  return {
+    nodes,
+    names: hasOthers ? names : [],
+    requests:
+      named.length > 0 ? named.map((index) => model.nodeMetrics[index].requests) : [model.runRequests],
+    isServer,
+    latencies: timed.flatMap((index) => asides.map((isAside) => latencyPlace(index, isAside))),
+    serverLatency: histogram?.index ?? null,
+    ...cacheCounters(model, scope),
+  };
+}
+
+/** A system that was edited may lack some of the names. */
+function indicesOf({ groups }: Model, names: readonly string[]): number[] {
+  return [...new Set(names.flatMap((name) => groups.get(name) ?? []))];
+}
+
+function cacheCounters(model: Model, { hits, node }: SignalScope): Pick<Sources, 'hits' | 'lookups'> {
+  const caches = model.nodes.filter(
+    ({ id, kind }) =>
+      (node === undefined ? kind.glyph === 'cache' : id === node) &&
+      ['hits', 'lookups'].every((counter) => model.catalog.places.has(`${id}.${counter}`)),
+  );
+  const indices = (pattern: string | undefined, counter: string): number[] => {
+    const own = pattern === undefined ? [] : metricsMatching(model, pattern);
+    const names = own.length > 0 ? own : caches.map(({ id }) => `${id}.${counter}`);
+    return names.map((name) => placeOf(model, name).index);
+  };
+  return { hits: indices(hits?.metric, 'hits'), lookups: indices(hits?.over, 'lookups') };
+}

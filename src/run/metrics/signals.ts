@@ -1,0 +1,193 @@
+/**
+ * The one definition of each signal. A request is a client's logical request, retries included. It counts in the window
+ * in which it ends; only `offered` counts beginnings. Without data a rate is 0, and a percentile or a ratio is NaN.
+ */
+import { firstWindowAfter } from '../../kernel/first-window';
+import { addClosed, bucketMiddle, createHistogram, quantile, type Histogram } from '../../kernel/histogram';
+import type { Status } from '../../kernel/message';
+import { requestOffset, type FastWindow } from '../../kernel/metrics';
+import { histogramBetween, openWindow } from '../../kernel/readings';
+import { valueAt } from '../../kernel/sparse';
+import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { COUNTED_US, windowStart, type Grid, type SignalScope } from '../../scenario/signals';
+import type { Session } from '../session';
+import { sourcesOf, type Sources } from './scope';
+
+export const ERROR_REASONS = ['rejected', 'timedOut', 'failed', 'dropped', 'lost'] as const;
+export type ErrorReason = (typeof ERROR_REASONS)[number];
+
+export interface Span {
+  fromUs: number;
+  toUs: number;
+}
+
+/** The signals of one window. Rates are in requests per second. */
+export interface Signals extends Span {
+  offered: number;
+  /** Successes without fallbacks. */
+  ok: number;
+  fallback: number;
+  errors: number;
+  errorsBy: Readonly<Record<ErrorReason, number>>;
+  /** `ok` and `fallback`. */
+  throughput: number;
+  /** The share of errors among the requests that ended, from 0 to 1. */
+  errorRate: number;
+  /** By nearest rank among successes, fallbacks and timeouts, or among a lab's waits. */
+  p50Ms: number;
+  p99Ms: number;
+  /** From 0 to 1. */
+  hitRatio: number;
+  /** Requests that have begun and not ended, at the end of the window or at the playhead. */
+  inFlight: number;
+  /** The age of the oldest of them, less up to 100 ms. */
+  waitingMs: number;
+}
+
+export type MeasuredRun = Pick<Session, 'model' | 'sim' | 'playheadUs'>;
+
+/** The windows of the metrics that end after a time, and the open one. */
+export function storedWindows({ sim, playheadUs }: MeasuredRun, fromUs: number): FastWindow[] {
+  const { metrics } = sim.world;
+  return [...metrics.fast.slice(firstWindowAfter(metrics.fast, fromUs)), openWindow(metrics, playheadUs)];
+}
+
+export function countIn(windows: readonly FastWindow[], counters: readonly number[]): number {
+  let sum = 0;
+  for (const window of windows) for (const index of counters) sum += valueAt(window.counters, index);
+  return sum;
+}
+
+/** The indices of the counters of the requests that ended with one of these statuses. */
+export function endCounters({ requests }: Sources, statuses: readonly Status[]): number[] {
+  return requests.flatMap((first) => statuses.map((status) => first + requestOffset(status)));
+}
+
+/**
+ * The signals of some windows, in ascending order. A window that is under way has the counts so far, divided by its
+ * whole length, so its rates only grow.
+ */
+export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly Span[]): Signals[] {
+  const sources = sourcesOf(run.model, scope);
+  const stored = storedWindows(run, spans.at(0)?.fromUs ?? Infinity);
+  const ends = endCounters(sources, ['completed', 'cancelled', ...ERROR_REASONS]);
+  let inFlight = 0;
+  for (const index of sources.nodes) {
+    const { openLogical, openRequests } = run.sim.world.nodes[index];
+    inFlight += sources.isServer ? openRequests + openLogical : openLogical;
+  }
+  // Backwards from the playhead, because only the present number of requests in flight is stored.
+  const signals: Signals[] = [];
+  let end = stored.length;
+  for (const span of spans.toReversed()) {
+    for (; end > 0 && stored[end - 1].fromUs >= span.toUs; end--) {
+      const later = [stored[end - 1]];
+      inFlight -= countIn(later, sources.requests) - countIn(later, ends);
+    }
+    let first = end;
+    while (first > 0 && stored[first - 1].fromUs >= span.fromUs) first--;
+    signals.push(measureWindow(run, sources, span, stored.slice(first, end), inFlight));
+  }
+  return signals.reverse();
+}
+
+function measureWindow(
+  run: MeasuredRun,
+  sources: Sources,
+  { fromUs, toUs }: Span,
+  windows: readonly FastWindow[],
+  inFlight: number,
+): Signals {
+  const ended = (...statuses: Status[]): number => countIn(windows, endCounters(sources, statuses));
+  const rate = (count: number): number => (count * US_PER_S) / (toUs - fromUs);
+  const [completed, degraded, errors] = [ended('completed'), ended('degraded'), ended(...ERROR_REASONS)];
+  const latencies = sources.isServer
+    ? serverLatencies(run, sources, fromUs, toUs)
+    : latenciesIn(windows, sources);
+  const lookups = countIn(windows, sources.lookups);
+  const reasons = ERROR_REASONS.map((reason) => [reason, rate(ended(reason))] as const);
+  return {
+    fromUs,
+    toUs,
+    offered: rate(countIn(windows, sources.requests)),
+    ok: rate(completed - degraded),
+    fallback: rate(degraded),
+    errors: rate(errors),
+    errorsBy: Object.fromEntries(reasons) as Signals['errorsBy'],
+    throughput: rate(completed),
+    errorRate: errors > 0 ? errors / (completed + errors) : 0,
+    p50Ms: quantile(latencies, 0.5),
+    p99Ms: quantile(latencies, 0.99),
+    // Hits and lookups may be counted at different moments, so a window can have more hits.
+    hitRatio: lookups > 0 ? Math.min(1, countIn(windows, sources.hits) / lookups) : NaN,
+    inFlight,
+    waitingMs: waitingMs(windows.at(-1), sources),
+  };
+}
+
+function latenciesIn(windows: readonly FastWindow[], { latencies }: Sources): Histogram {
+  const all = createHistogram();
+  for (const window of windows)
+    if (window.latencies.length > 0) for (const place of latencies) addClosed(all, window.latencies, place);
+  return all;
+}
+
+/** A server's histogram has windows of whole seconds. */
+function serverLatencies({ sim }: MeasuredRun, sources: Sources, fromUs: number, toUs: number): Histogram {
+  const index = sources.serverLatency;
+  return index === null ? createHistogram() : histogramBetween(sim.world.metrics, index, fromUs, toUs);
+}
+
+function waitingMs(last: FastWindow | undefined, { nodes }: Sources): number {
+  if (!last) return 0;
+  const sinceUs = Math.min(...nodes.map((index) => valueAt(last.oldestUs, index) || Infinity));
+  return Math.max(0, last.toUs - sinceUs) / US_PER_MS;
+}
+
+/** The last whole window before the playhead; the first window while that is under way. */
+export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Signals {
+  const fromUs = Math.max(0, windowStart(grid, run.playheadUs) - grid.windowUs);
+  return signalsIn(run, scope, [{ fromUs, toUs: fromUs + grid.windowUs }])[0];
+}
+
+/** Lengths of merged windows, in multiples of a second. */
+const MERGED_SEC = [1, 2, 5, 10, 20, 60, 120, 600, 3_600, 36_000, 360_000];
+
+/**
+ * The windows of a range, up to the one under way. They are merged where more than `most` would be needed, or where
+ * the run keeps only longer ones.
+ */
+export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, most = Infinity): Span[] {
+  const { fast } = run.sim.world.metrics;
+  const oldest = fast.at(firstWindowAfter(fast, windowStart(grid, range.fromUs)));
+  const storedUs = oldest ? oldest.toUs - oldest.fromUs : COUNTED_US;
+  const fits = ({ windowUs, originUs }: Grid): boolean =>
+    windowUs % storedUs === 0 && originUs % storedUs === 0 && range.toUs - range.fromUs <= most * windowUs;
+  const merged = MERGED_SEC.map((sec): Grid => ({ windowUs: sec * US_PER_S, originUs: 0 }));
+  const used = [grid, { ...grid, windowUs: US_PER_S }, ...merged].find(fits) ?? merged[merged.length - 1];
+  const spans: Span[] = [];
+  const endUs = Math.min(range.toUs, run.playheadUs);
+  for (let fromUs = windowStart(used, range.fromUs); fromUs < endUs; fromUs += used.windowUs)
+    if (fromUs >= 0) spans.push({ fromUs, toUs: fromUs + used.windowUs });
+  return spans;
+}
+
+/** Each latency of a range, as pairs of the time at which it ended and milliseconds; null for more than `most`. */
+export function singleLatencies(
+  run: MeasuredRun,
+  scope: SignalScope,
+  range: Span,
+  most: number,
+): number[] | null {
+  const sources = sourcesOf(run.model, scope);
+  const pairs: number[] = [];
+  for (const window of storedWindows(run, range.fromUs)) {
+    if (window.fromUs >= range.toUs) break;
+    const { base, counts, count, min, max } = latenciesIn([window], sources);
+    if (pairs.length / 2 + count > most) return null;
+    for (const [i, samples] of counts.entries())
+      for (let left = samples; left > 0; left--)
+        pairs.push((window.fromUs + window.toUs) / 2, Math.min(max, Math.max(min, bucketMiddle(base + i))));
+  }
+  return pairs;
+}

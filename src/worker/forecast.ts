@@ -1,0 +1,25 @@
+/** Answers the requests for a forecast. Each one computes for a short time, so that the page draws what is there. */
+import type { Requests, RowData } from '../protocol/messages';
+import type { ReplayableRun } from '../run/metrics/exact-count';
+import { advanceForecast, beginForecast } from '../run/metrics/forecast';
+import { rowData } from '../run/metrics/row';
+import type { Session } from '../run/session';
+
+const BUDGET_MS = 60;
+
+const underWay = new WeakMap<Session, { key: string; inputs: unknown; run: ReplayableRun }>();
+
+export function answerForecast(
+  session: Session,
+  { act, row }: Requests['forecast']['ask'],
+  clockMs: () => number,
+): RowData {
+  const endMs = clockMs() + BUDGET_MS;
+  const { inputs } = session.branch;
+  const key = JSON.stringify([act, session.playheadUs, session.sim.world.events]);
+  const known = underWay.get(session);
+  const run = known?.key === key && known.inputs === inputs ? known.run : beginForecast(session, act);
+  underWay.set(session, { key, inputs, run });
+  advanceForecast(run, row.range.toUs, () => clockMs() < endMs);
+  return rowData(run, row);
+}
