@@ -24,11 +24,3 @@ export type Pen = Pick<
   stroke: () => void;
   measureText: (text: string) => Pick<TextMetrics, 'width'>;
 };
-
-/** A pen that also takes paths as objects, and clips to them. */
-export type PathPen = Omit<Pen, 'fill' | 'stroke'> &
-  Pick<CanvasRenderingContext2D, 'lineJoin' | 'strokeRect' | 'save' | 'restore'> & {
-    fill(path: Path2D): void;
-    stroke(path: Path2D): void;
-    clip(path: Path2D): void;
-  };

@@ -1,14 +1,13 @@
 /** Draws the steps of one lab or outage, and its preview. */
+import type { Row } from '../../app/charts/model/row';
 import { labEntries } from '../../labs/index';
 import { outageCards } from '../../labs/outages/cards';
 import { OUTAGE_LAB } from '../../scenario/types';
 import { drawRun, ROOMS } from './picture';
 import type { Illustrated, StepPicture, StoryStep } from './steps-types';
-import { shotOfStep, storyChart } from './steps-chart';
-import type { Chart } from './steps-labels';
-import { lineChart } from './steps-lines';
+import { drawRow, rowOfStep } from './steps-chart';
 import { previewOf } from './steps-preview';
-import { runsOfSteps, type StepRun } from './steps-runs';
+import { runsOfSteps } from './steps-runs';
 import { themedSvg, type Drawing } from './steps-svg';
 
 const PADDING = { wide: 16, phone: 8 };
@@ -29,9 +28,9 @@ export async function illustrate(id: string): Promise<Illustrated> {
   const pictures: Drawing[] = [];
   for await (const run of runsOfSteps(id)) {
     const picture = await drawRun(run.lab, run.session, 'wide');
-    const chartAt = chartOf(run);
-    const wide = withChart(chartAt, picture, 'wide');
-    const phone = withChart(chartAt, await drawRun(run.lab, run.session, 'phone'), 'phone');
+    const row = rowOfStep(run);
+    const wide = withCharts(row, picture, 'wide');
+    const phone = withCharts(row, await drawRun(run.lab, run.session, 'phone'), 'phone');
     const fileOf = (one: Drawing): StepPicture => ({
       svg: themedSvg(one, `${title}: ${run.title}`),
       width: one.width,
@@ -52,20 +51,11 @@ export async function illustrate(id: string): Promise<Illustrated> {
   return { steps, preview: await previewOf(title, question, pictures[pictures.length - 1]) };
 }
 
-type ChartAt = (width: number) => Chart | null;
-
-export function chartOf(run: StepRun): ChartAt {
-  const { of } = run;
-  if ('guide' in of) return (width) => lineChart(run, of.guide, of.index, width);
-  const shot = shotOfStep(run, of.beats, of.staged);
-  return (width) => storyChart(shot, width);
-}
-
-/** The picture above its chart. The file has its own ground, so it can be read where a browser gives it the other theme. */
-function withChart(chartAt: ChartAt, picture: Drawing, room: keyof typeof ROOMS): Drawing {
+/** The picture above its charts. The file has its own ground, so it can be read where a browser gives it the other theme. */
+function withCharts(row: Row, picture: Drawing, room: keyof typeof ROOMS): Drawing {
   const padding = PADDING[room];
   const width = Math.max(ROOMS[room].width + 2 * padding, Math.ceil(picture.width));
-  const chart = chartAt(width - 2 * padding);
+  const chart = row.first.length > 0 ? drawRow(row, width - 2 * padding) : null;
   const top = Math.ceil(picture.height) + 2 * GAP;
   const height = top + (chart ? Math.ceil(chart.height) + 2 * GAP : 0);
   return {

@@ -1,8 +1,7 @@
-/** SVG files of drawings: a pen for what the story chart needs of a canvas, and colours that follow the reader's theme. */
+/** SVG files of drawings: a pen that knows groups, and colours that follow the reader's theme. */
 import type { Box } from '../../app/diagram/canvas/geometry';
 import type { Tokens } from '../../app/diagram/instruments/paint';
 import { SvgPen } from '../../app/features/export/svg-pen';
-import type { PathPen } from '../../ui/pen';
 import css from '../../ui/theme/tokens.css?raw';
 
 export interface Drawing {
@@ -12,102 +11,23 @@ export interface Drawing {
   draw: (pen: GroupPen, tokens: Tokens) => void;
 }
 
-/** A polyfill of `Path2D`, which Node lacks. */
-class SvgPath extends SvgPen {
-  get commands(): string[] {
-    return this.path;
-  }
-}
-
-Object.assign(globalThis, { Path2D: SvgPath });
-
-export class GroupPen extends SvgPen implements PathPen {
-  lineJoin: CanvasLineJoin = 'miter';
-  private readonly saved: { state: object; groups: number }[] = [];
-  private groups = 0;
-  private clips = 0;
-
-  override fill(path?: Path2D): void {
-    if (this.take(path)) super.fill();
-  }
-
-  override stroke(path?: Path2D): void {
-    if (!this.take(path)) return;
-    this.save();
-    if (this.lineJoin !== 'miter') this.open(`stroke-linejoin="${this.lineJoin}"`);
-    super.stroke();
-    this.restore();
-  }
-
+export class GroupPen extends SvgPen {
   /** A picture file cannot load the font of the page. In any other font a text keeps the width that it was given. */
   override fillText(text: string, x: number, y: number, width = this.measureText(text).width): void {
     if (text !== '') super.fillText(text, x, y, width);
   }
 
-  strokeRect(x: number, y: number, width: number, height: number): void {
-    this.beginPath();
-    this.rect(x, y, width, height);
-    this.stroke();
-  }
-
-  clip(path?: Path2D): void {
-    this.take(path);
-    const id = `c${this.clips++}`;
-    this.parts.push(`<clipPath id="${id}"><path d="${this.path.join('')}"/></clipPath>`);
-    this.open(`clip-path="url(#${id})"`);
-  }
-
-  save(): void {
-    const {
-      fillStyle,
-      strokeStyle,
-      lineWidth,
-      lineCap,
-      lineJoin,
-      globalAlpha,
-      font,
-      textAlign,
-      textBaseline,
-    } = this;
-    const state = {
-      fillStyle,
-      strokeStyle,
-      lineWidth,
-      lineCap,
-      lineJoin,
-      globalAlpha,
-      font,
-      textAlign,
-      textBaseline,
-    };
-    this.saved.push({ state, groups: this.groups });
-  }
-
-  restore(): void {
-    const { state = {}, groups = this.groups } = this.saved.pop() ?? {};
-    Object.assign(this, state);
-    for (; this.groups > groups; this.groups--) this.parts.push('</g>');
+  /** Adds elements that are written already. */
+  insert(svg: string): void {
+    this.parts.push(svg);
   }
 
   /** Draws with the origin at a point, larger or smaller by a factor. */
   at({ x, y }: Pick<Box, 'x' | 'y'>, draw: () => void, scale = 1): void {
-    this.save();
-    this.open(
-      `transform="translate(${Math.round(x)} ${Math.round(y)})${scale === 1 ? '' : ` scale(${scale.toFixed(3)})`}"`,
-    );
+    const scaled = scale === 1 ? '' : ` scale(${scale.toFixed(3)})`;
+    this.insert(`<g transform="translate(${Math.round(x)} ${Math.round(y)})${scaled}">`);
     draw();
-    this.restore();
-  }
-
-  private open(attributes: string): void {
-    this.parts.push(`<g ${attributes}>`);
-    this.groups++;
-  }
-
-  /** Makes a path the current one. @returns whether there is anything to draw */
-  private take(path?: unknown): boolean {
-    if (path instanceof SvgPath) this.path = [...path.commands];
-    return this.path.length > 0;
+    this.insert('</g>');
   }
 }
 

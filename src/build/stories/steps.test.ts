@@ -5,6 +5,8 @@ import { loadBeats } from '../../labs/beats';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
 import { outageCards } from '../../labs/outages/cards';
+import { layoutFigure } from '../../app/charts/model/svg-layout';
+import { text } from '../../app/diagram/instruments/marks';
 import { flawsOfMarks } from '../../app/diagram/instruments/testing/flaws';
 import { readLink } from '../../app/features/share/read-link';
 import { codeOf } from '../../app/features/share/link';
@@ -15,8 +17,9 @@ import { builtIn, loadParts } from '../../scenario/parts';
 import { labRevision } from '../../scenario/revision';
 import { OUTAGE_LAB, type Lab } from '../../scenario/types';
 import { ROOMS } from './picture';
+import { placeRow, rowOfStep } from './steps-chart';
 import { bundleSteps, keysOf } from './steps-code';
-import { chartOf, illustrate } from './steps-draw';
+import { illustrate } from './steps-draw';
 import { runsOfBeats, runsOfSteps, runsOfStops, type StepRun } from './steps-runs';
 
 const ALL = [...labEntries.map(({ id }) => id), ...outageCards.map(({ id }) => OUTAGE_LAB + id)];
@@ -59,12 +62,28 @@ it.each(IDS)('each step of %s has a whole sentence, and a link to the run that i
 
 it.each(IDS)('in the charts of %s no text covers another or stands outside', async (id) => {
   for await (const run of runsOfSteps(id)) {
-    const chartAt = chartOf(run);
+    const row = rowOfStep(run);
+    expect(row.first.length, `charts of “${run.title}”`).toBeGreaterThan(0);
     for (const { width } of Object.values(ROOMS)) {
-      const chart = chartAt(width);
-      if (!chart) throw new Error(`“${run.title}” has no chart.`);
-      expect(flawsOfMarks(chart.marks, chart), `${run.title}, ${width} px`).toEqual([]);
+      for (const { chart, look } of placeRow(row, width).places) {
+        // A mark stands at the middle of its letters, and a label on its baseline.
+        const marks = layoutFigure(chart, row.frame, look).labels.map(({ x, y, size, isBold, ...label }) =>
+          text(label.text, { x, y: y - 0.3 * size }, { size, isBold, align: label.anchor }),
+        );
+        expect(flawsOfMarks(marks, look), `${run.title}, ${chart.id}, ${width} px`).toEqual([]);
+      }
     }
+  }
+});
+
+it('a step shows the row of the page, and its lesson chart has the numbers of the sentence', async () => {
+  const [, ...steps] = await all(runsOfSteps('retries'));
+  for (const step of steps) {
+    const { first } = rowOfStep(step);
+    expect(first.map(({ id }) => id)).toEqual(['lesson', 'throughput', 'latency']);
+    expect(step.says.match(/\d+(?:[,.]\d+)*/g)).toEqual(
+      expect.arrayContaining(first[0].readings.map(({ number }) => number)),
+    );
   }
 });
 
@@ -131,7 +150,7 @@ describe('the key in the cache', async () => {
     'nodes/serving/service/index.ts',
     'kernel/simulation.ts',
     'app/diagram/instruments/paint.ts',
-    'app/charts/story-chart/paint.ts',
+    'app/charts/model/svg.ts',
     'ui/theme/tokens.css?raw',
   ])('changes for all with %s', (name) => {
     expect(changedBy(name)).toHaveLength(ALL.length);

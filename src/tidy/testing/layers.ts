@@ -97,17 +97,10 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'exercises/titles',
     'worker/beats',
     'worker/frame',
-    'worker/glances',
     'worker/insides',
     'worker/opened',
     'app/charts/bands',
-    'app/charts/time-axis',
-    'app/charts/panel/shot',
-    'app/charts/panel/ticks',
-    ...'ask axis columns lanes layout paint paint-squares picture readings subject'
-      .split(' ')
-      .map((name) => `app/charts/story-chart/${name}`),
-    'types:app/charts/story-chart/shot',
+    'app/charts/model/*',
     'types:app/diagram/canvas/geometry',
     'app/diagram/instruments/*',
     'app/features/export/still',

@@ -6,7 +6,7 @@ import { useForecast } from '../../state/run/forecast';
 import { usePinnedRun } from '../../state/run/pinned-run';
 import { besideOf, useLab } from '../../state/run/store';
 import { namedClips, titledClips } from '../bands';
-import { rowAsk, type RowSetting } from '../model/ask';
+import { firstRunAsk, rowAsk, type RowSetting } from '../model/ask';
 import type { Chart } from '../model/chart';
 import { withSpreads } from '../model/lab-chart';
 import { forecastRange, rangeAt } from '../model/ranges';
@@ -117,8 +117,7 @@ export class RowReader {
     const [step, unfixed] = [stepAt(this.setting.subject, us), mendOnScreen(state)?.ghost];
     const whole = (fromUs: number, toUs: number): RowAsk => ({ ...ask, range: { fromUs, toUs } });
     if (step?.firstRun) {
-      const { now, endUs } = step.staged;
-      const row = { ...whole(now.atUs, endUs), lesson: null, specs: [], node: undefined };
+      const row = firstRunAsk(ask, step);
       this.firstRun ??= await controller.look('ghost', { ...step.firstRun.ask, row });
       return this.firstRun
         ? { name: step.firstRun.names.before, data: this.firstRun, isFirstRun: true }

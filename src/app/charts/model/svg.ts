@@ -3,10 +3,11 @@ import { widthOf } from '../../../ui/text-width';
 import { pixelOf } from '../time-axis';
 import type { Chart, Frame, Point, Series } from './chart';
 import type { Box } from './labels';
-import { layoutChart, type Look } from './layout';
+import type { Look } from './layout';
 import { areaPaint, HATCH, labelPaint, linePaint, patchPaint, type Attributes, type ColourOf } from './paint';
+import { layoutFigure, type SizedLabel } from './svg-layout';
 
-const KEEPS_CASE = ['patternUnits', 'patternTransform', 'viewBox'];
+const KEEPS_CASE = ['patternUnits', 'patternTransform', 'textLength', 'lengthAdjust'];
 
 function escaped(text: string): string {
   return text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -20,7 +21,7 @@ function element(name: string, attributes: Attributes, content = ''): string {
     if (value === undefined) return [];
     return ` ${attribute}="${typeof value === 'number' ? Number(value.toFixed(2)) : escaped(value)}"`;
   });
-  return `<${name}${written.join('')}${content === '' ? '/>' : `>${content}</${name}>`}`;
+  return `<${name}${written.join('')}${content === '' && name !== 'g' ? '/>' : `>${content}</${name}>`}`;
 }
 
 /** The parts of a series between its gaps. */
@@ -58,64 +59,35 @@ function seriesSvg(chart: Chart, { range }: Frame, plot: Box, colour: ColourOf, 
     .join('');
 }
 
-/** The plot with its axes and labels. @param id makes the ids of its definitions unique in a file */
-function plotSvg(chart: Chart, frame: Frame, look: Look, colour: ColourOf, id: string): string {
-  const { plot, under, over, labels } = layoutChart(chart, frame, look);
-  const definitions =
-    element('pattern', { id: `${id}-hatch`, ...HATCH.pattern }, element('rect', HATCH.stripe(colour))) +
-    element(
-      'clipPath',
-      { id: `${id}-clip` },
-      element('rect', { x: plot.x, y: 0, width: plot.width + 5, height: look.height }),
-    );
-  return [
-    element('defs', {}, definitions),
-    ...under.map((patch) => element('rect', patchPaint(patch, colour))),
-    element('g', { clipPath: `url(#${id}-clip)` }, seriesSvg(chart, frame, plot, colour, `${id}-hatch`)),
-    ...over.map((patch) => element('rect', patchPaint(patch, colour))),
-    ...labels.map((label) => element('text', labelPaint(label, look, colour), escaped(label.text))),
-  ].join('');
+/** A picture file cannot load the font of the page. In any other font a text keeps the width that it was given. */
+function labelSvg(label: SizedLabel, look: Look, colour: ColourOf): string {
+  const paint = labelPaint(label, { ...look, fontSize: label.size }, colour);
+  const length = { textLength: widthOf(label.text, label), lengthAdjust: 'spacingAndGlyphs' };
+  return element('text', { ...paint, ...length }, escaped(label.text));
 }
 
-/** A whole chart as a group whose corner is at 0, 0: the title, the large numbers below it, and the plot. */
+/** A whole chart whose corner is at 0, 0. The charts of one file must differ in their ids. */
 export function chartSvg(chart: Chart, frame: Frame, look: Look, colour: ColourOf): string {
-  const { fontSize } = look;
-  const large = Math.round(fontSize * (chart.isLesson ? 2.4 : 2));
-  const span = (text: string, more: Attributes): string =>
-    text === '' ? '' : element('tspan', more, escaped(text));
-  const title = `${chart.node ?? ''} ${chart.title}`.trim();
-  const isBeside = widthOf(`${title}  ${chart.subtitle}`, { size: fontSize, isBold: true }) < look.width;
-  const heading =
-    span(title, { fill: colour('ink'), fontWeight: 650 }) +
-    span(chart.subtitle, {
-      fill: colour('ink3'),
-      ...(isBeside ? { dx: fontSize / 2 } : { x: 0, dy: fontSize + 3 }),
-    });
-  const widths = chart.readings.map(
-    ({ number, words }) =>
-      widthOf(number, { size: large, isBold: true }) +
-      widthOf(words, { size: fontSize, isBold: true }) +
-      1.5 * fontSize,
-  );
-  const isStacked = widths.reduce((sum, width) => sum + width, 0) > look.width;
-  const numbers = chart.readings.map(
-    ({ number, words, ink }, i) =>
-      span(number, {
-        fontSize: large,
-        fontWeight: 650,
-        fill: colour(ink),
-        ...(i > 0 && (isStacked ? { x: 0, dy: large + 2 } : { dx: fontSize })),
-      }) + span(words, { dx: fontSize / 3, fontWeight: 550, fill: colour(ink === 'ink' ? 'ink2' : ink) }),
-  );
-  const numbersY = (isBeside ? fontSize : 2 * fontSize + 3) + large + 2;
-  const top = numbersY + (isStacked ? (numbers.length - 1) * (large + 2) : 0) + 6;
-  return [
-    element('text', { y: fontSize, fontSize }, heading),
-    element('text', { y: numbersY, fontSize }, numbers.join('')),
+  const { labels, body } = layoutFigure(chart, frame, look);
+  const { plot, under, over, y, height } = body;
+  const [hatch, clip] = [`${chart.id}-hatch`, `${chart.id}-clip`];
+  // A dot at the edge stays whole, but the bar of a window under way ends with the plot.
+  const overhang = chart.paleFromUs === undefined ? 5 : 0;
+  const definitions =
+    element('pattern', { id: hatch, ...HATCH.pattern }, element('rect', HATCH.stripe(colour))) +
     element(
-      'g',
-      { transform: `translate(0 ${top})` },
-      plotSvg(chart, frame, { ...look, height: look.height - top }, colour, chart.id),
-    ),
+      'clipPath',
+      { id: clip },
+      element('rect', { x: plot.x, y: 0, width: plot.width + overhang, height }),
+    );
+  const shapes = [
+    ...under.map((patch) => element('rect', patchPaint(patch, colour))),
+    element('g', { clipPath: `url(#${clip})` }, seriesSvg(chart, frame, plot, colour, hatch)),
+    ...over.map((patch) => element('rect', patchPaint(patch, colour))),
+  ];
+  return [
+    element('defs', {}, definitions),
+    element('g', { transform: `translate(0 ${y})` }, shapes.join('')),
+    ...labels.map((label) => labelSvg(label, look, colour)),
   ].join('');
 }

@@ -34,7 +34,7 @@ export class SvgPen implements Pen {
   textAlign: CanvasTextAlign = 'start';
   textBaseline: CanvasTextBaseline = 'alphabetic';
   protected readonly parts: string[] = [];
-  protected path: string[] = [];
+  private path: string[] = [];
   private dash: number[] = [];
   private readonly measure: ((font: string, text: string) => number) | null;
 
