@@ -93,18 +93,18 @@ export function askedBetween(m: Metrics, fromUs: number, toUs: number, node?: nu
 }
 
 /**
- * For each node with a request in flight since before the open window: the end of the window in which the oldest one
- * began. So the request has been in flight at least since then.
+ * For each node with a request in flight: the end of the window in which the oldest one began. So the request has been
+ * in flight at least since then.
  */
-export function oldestInFlight({ asked, fast }: Metrics): Sparse {
+export function oldestInFlight({ asked, fast, closesAtUs }: Metrics): Sparse {
   const oldest: number[] = [];
   for (let node = 0; node < asked.length; node++) {
     const counts = asked[node];
     if (counts === null) continue;
-    const end = Math.min(fast.length * STRIDE, counts.length);
+    const end = Math.min((fast.length + 1) * STRIDE, counts.length);
     let i = 0;
     while (i < end && counts[i + ASKED] <= counts[i + ANSWERED] + counts[i + GIVEN_UP]) i += STRIDE;
-    if (i < end) oldest.push(node, fast[i / STRIDE].toUs);
+    if (i < end) oldest.push(node, fast.at(i / STRIDE)?.toUs ?? closesAtUs);
   }
   return oldest.slice();
 }

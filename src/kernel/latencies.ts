@@ -7,9 +7,11 @@ import { createHistogram, record, type Histogram } from './histogram';
 /** The open histograms by place; null where nothing has been recorded yet. */
 export type Latencies = (Histogram | null)[];
 
-/** A node has a second place for requests that a lab may leave out, such as those of a thief. */
-export function latencyPlace(node: number, isAside: boolean): number {
-  return 2 * node + Number(isAside);
+/** A node has a place for its requests, one for those that a lab may leave out, such as a thief's, and one for waits. */
+export const LATENCY_OF = { request: 0, aside: 1, wait: 2 } as const;
+
+export function latencyPlace(node: number, of: (typeof LATENCY_OF)[keyof typeof LATENCY_OF]): number {
+  return 3 * node + of;
 }
 
 export function recordLatency(latencies: Latencies, place: number, tookMs: number): void {

@@ -1,6 +1,6 @@
 /** What an observer knows of a run, and no node can: for figures such as stale reads. No node acts on it. */
 import type { SeenNode } from './kinds';
-import { latencyPlace, recordLatency } from './latencies';
+import { LATENCY_OF, latencyPlace, recordLatency } from './latencies';
 import type { Model } from './model';
 import type { ParamValues } from './params';
 import type { Plain } from './plain';
@@ -69,7 +69,7 @@ export class Observer {
   /** Something other than a request, such as a job, has waited so long for a node. What is lost has no wait. */
   waited(id: string, tookUs: number): void {
     const { model, world } = this.run;
-    const place = latencyPlace(model.nodeIndex.get(id) ?? 0, false);
+    const place = latencyPlace(model.nodeIndex.get(id) ?? 0, LATENCY_OF.wait);
     recordLatency(world.metrics.latencies, place, Math.max(0, Math.round(tookUs)) / US_PER_MS);
   }
 

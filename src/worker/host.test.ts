@@ -277,22 +277,15 @@ describe('asking', () => {
     expect(Math.max(...times)).toBeLessThanOrEqual(1);
   });
 
-  it('for the requests by the time they were asked gives columns and lanes until the playhead', async () => {
+  it('for the row of charts gives the windows until the playhead', async () => {
     const rig = await rigAt(3 * SECOND_US);
-    await rig.ask('seek', { us: SECOND_US });
-    const series = [{ label: 'sent', metric: 'requests.completed', stat: 'rate' as const }];
-    const lanes = [{ id: 'c', title: 'c', unit: '', help: '', series }];
-    const stretch = { fromUs: 0, toUs: 10 * SECOND_US, stepUs: 500_000 };
-    const { columns, lanes: lines } = await rig.ask('story', {
-      ...stretch,
-      columnUs: 200_000,
-      lanes,
-      clients: null,
-    });
-    // The sixth column has just begun.
-    expect([columns.fromUs, columns.columnUs, columns.asked.length]).toEqual([0, 200_000, 6]);
-    expect(Math.max(...columns.answered)).toBeGreaterThan(0);
-    expect(lines).toEqual(await rig.ask('charts', { specs: lanes, ...stretch }));
+    await rig.ask('seek', { us: 1.1 * SECOND_US });
+    const range = { fromUs: 0, toUs: 10 * SECOND_US };
+    const grid = { windowUs: 200_000, originUs: 0 };
+    const { signals } = await rig.ask('row', { range, grid, scope: {}, lesson: null, specs: [] });
+    // The sixth window is under way.
+    expect([signals.windows.length, signals.now]).toEqual([6, signals.windows[4]]);
+    expect(Math.max(...signals.windows.map(({ throughput }) => throughput))).toBeGreaterThan(0);
   });
 });
 

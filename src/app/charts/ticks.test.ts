@@ -1,24 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { formatReading, formatValueTick, shareOf, valueScale } from './ticks';
-import { formatTimeTick, timeTicks } from './time-axis';
 
-const S = 1_000_000;
 const linear = (min: number, max: number, top = 0) => ({ log: false, top, min, max });
 const log = (min: number, max: number) => ({ log: true, top: 0, min, max });
-
-describe('ticks of time', () => {
-  it('are round and not too many', () => {
-    expect(timeTicks({ fromUs: 0, toUs: 20 * S }, 5)).toEqual([0, 5, 10, 15, 20]);
-    expect(timeTicks({ fromUs: 0, toUs: 20 * S }, 3)).toEqual([0, 10, 20]);
-    expect(timeTicks({ fromUs: 5 * S, toUs: 65 * S }, 3)).toEqual([20, 40, 60]);
-    expect(timeTicks({ fromUs: 1.05 * S, toUs: 2.05 * S }, 6)).toEqual([1.2, 1.4, 1.6, 1.8, 2]);
-  });
-
-  it('are written in seconds', () => {
-    expect(formatTimeTick(0)).toBe('0 s');
-    expect(formatTimeTick(1.2)).toBe('1.2 s');
-  });
-});
 
 describe('a linear axis', () => {
   it('begins at 0 and ends at a round number that holds the lines', () => {

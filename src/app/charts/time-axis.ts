@@ -15,9 +15,9 @@ export function stepOf({ fromUs, toUs }: Range): number {
   return STEPS_US.find((us) => us * POINTS >= toUs - fromUs) ?? 3_600 * US_PER_S;
 }
 
-/** A time on an axis or in a title. */
+/** A time on an axis or in a title, cut to the tenth of a second in which it lies. */
 export function formatTime(us: number): string {
-  return `${Number((us / US_PER_S).toFixed(1))} s`;
+  return `${Math.floor(us / 100_000) / 10} s`;
 }
 
 /** The place of a time, in pixels from the beginning of the axis. */

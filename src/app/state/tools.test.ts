@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toolsFrom } from './tools';
+import { moreChartsFrom, toolsFrom } from './tools';
 
 it('has no tool open for somebody new', () => {
   expect(toolsFrom({})).toEqual({ tools: [], pinned: [] });
@@ -9,8 +9,15 @@ it('opens what earlier pages had open', () => {
   expect(toolsFrom({ tab: 'log' }).tools).toEqual(['log']);
   expect(toolsFrom({ tab: 'story', showPanel: true, showCharts: true }).tools).toEqual(['story']);
   expect(toolsFrom({ tab: 'log', showPanel: false }).tools).toEqual([]);
-  expect(toolsFrom({ tab: 'log', showPanel: false, showCharts: true }).tools).toEqual(['charts']);
   expect(toolsFrom({ showPanel: true }).tools).toEqual(['controls']);
+});
+
+it('opens More charts for those who had left the charts open', () => {
+  expect(moreChartsFrom({ tab: 'log', showPanel: false, showCharts: true })).toBe(true);
+  expect(moreChartsFrom({ tab: 'story', showPanel: true, showCharts: true })).toBe(false);
+  const stored = { tools: ['charts', 'log'], pinned: ['charts'] };
+  expect([moreChartsFrom(stored), toolsFrom(stored)]).toEqual([true, { tools: ['log'], pinned: [] }]);
+  expect(moreChartsFrom({ ...stored, moreCharts: false })).toBe(false);
 });
 
 it('takes only tools that exist, each once', () => {

@@ -1,5 +1,5 @@
 /** The counters and histograms that the signals of a scope read. */
-import { latencyPlace } from '../../kernel/latencies';
+import { LATENCY_OF, latencyPlace } from '../../kernel/latencies';
 import type { Model } from '../../kernel/model';
 import type { SignalScope } from '../../scenario/signals';
 import { metricsMatching, placeOf } from './metrics-of';
@@ -41,15 +41,17 @@ function findSources(model: Model, scope: SignalScope): Sources {
   const hasOthers = [...model.nodes.keys()].some((index) => isClient(index) && !nodes.includes(index));
   const histogram = isServer ? model.catalog.places.get(`${scope.node ?? ''}.responseTimeMs`) : undefined;
   const waits = indicesOf(model, scope.waits?.of ?? []);
-  const timed = waits.length > 0 ? waits : nodes;
-  const asides = scope.victims ? [false] : [false, true];
+  const kinds = scope.victims ? [LATENCY_OF.request] : [LATENCY_OF.request, LATENCY_OF.aside];
   return {
     nodes,
     names: hasOthers ? names : [],
     requests:
       named.length > 0 ? named.map((index) => model.nodeMetrics[index].requests) : [model.runRequests],
     isServer,
-    latencies: timed.flatMap((index) => asides.map((isAside) => latencyPlace(index, isAside))),
+    latencies:
+      waits.length > 0
+        ? waits.map((index) => latencyPlace(index, LATENCY_OF.wait))
+        : nodes.flatMap((index) => kinds.map((kind) => latencyPlace(index, kind))),
     serverLatency: histogram?.index ?? null,
     ...cacheCounters(model, scope),
   };

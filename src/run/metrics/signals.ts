@@ -9,7 +9,7 @@ import { requestOffset, type FastWindow } from '../../kernel/metrics';
 import { histogramBetween, openWindow } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
-import { COUNTED_US, windowStart, type Grid, type SignalScope } from '../../scenario/signals';
+import { COUNTED_US, errorRateOf, windowStart, type Grid, type SignalScope } from '../../scenario/signals';
 import type { Session } from '../session';
 import { sourcesOf, type Sources } from './scope';
 
@@ -86,7 +86,12 @@ export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly 
     }
     let first = end;
     while (first > 0 && stored[first - 1].fromUs >= span.fromUs) first--;
-    signals.push(measureWindow(run, sources, span, stored.slice(first, end), inFlight));
+    // Only an event closes a window, so the last one may have begun before the span.
+    const sinceUs = Math.min(
+      ...sources.nodes.map((index) => valueAt(stored[end - 1]?.oldestUs ?? [], index) || Infinity),
+    );
+    const waitingMs = Math.max(0, Math.min(span.toUs, run.playheadUs) - sinceUs) / US_PER_MS;
+    signals.push({ ...measureWindow(run, sources, span, stored.slice(first, end)), inFlight, waitingMs });
   }
   return signals.reverse();
 }
@@ -96,8 +101,7 @@ function measureWindow(
   sources: Sources,
   { fromUs, toUs }: Span,
   windows: readonly FastWindow[],
-  inFlight: number,
-): Signals {
+): Omit<Signals, 'inFlight' | 'waitingMs'> {
   const ended = (...statuses: Status[]): number => countIn(windows, endCounters(sources, statuses));
   const rate = (count: number): number => (count * US_PER_S) / (toUs - fromUs);
   const [completed, degraded, errors] = [ended('completed'), ended('degraded'), ended(...ERROR_REASONS)];
@@ -115,13 +119,11 @@ function measureWindow(
     errors: rate(errors),
     errorsBy: Object.fromEntries(reasons) as Signals['errorsBy'],
     throughput: rate(completed),
-    errorRate: errors > 0 ? errors / (completed + errors) : 0,
+    errorRate: errorRateOf({ throughput: completed, errors }),
     p50Ms: quantile(latencies, 0.5),
     p99Ms: quantile(latencies, 0.99),
     // Hits and lookups may be counted at different moments, so a window can have more hits.
     hitRatio: lookups > 0 ? Math.min(1, countIn(windows, sources.hits) / lookups) : NaN,
-    inFlight,
-    waitingMs: waitingMs(windows.at(-1), sources),
   };
 }
 
@@ -136,12 +138,6 @@ function latenciesIn(windows: readonly FastWindow[], { latencies }: Sources): Hi
 function serverLatencies({ sim }: MeasuredRun, sources: Sources, fromUs: number, toUs: number): Histogram {
   const index = sources.serverLatency;
   return index === null ? createHistogram() : histogramBetween(sim.world.metrics, index, fromUs, toUs);
-}
-
-function waitingMs(last: FastWindow | undefined, { nodes }: Sources): number {
-  if (!last) return 0;
-  const sinceUs = Math.min(...nodes.map((index) => valueAt(last.oldestUs, index) || Infinity));
-  return Math.max(0, last.toUs - sinceUs) / US_PER_MS;
 }
 
 /** The last whole window before the playhead; the first window while that is under way. */
@@ -166,7 +162,8 @@ export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, most = Infi
   const merged = MERGED_SEC.map((sec): Grid => ({ windowUs: sec * US_PER_S, originUs: 0 }));
   const used = [grid, { ...grid, windowUs: US_PER_S }, ...merged].find(fits) ?? merged[merged.length - 1];
   const spans: Span[] = [];
-  const endUs = Math.min(range.toUs, run.playheadUs);
+  // A step may end just after a window has begun, which would only be a sliver.
+  const endUs = Math.min(range.toUs - (range.toUs % COUNTED_US), run.playheadUs);
   for (let fromUs = windowStart(used, range.fromUs); fromUs < endUs; fromUs += used.windowUs)
     if (fromUs >= 0) spans.push({ fromUs, toUs: fromUs + used.windowUs });
   return spans;
@@ -184,10 +181,11 @@ export function singleLatencies(
   for (const window of storedWindows(run, range.fromUs)) {
     if (window.fromUs >= range.toUs) break;
     const { base, counts, count, min, max } = latenciesIn([window], sources);
+    const endedUs = (window.fromUs + Math.min(window.toUs, run.sim.world.metrics.closesAtUs)) / 2;
     if (pairs.length / 2 + count > most) return null;
     for (const [i, samples] of counts.entries())
       for (let left = samples; left > 0; left--)
-        pairs.push((window.fromUs + window.toUs) / 2, Math.min(max, Math.max(min, bucketMiddle(base + i))));
+        pairs.push(endedUs, Math.min(max, Math.max(min, bucketMiddle(base + i))));
   }
   return pairs;
 }

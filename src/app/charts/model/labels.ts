@@ -50,8 +50,8 @@ export class Labels {
     return kept;
   }
 
-  boxOf({ text, x, y, anchor }: Label): Box {
-    const width = this.widthOf(text);
+  boxOf({ text, x, y, anchor, isBold }: Label): Box {
+    const width = widthOf(text, { size: this.size, isBold });
     const left = x - { start: 0, middle: width / 2, end: width }[anchor];
     return { x: left - 1, y: y - 0.8 * this.size, width: width + 2, height: this.size };
   }

@@ -54,8 +54,10 @@ function coursesInStep({ data, atUs }: LessonInput, step: Step, figure: Counted)
   if (!firstRun?.figure) return [course(staged.now, recovery ?? figure.says, earlier)];
   const isSame = firstRun.figure.says === figure.says;
   const { before, now } = isSame ? firstRun.names : { before: firstRun.figure.says, now: figure.says };
+  // "With it" needs the sentence that names the fix first.
+  const own = now === 'with it' ? before.replace(/^without/, 'with') : now;
   const unit = isSame ? (/^m?s /.exec(figure.says)?.[0] ?? '') : '';
-  return [course(staged.now, unit + now, earlier), course(staged.before, unit + before, [])];
+  return [course(staged.now, unit + own, earlier), course(staged.before, unit + before, [])];
 }
 
 function coursesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Counted): [Course, Course?] {
@@ -78,7 +80,14 @@ function subtitleOf({ stat }: Counted, { member }: LessonData, sinceUs: number):
   return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
 }
 
-function inksOf(step: Step | null, value: number, isCaused: boolean): { curve: Ink; number: Ink } {
+function inksOf(
+  step: Step | null,
+  value: number,
+  isCaused: boolean,
+  atUs: number,
+): { curve: Ink; number: Ink } {
+  if (step?.tone === 'fixed' && value === 0 && atUs < step.staged.toldUs)
+    return { curve: 'acc', number: 'ink' };
   if (step?.tone === 'fixed')
     return value === 0 ? { curve: 'ok', number: 'ok' } : { curve: 'bad', number: 'ink' };
   if (!isCaused) return { curve: 'acc', number: 'ink' };
@@ -101,6 +110,7 @@ export function lessonChart(input: LessonInput): Chart {
     step ?? subject.step,
     own.value,
     data.sinceUs > 0 && data.sinceUs <= atUs + 1,
+    atUs,
   );
   const end = (course: Course): Point[] => dots(course.points.slice(-1));
   const series: Series[] = [

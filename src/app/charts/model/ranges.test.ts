@@ -1,42 +1,40 @@
 import { describe, expect, it } from 'vitest';
-import { liveRange, rangeBetween, zoomBy } from './ranges';
-import { askFor, stepOf } from '../time-axis';
+import { forecastRange, rangeAt, rangeBetween, zoomBy } from './ranges';
+import type { Subject } from './subject';
 
 const S = 1_000_000;
 const range = (from: number, to: number) => ({ fromUs: from * S, toUs: to * S });
 
-describe('the stretch that charts show', () => {
-  it('begins at 0, at least 20 s wide, and grows in steps', () => {
-    expect(liveRange(0, 0, 0.5)).toEqual(range(0, 20));
-    expect(liveRange(20 * S, 20 * S, 0.5)).toEqual(range(0, 20));
-    expect(liveRange(21 * S, 21 * S, 0.5)).toEqual(range(0, 30));
-    expect(liveRange(59 * S, 59 * S, 0.5)).toEqual(range(0, 60));
+const FREE_PLAY: Subject = { figure: null, showsRoles: false, step: null };
+
+function stepOf(pressSec: number, toldSec: number, endSec: number): Subject {
+  const staged = { now: { atUs: pressSec * S }, toldUs: toldSec * S, endUs: endSec * S };
+  const grid = { windowUs: S, originUs: pressSec * S, untilUs: endSec * S };
+  return { ...FREE_PLAY, step: { staged, grid } as NonNullable<Subject['step']> };
+}
+
+describe('the range of the charts', () => {
+  it('is the last 15 s in free play, up to the end of the window under way', () => {
+    expect(rangeAt(FREE_PLAY, 0)).toEqual(range(0, 4));
+    expect(rangeAt(FREE_PLAY, 10 * S)).toEqual(range(0, 10));
+    expect(rangeAt(FREE_PLAY, 90.2 * S)).toEqual(range(76, 91));
   });
 
-  it('is the last minute later, moved on by whole seconds', () => {
-    expect(liveRange(90.2 * S, 90.2 * S, 0.5)).toEqual(range(31, 91));
-    expect(liveRange(91 * S, 91 * S, 0.5)).toEqual(range(31, 91));
-  });
-
-  it('moves on in longer strides at higher speed, so that it stands still between them', () => {
-    expect(liveRange(91 * S, 91 * S, 1)).toEqual(range(32, 92));
-    expect(liveRange(91 * S, 91 * S, 5)).toEqual(range(40, 100));
-    expect(liveRange(91 * S, 91 * S, 1000)).toEqual(range(40, 100));
-  });
-
-  it('stays at the head while the playhead is in its later half, and goes back with it from there', () => {
-    expect(liveRange(170 * S, 200 * S, 0.5)).toEqual(range(140, 200));
-    expect(liveRange(150 * S, 200 * S, 0.5)).toEqual(range(120, 180));
-    expect(liveRange(5 * S, 200 * S, 0.5)).toEqual(range(0, 60));
+  it('stands still during a step, from at most 2 s before the press', () => {
+    for (const sec of [12.5, 14.5, 20.5])
+      expect(rangeAt(stepOf(14.5, 20.5, 22.5), sec * S)).toEqual(range(12.5, 20.5));
+    expect(rangeAt(stepOf(14, 15, 22), 14.5 * S)).toEqual(range(13, 15));
   });
 
   it('always holds the playhead', () => {
-    for (let head = 0; head < 300; head += 7)
-      for (let playhead = 0; playhead <= head; playhead += 3) {
-        const { fromUs, toUs } = liveRange(playhead * S, head * S, 0.5);
-        expect(fromUs).toBeLessThanOrEqual(playhead * S);
-        expect(toUs).toBeGreaterThanOrEqual(playhead * S);
-      }
+    for (let us = 0; us < 30 * S; us += 130_000) {
+      const { fromUs, toUs } = rangeAt(stepOf(14.5, 20.5, 22.5), us);
+      expect([fromUs <= us, us <= toUs]).toEqual([true, true]);
+    }
+  });
+
+  it('has 10 s of past and 20 s of forecast', () => {
+    expect(forecastRange(18 * S)).toEqual(range(8, 38));
   });
 });
 
@@ -59,18 +57,5 @@ describe('zoom', () => {
   it('goes out to the whole run and no further', () => {
     expect(zoomBy(range(40, 100), 100 * S, 8, 100 * S)).toEqual(range(0, 100));
     expect(zoomBy(range(0, 20), 5 * S, 2, 3 * S)).toEqual(range(0, 20));
-  });
-});
-
-describe('what is asked of the worker', () => {
-  it('has points that stand for half a second at first and for a second of a minute', () => {
-    expect(stepOf(range(0, 20))).toBe(0.5 * S);
-    expect(stepOf(range(31, 91))).toBe(S);
-    expect(stepOf(range(10, 12))).toBe(0.1 * S);
-  });
-
-  it('begins before what is shown, but not before the run', () => {
-    expect(askFor(range(31, 91))).toEqual({ ...range(29, 91), stepUs: S });
-    expect(askFor(range(0, 20))).toEqual({ ...range(0, 20), stepUs: 0.5 * S });
   });
 });

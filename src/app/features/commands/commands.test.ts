@@ -91,7 +91,8 @@ beforeEach(() => {
     ...usePrefs.getState(),
     theme: 'dark',
     singleKeys: true,
-    tools: ['charts'],
+    tools: [],
+    moreCharts: true,
   });
 });
 

@@ -18,12 +18,18 @@ export const ClipBar = memo(function ClipBar({
   row,
   headUs,
   rangeUs,
+  isNewest,
+  name,
 }: {
   clip: Clip;
   row: number;
   /** The provisional end of an open clip. */
   headUs: number;
   rangeUs: number;
+  /** Only the newest moment has room for its words. */
+  isNewest: boolean;
+  /** In place of the input's own words. */
+  name?: string;
 }) {
   const moment = isMoment(clip);
   const { span, part, handlers } = useClipDrag(clip, headUs, rangeUs, !moment);
@@ -40,6 +46,7 @@ export const ClipBar = memo(function ClipBar({
       className={classes(
         moment ? styles.moment : styles.clip,
         !moment && endsAtUs === null && styles.open,
+        moment && atUs > rangeUs * 0.6 && styles.late,
         clip.input.muted && styles.muted,
         span !== null && styles.dragged,
       )}
@@ -82,7 +89,9 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
-      {!moment && <span className={styles.words}>{clip.words}</span>}
+      {(!moment || isNewest) && (
+        <span className={moment ? styles.name : styles.words}>{name ?? clip.words}</span>
+      )}
       {span && <span className={styles.tag}>{spanWords(atUs, moment ? atUs : endsAtUs)}</span>}
     </button>
   );

@@ -2,7 +2,9 @@ import { useEffect, useRef } from 'react';
 import { cssPercent } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { divergenceUs } from '../../state/run/divergence';
-import { useLab } from '../../state/run/store';
+import { troubleOf } from '../../state/beats/line';
+import { beatOn, beatsFor } from '../../state/beats/store';
+import { useLab, type LabState } from '../../state/run/store';
 import { WhyMarks } from '../why/why-marks';
 import { BookmarkFlags } from './bookmarks';
 import { BranchLines } from './branch-lines';
@@ -25,6 +27,7 @@ export function Timeline() {
   const log = useLab((state) => state.log);
   const rangeUs = useLab(timelineRange);
   const clips = useTimelineClips();
+  const fault = useLab(faultOfStep);
   const bars = rowsOf(clips);
   const lanes = Math.min(LANES, 1 + Math.max(0, ...bars.map(({ row }) => row)));
   const rows = new Map(bars.map(({ clip, row }) => [clip.input.id, row]));
@@ -51,6 +54,8 @@ export function Timeline() {
           row={rows.get(clip.input.id) ?? 0}
           headUs={clip.endsAtUs === null ? headUs : 0}
           rangeUs={rangeUs}
+          isNewest={clip === clips.at(-1)}
+          name={clips.length === 1 ? fault : undefined}
         />
       ))}
       <BookmarkFlags rangeUs={rangeUs} />
@@ -59,6 +64,11 @@ export function Timeline() {
       <ClipMenu />
     </div>
   );
+}
+
+function faultOfStep(state: LabState): string | undefined {
+  const [beats, staged] = [beatsFor(state), beatOn(state)];
+  return (beats && staged && troubleOf(beats, staged)) || undefined;
 }
 
 /** The playhead. It is updated with every frame without a React render. */

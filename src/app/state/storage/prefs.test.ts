@@ -47,7 +47,7 @@ const DEFAULTS = {
   pinned: [],
   singleKeys: true,
   timeTools: false,
-  hiddenLines: [],
+  moreCharts: false,
   views: {},
 };
 
@@ -72,7 +72,7 @@ describe('preferences', () => {
       theme: 'light',
       tools: ['log'],
       singleKeys: false,
-      hiddenLines: ['latency p50'],
+      moreCharts: true,
       views: { raft: ['ring', 'log-grid'] },
     };
     first.usePrefs.setState(mine as never);
@@ -94,10 +94,10 @@ describe('preferences', () => {
       tab: 'admin',
       singleKeys: 'no',
       showPanel: false,
-      hiddenLines: ['a', 7, null, 'b'],
+      moreCharts: 'yes',
       more: 1,
     };
-    expect(await prefsOf(stored(odd))).toEqual({ ...DEFAULTS, hiddenLines: ['a', 'b'] });
+    expect(await prefsOf(stored(odd))).toEqual(DEFAULTS);
   });
 
   it('as the first pages wrote them are read, and what is written now they can read', async () => {
@@ -122,11 +122,6 @@ describe('preferences', () => {
     kept.set(KEY, stored({ theme: 'light' }));
     usePrefs.setState({ tools: ['log'] });
     expect(await prefsAgain(kept)).toEqual({ ...DEFAULTS, theme: 'light', tools: ['log'] });
-  });
-
-  it('do not grow without end', async () => {
-    const hiddenLines = Array.from({ length: 500 }, (_, i) => String(i));
-    expect((await prefsOf(stored({ hiddenLines }))).hiddenLines).toHaveLength(200);
   });
 });
 
@@ -155,12 +150,12 @@ describe('the theme', () => {
 });
 
 it('opening a tool closes the others, except those that are pinned', async () => {
-  browser(stored({ tools: ['story', 'charts'], pinned: ['charts'] }));
+  browser(stored({ tools: ['story', 'code'], pinned: ['code'] }));
   const { closeTool, openTool, usePrefs } = await import('./prefs');
   openTool('log');
-  expect(usePrefs.getState().tools).toEqual(['charts', 'log']);
-  openTool('charts');
-  expect(usePrefs.getState().tools).toEqual(['charts', 'log']);
-  closeTool('charts');
+  expect(usePrefs.getState().tools).toEqual(['code', 'log']);
+  openTool('code');
+  expect(usePrefs.getState().tools).toEqual(['code', 'log']);
+  closeTool('code');
   expect(usePrefs.getState()).toMatchObject({ tools: ['log'], pinned: [] });
 });

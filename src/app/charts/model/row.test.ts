@@ -1,0 +1,163 @@
+/** Laws of the row of charts, in guided steps and after random faults. */
+import { describe, expect, it } from 'vitest';
+import { isLong } from '../../../kernel/testing/effort';
+import { loadBeats } from '../../../labs/beats';
+import { freePlays, labsForLaws } from '../../../labs/testing/free-play';
+import { sessionOf } from '../../../labs/testing/runs';
+import { runsOf, stageBeat } from '../../../run/beats/stage';
+import { clipsOf } from '../../../run/history/log';
+import { rowData } from '../../../run/metrics/row';
+import { Session } from '../../../run/session';
+import type { Lab } from '../../../scenario/types';
+import { formatLatency, formatRate, formatRatio } from '../../../ui/format';
+import { openedOf } from '../../../worker/opened';
+import { beatLine } from '../../state/beats/line';
+import { rowAsk } from './ask';
+import { Labels } from './labels';
+import { layoutChart } from './layout';
+import { rangeAt } from './ranges';
+import { readoutAt } from './readout';
+import { rowOf, type Row } from './row';
+import { subjectOf, type Subject } from './subject';
+
+const labs = await Promise.all(
+  (await labsForLaws()).map(async (one) => ({ ...one, beats: await loadBeats(one.id) })),
+);
+
+function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session) {
+  const { model, playheadUs, branch, marks, sim } = session;
+  const node = model.nodes.find(({ kind }) => !kind.isSource)?.id;
+  const setting = { lab, opened: openedOf(model, []), subject, shown: null, charts: 'all', node } as const;
+  const range = rangeAt(subject, playheadUs);
+  const ask = rowAsk(setting, range, playheadUs);
+  const data = rowData(session, ask);
+  const absent = new Set(sim.world.nodes.filter(({ present }) => !present).map(({ id }) => id));
+  const other = firstRun && { name: 'first run', data: rowData(firstRun, ask), isFirstRun: true };
+  return {
+    data,
+    row: rowOf({ ...setting, range, data, marks, absent, other, clips: clipsOf(branch.inputs, marks) }),
+  };
+}
+
+const SIZES = [
+  { width: 340, height: 140 },
+  { width: 200, height: 70 },
+];
+
+function expectCalm({ first, more, frame }: Row): void {
+  const all = [...first, ...more];
+  expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
+  for (const chart of all) {
+    const { id, series, readings, isLesson, top, title, subtitle } = chart;
+    expect(
+      JSON.stringify([title, subtitle, readings.map(({ number, words }) => [number, words])]),
+    ).not.toMatch(/NaN|undefined|Infinity/);
+    expect(subtitle, id).not.toBe('');
+    expect(top, id).toBeGreaterThan(0);
+    if (!isLesson) {
+      expect(series.length, id).toBeLessThanOrEqual(3);
+      expect(series.length === 1 || series.every(({ label }) => label), id).toBe(true);
+      expect(
+        readings.filter(({ words }) => words !== 'errors'),
+        id,
+      ).toHaveLength(1);
+    }
+    const shown = series
+      .flatMap(({ points }) => points)
+      .filter(({ us }) => us >= frame.range.fromUs && us <= frame.range.toUs);
+    expect(
+      shown.filter(({ value }) => value > top),
+      id,
+    ).toEqual([]);
+    for (const size of SIZES) {
+      const { labels } = layoutChart(chart, frame, {
+        ...size,
+        fontSize: 12,
+        namesFaults: chart === first[0],
+        ground: 'panel',
+      });
+      const placed = new Labels(12);
+      for (const label of labels) {
+        const { x, y, width, height } = placed.boxOf(label);
+        expect(placed.putIfFree(label), `${id}: ${label.text} overlaps`).toBe(true);
+        expect(
+          Math.min(x + 1.5, y + 0.5, size.width + 1.5 - x - width, size.height - y - height),
+          `${id}: ${label.text} is cut`,
+        ).toBeGreaterThanOrEqual(0);
+      }
+    }
+  }
+}
+
+/** The large numbers are those of the tooltip of the last whole window. */
+function expectOneFigureAName(row: Row, lab: Lab): void {
+  const { now, hasCache } = row.signals;
+  const chart = (id: string) => row.first.find((one) => one.id === id) ?? expect.fail(id);
+  const tooltip = Object.fromEntries(readoutAt(row, lab, chart('throughput'), now.fromUs)?.rows ?? []);
+  expect(row.first.map(({ id }) => id)).toEqual([
+    'lesson',
+    ...(hasCache ? ['hit-ratio'] : []),
+    'throughput',
+    'latency',
+  ]);
+  expect(chart('throughput').readings.map(({ number }) => number)).toEqual([
+    formatRate(now.ok + now.fallback),
+    ...(now.errors > 0 ? [tooltip['error rate']] : []),
+  ]);
+  expect(tooltip['error rate']).toBe(formatRatio(now.errorRate));
+  if (hasCache) expect(chart('hit-ratio').readings[0].number).toBe(tooltip['hit ratio']);
+  const [latency] = chart('latency').readings;
+  if (latency.ink !== 'warn') expect(latency.number).toBe(tooltip.p99);
+  else {
+    expect(latency.number).toBe(formatLatency(now.waitingMs));
+    if (!Number.isNaN(now.p99Ms)) expect(chart('latency').subtitle).toContain(`p99 ${tooltip.p99}`);
+  }
+}
+
+describe.each(labs)('the charts of $id', ({ lab, beats }) => {
+  it.each(freePlays(lab, [2, 5], isLong ? 4 : 1).map((inputs) => ({ inputs })))(
+    'stay calm and agree after $inputs',
+    ({ inputs }) => {
+      const session = sessionOf(lab, { inputs, knobs: beats?.opening });
+      for (const us of [4_000_000, 8_650_000]) {
+        session.advance(us);
+        const { row } = rowAt(session, lab, subjectOf(lab, beats, null));
+        expectCalm(row);
+        expectOneFigureAName(row, lab);
+      }
+    },
+  );
+
+  it.runIf(beats).each([0, 1, 2])('end step %i at the number of the narration', (index) => {
+    if (!beats) return;
+    const ask = { beats, index, press: { seed: lab.scenario.seed, atSec: 5.13 } };
+    const shown = sessionOf(lab);
+    const staged = stageBeat(shown, ask, () => undefined);
+    const subject = subjectOf(lab, beats, staged);
+    const runs = runsOf(shown, ask, () => undefined);
+    const { spec, log } = runs('now').session;
+    const session = new Session(shown.catalogue, { ...spec, log }, { clockMs: () => 0 });
+    for (const us of [(staged.now.atUs + staged.toldUs) / 2 + 1234, staged.toldUs]) {
+      session.advance(us);
+      const { row, data } = rowAt(
+        session,
+        lab,
+        subject,
+        subject.step?.firstRun ? runs('before').session : undefined,
+      );
+      expectCalm(row);
+      expectOneFigureAName(row, lab);
+      const [lesson] = row.first;
+      if (subject.showsRoles) continue;
+      const own = lesson.readings.find(({ ink }) => ink !== 'ink2') ?? expect.fail('no number');
+      expect(lesson.series.find(({ id }) => id === 'own')?.points.at(-1)?.value).toBe(own.value);
+      const numbers =
+        beatLine(beats, staged, us)?.parts.flatMap(({ mark, text }) => (mark ? text.split(' ')[0] : [])) ??
+        [];
+      if (numbers.length > 0) expect(numbers).toContain(own.number);
+      // Free play reads the same figure from the metrics.
+      if (us === staged.toldUs && !subject.step?.recovery)
+        expect(data.lesson?.value).toBeCloseTo(own.value ?? NaN);
+    }
+  });
+});
