@@ -1,6 +1,8 @@
 /** Every kind of action, by menu, button, palette and key: it marks its target, the timeline and the charts. */
 import type { Page } from '@playwright/test';
 import {
+  choose,
+  chart,
   clip,
   command,
   expect,
@@ -19,8 +21,9 @@ import {
 /** The words are on the timeline, and on the charts as a band or a line. */
 async function marks(page: Page, words: string): Promise<void> {
   await expect(clip(page, words)).toBeAttached();
-  const charts = await openTool(page, 'Charts');
-  await expect(charts.locator('title').filter({ hasText: words }).first()).toBeAttached();
+  await expect(chart(page, 'lesson').getByRole('slider')).toHaveAccessibleDescription(
+    new RegExp(words.replace(/[|+()]/g, '\\$&')),
+  );
 }
 
 test('on a node, by its menu', async ({ page }) => {
@@ -159,7 +162,7 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob', 
   await expect(clip(page, 'partition')).toBeAttached();
 
   await openTool(page, 'Knobs');
-  await page.getByLabel('Strategy').selectOption('leastConnections');
+  await choose(page, 'Strategy', 'least connections');
   await marks(page, 'lb.strategy = leastConnections');
   await expect(node(page, 'lb')).toContainText('least');
 });

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import {
   barriers,
+  chart,
   clock,
   command,
   expect,
@@ -32,7 +33,7 @@ test(
     await expect(line(page)).toContainText('the retries keep it down');
     await clock(page).toBe(18.5);
     await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
-    const harm = page.getByRole('group', { name: 'Harm' });
+    const harm = chart(page, 'lesson').locator("[data-numbers] p:not([data-ink='ink2'])");
     const failed = Number(await harm.locator('b').innerText());
     await expect(line(page)).toContainText(`${failed} requests failed`);
 
@@ -140,7 +141,8 @@ test('on a phone the steps, the line, the button and the harm are in sight toget
   const parts = [
     step(page),
     button(page, 'Same moment, with a budget'),
-    page.getByRole('group', { name: 'Harm' }),
+    chart(page, 'lesson'),
+    page.getByRole('slider', { name: 'Timeline' }),
   ];
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
   await expect(node(page, 'clients')).toBeInViewport();

@@ -1,6 +1,19 @@
 /** Comparing runs: pinned, side by side, over many seeds, and over the values of a knob. */
 import { readFileSync } from 'node:fs';
-import { barriers, clip, clock, command, expect, goTo, node, openAt, openTool, test } from './support';
+import {
+  barriers,
+  chart,
+  choose,
+  clip,
+  clock,
+  command,
+  expect,
+  goTo,
+  node,
+  openAt,
+  openTool,
+  test,
+} from './support';
 
 test('a pinned run stays beside one with another knob, under the same faults, and many seeds tell chance from a real change', async ({
   page,
@@ -11,7 +24,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   const twin = page.getByRole('region', { name: 'Topology of the pinned run' });
   await expect(twin.getByText('the same settings in both')).toBeVisible();
   await openTool(page, 'Knobs');
-  await page.getByLabel('Strategy', { exact: true }).selectOption({ label: 'random' });
+  await choose(page, 'Strategy', 'random');
   await expect(twin.getByText('Strategy: round robin')).toBeVisible();
   await expect(page.getByText('Strategy: random')).toBeVisible();
   await clock(page).toBe(4);
@@ -22,8 +35,8 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   await expect(twin.locator('.react-flow__node[data-id="s2"]')).toContainText('crashed');
   // The pinned run comes to a moment later than the one on screen: the charts read it there all the same.
   await goTo(page, 8);
-  await openTool(page, 'Charts');
-  await expect(page.getByRole('group', { name: 'Lines of Throughput' })).toContainText(/ok \d+ \(\d+\)/);
+  await chart(page, 'throughput').getByRole('slider').press('End');
+  await expect(page.getByRole('tooltip')).toContainText(/^7 to 8 s.*throughput, .+\d+ req\/s/);
   await goTo(page, 5);
 
   await page.getByRole('button', { name: 'Comparison', exact: true }).click();
@@ -33,7 +46,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   await comparison.getByRole('button', { name: 'Run many seeds' }).click();
   await expect(comparison.getByText(/^Seeds 1 to 30, each up to/)).toBeVisible();
   await expect(comparison.getByText(/^(clear|may be chance)/).first()).toBeVisible();
-  await expect(page.locator('[class*="spread"]').first()).toBeVisible();
+  await expect(chart(page, 'latency').locator('.spread path')).toBeVisible();
   expect(await barriers(page, 'section[aria-label="Comparison"]')).toEqual([]);
 
   await expect(comparison.getByText(/^They differ from/)).toBeVisible();

@@ -1,6 +1,6 @@
 /** What leaves the page is what was on the screen: a link, a saved picture, and a copied text. */
 import { test, type Page } from '@playwright/test';
-import { lostInPicture, noteCanvasWords, sightOf } from './sight';
+import { lostInPicture, sightOf } from './sight';
 import { clock, expect, goTo, node, openAt, openLab, openTool, setSpeed } from './support';
 
 const LATE_MS = 200;
@@ -18,7 +18,6 @@ async function expectSameByLink(sender: Page): Promise<void> {
   const link = await linkOf(sender);
   const page = await sender.context().newPage();
   await page.setViewportSize(sender.viewportSize() ?? { width: 0, height: 0 });
-  await noteCanvasWords(page);
   const numbers = new Map<string, number>();
   let late = 0;
   await page.route(/\.js$/, async (route) => {
@@ -42,7 +41,6 @@ async function expectSameByLink(sender: Page): Promise<void> {
 
 test.describe('a link shows what its sender saw, whichever piece comes first', () => {
   test.beforeEach(async ({ page, context }) => {
-    await noteCanvasWords(page);
     // The tools of time take room from the cards, so both pages show them.
     await context.addInitScript(() => {
       const prefs = JSON.stringify({ state: { timeTools: true }, version: 0 });

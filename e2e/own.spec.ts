@@ -37,7 +37,7 @@ test('a dropped file gets its own page, says why requests fail, and travels as a
   await page.goto('about:blank');
   await page.goto(link);
   await expect.poll(() => hashOf(page)).toBe(hash);
-  await expect(await openTool(page, 'Charts')).toContainText('Cache hits');
+  await expect(page.getByRole('figure', { name: 'Hit ratio' })).toContainText(/\d+ %/);
   await page.goto('about:blank');
   await page.goto(link.replace('#/build', '#/build/embed'));
   await expect(node(page, 'lb')).toBeVisible();

@@ -3,26 +3,6 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { command } from './support';
 
-/** The words on a canvas cannot be read back, so each canvas notes them in an attribute. */
-export async function noteCanvasWords(page: Page): Promise<void> {
-  await page.addInitScript(() => {
-    const pen = CanvasRenderingContext2D.prototype;
-    pen.clearRect = new Proxy(pen.clearRect.valueOf() as typeof pen.clearRect, {
-      apply(clear, context: CanvasRenderingContext2D, args) {
-        context.canvas.dataset.words = '';
-        Reflect.apply(clear, context, args);
-      },
-    });
-    pen.fillText = new Proxy(pen.fillText.valueOf() as typeof pen.fillText, {
-      apply(write, context: CanvasRenderingContext2D, args: string[]) {
-        const { dataset } = context.canvas;
-        dataset.words = `${dataset.words ?? ''}${args[0] ?? ''} | `;
-        Reflect.apply(write, context, args);
-      },
-    });
-  });
-}
-
 /** The visible words of all cards, with their tags. */
 export function cardWords(page: Page): Promise<string[]> {
   return page.locator('.react-flow__node, [data-node]').evaluateAll((cards) =>
@@ -35,12 +15,10 @@ export function cardWords(page: Page): Promise<string[]> {
 }
 
 export async function sightOf(page: Page) {
-  const chart = page.getByRole('slider', { name: 'Timeline' }).locator('canvas');
   return {
     cards: (await cardWords(page)).join(' '),
     line: await page.getByRole('region', { name: 'What happens' }).locator('p').allInnerTexts(),
-    numbers: await page.getByRole('group', { name: 'Harm' }).locator('..').allInnerTexts(),
-    chart: await chart.getAttribute('data-words'),
+    charts: await page.getByRole('figure').allInnerTexts(),
   };
 }
 

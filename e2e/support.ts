@@ -129,6 +129,12 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   return tool;
 }
 
+/** Chooses an option of a setting in the open panel. */
+export async function choose(page: Page, setting: string, option: string): Promise<void> {
+  await page.locator('[data-knob]').getByRole('button', { name: setting }).click();
+  await page.getByRole('menuitemradio', { name: option, exact: true }).click();
+}
+
 /** Opens a view beside the picture, or in its place. @returns its region */
 export async function openView(page: Page, name: string): Promise<Locator> {
   const views = page.getByRole('group', { name: 'Views' });
@@ -386,4 +392,9 @@ export function spoiltWords(page: Page): Promise<string[]> {
         .map(({ text }) => `${card.ariaLabel ?? ''}: ${text}`);
     }),
   );
+}
+
+/** A chart by its id: `lesson`, `throughput`, `latency`, `hit-ratio`, or one of the lab's. */
+export function chart(page: Page, id: string): Locator {
+  return page.locator(`[data-chart="${id}"]`);
 }

@@ -1,6 +1,7 @@
 /** Time is the user's: branches, clips, undo, bookmarks, running until, and steps that lead back to where they came from. */
 import type { Locator, Page } from '@playwright/test';
 import {
+  chart,
   clip,
   clock,
   command,
@@ -31,7 +32,7 @@ const hash = (page: Page): Promise<string> => fact(page, 'trace hash');
 
 /** The place on the timeline for a share of its width. */
 async function timelineAt(page: Page, share: number): Promise<{ x: number; y: number }> {
-  const box = await placeOf(page.getByRole('slider', { name: 'Whole run' }));
+  const box = await placeOf(page.getByRole('slider', { name: 'Timeline' }));
   return { x: box.x + box.width * share, y: box.y + 24 };
 }
 
@@ -63,8 +64,7 @@ test(
     await branches.getByRole('button', { name: 'Compare with main' }).click();
     await expect(branches.getByText(/They differ from .* in “after s4 crash” you: s4 crash/)).toBeVisible();
     await expect(branches.getByText(/The first consequence, at/)).toBeVisible();
-    await expect((await openTool(page, 'Charts')).getByTitle('dashed: main').first()).toBeVisible();
-    await page.getByRole('button', { name: 'Branches: 2' }).click();
+    await expect(chart(page, 'lesson')).toContainText('main');
 
     await branches.getByRole('button', { name: 'Rename after s4 crash' }).click();
     await page.getByLabel('Name of the branch').fill('two servers down');

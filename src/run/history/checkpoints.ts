@@ -138,10 +138,15 @@ function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
   const mean = <W>(windows: readonly W[], numbers: (window: W) => number): number =>
     windows.reduce((sum, window) => sum + 8 * numbers(window), 0) / Math.max(1, windows.length);
   return [
-    200 +
+    256 +
       mean(
         fast.slice(-WINDOWS_WEIGHED),
-        (one) => one.counters.length + one.gauges.length + one.unknownUs.length + one.latencies.length,
+        (one) =>
+          one.counters.length +
+          one.gauges.length +
+          one.unknownUs.length +
+          one.latencies.length +
+          one.oldestUs.length,
       ),
     150 + mean(slow.slice(-WINDOWS_WEIGHED), ({ histograms }) => histograms.length),
   ];

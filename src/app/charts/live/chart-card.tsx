@@ -5,7 +5,7 @@ import { useSize } from '../../../ui/use-size';
 import type { Chart, Reading } from '../model/chart';
 import type { Look } from '../model/layout';
 import { cssColour } from '../model/paint';
-import { describeChart } from '../model/readout';
+import { describeChart, describeFaults } from '../model/readout';
 import type { Row } from '../model/row';
 import { ChartMenu } from './chart-menu';
 import styles from './charts.module.css';
@@ -82,7 +82,7 @@ export function ChartCard({
       </div>
       <ChartMenu chart={chart} frame={row.frame} />
       <p id={`${id}words`} hidden>
-        {describeChart(chart)} {chart.help}
+        {describeChart(chart)} {index === 0 && describeFaults(row.frame)} {chart.help}
       </p>
     </figure>
   );

@@ -53,6 +53,7 @@ export function Plot({ series, top, range, box, width, height }: PlotProps) {
         (one) =>
           one.fill && (
             <Area
+              className={one.id.endsWith(' spread') ? 'spread' : undefined}
               key={`${one.id} area`}
               data={one.points}
               dataKey={readRange}

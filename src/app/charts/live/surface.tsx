@@ -1,5 +1,6 @@
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { Lab } from '../../../scenario/types';
+import { usePointed } from '../../state/pointed';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import type { Chart } from '../model/chart';
@@ -29,6 +30,8 @@ const ZOOM_STEP = 2;
 export function Surface({ row, lab, chart, plot, range, describedBy, children }: SurfaceProps) {
   const cursor = useChartView((view) => view.cursor);
   const selected = useChartView((view) => view.selected);
+  // The requests that the words under the pointer are about.
+  const named = usePointed(({ at }) => (at && 'asked' in at ? at.asked : null));
   const surface = useRef<HTMLDivElement>(null);
   const selectsFromUs = useRef<number | null>(null);
   const readout = cursor && readoutAt(row, lab, chart, cursor.us);
@@ -53,7 +56,7 @@ export function Surface({ row, lab, chart, plot, range, describedBy, children }:
   const leave = (): void => {
     if (isPointed) useChartView.setState({ cursor: null });
   };
-  const marked = selected ?? readout?.window;
+  const marked = selected ?? readout?.window ?? (named && { fromUs: named[0], toUs: named[1] });
   const [left = 0, right = 0] = marked
     ? [marked.fromUs, marked.toUs].map((us) => plot.x + pixelOf(range, plot.width, clampTo(range, us)))
     : [];

@@ -5,7 +5,7 @@ import { SIGNAL_CHART_IDS } from '../../../scenario/signals';
 import { formatRate, formatRatio } from '../../../ui/format';
 import { formatReading } from '../ticks';
 import { formatTime, type Range } from '../time-axis';
-import type { Chart } from './chart';
+import type { Chart, Frame } from './chart';
 import { latencyFormat } from './latency-chart';
 import type { Row } from './row';
 import { valueAt } from './shapes';
@@ -35,12 +35,20 @@ function tableRows({ table, node }: Chart, us: number): Readout['rows'] {
 
 /** @param pointed the chart under the pointer, whose own lines are added to the signals */
 export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number): Readout | null {
-  const { signals, atUs, first } = row;
+  const { signals, atUs, first, other } = row;
   const one = signals.windows.find(({ fromUs, toUs }) => fromUs <= us && us < toUs);
   if (!one) return null;
   const rate = (name: string, perSec: number, isAlways = false): Readout['rows'] =>
     perSec > 0 || isAlways ? [[name, `${formatRate(perSec)} req/s`]] : [];
   const latency = latencyFormat(lab);
+  const compared = other?.windows.find(({ fromUs, toUs }) => fromUs === one.fromUs && toUs === one.toUs);
+  const ofOther: Readout['rows'] =
+    other && compared
+      ? [
+          ...rate(`throughput, ${other.name}`, compared.throughput, true),
+          [`p99, ${other.name}`, latency(compared.p99Ms)],
+        ]
+      : [];
   const ofSignals: Readout['rows'] = [
     ...rate('offered', one.offered, true),
     ...rate('ok', one.ok, true),
@@ -51,6 +59,7 @@ export function readoutAt(row: Row, lab: LabSignals, pointed: Chart, us: number)
     ['p99', latency(one.p99Ms)],
     ...(signals.hasCache ? [['hit ratio', formatRatio(one.hitRatio)] as [string, string]] : []),
     ['in flight', formatRate(one.inFlight)],
+    ...ofOther,
   ];
   const isSignal = (chart: Chart): boolean => SIGNAL_CHART_IDS.some((id) => id === chart.id);
   const own = [...new Set([...first.filter(({ isLesson }) => isLesson), pointed])].filter(
@@ -70,4 +79,13 @@ export function describeChart({ node, title, subtitle, readings }: Chart): strin
     `${before ? `from ${before} to ` : ''}${number} ${words}`.trim(),
   );
   return `${`${node ?? ''} ${title}`.trim()} (${subtitle}): ${numbers.join(', ')}.`;
+}
+
+/** The faults that a chart marks, in one sentence; empty without any. */
+export function describeFaults({ faults, range }: Frame): string {
+  const shown = faults.filter(
+    ({ fromUs, toUs, words }) => words !== '' && toUs >= range.fromUs && fromUs <= range.toUs,
+  );
+  const named = shown.map(({ fromUs, words }) => `${words} at ${formatTime(fromUs)}`);
+  return named.length === 0 ? '' : `Marked: ${named.join('; ')}.`;
 }

@@ -1,6 +1,6 @@
 /** The row of charts at one moment. Pure: the page, films and story pages all make it here. */
 import type { Clip, Mark, RowData, SignalData } from '../../../protocol/messages';
-import { signalChartOf } from '../../../scenario/signals';
+import { currentChartId } from '../../../scenario/signals';
 import { bandsFor } from '../bands';
 import { isMoment } from '../slider/range';
 import type { Range } from '../time-axis';
@@ -33,6 +33,7 @@ export interface Row {
   first: Chart[];
   more: Chart[];
   signals: SignalData;
+  other?: SignalInput['other'];
   /** How far the data reach. */
   atUs: number;
 }
@@ -143,7 +144,7 @@ export function rowOf(input: RowInput): Row {
     : [];
   const inFlight = read && charts !== 'row' ? [inFlightChart(read)] : [];
   if (typeof charts === 'object') {
-    const id = signalChartOf(charts.id, lab.charts) ?? charts.id;
+    const id = currentChartId(charts.id, lab.charts);
     return {
       frame,
       signals,
