@@ -3,6 +3,8 @@ import { create } from 'zustand';
 
 /** A picture that fills its room says all from this height on. */
 export const GOOD_HEIGHT = 400;
+/** Charts give way where they would leave the picture less than this. */
+export const USABLE_HEIGHT = 330;
 
 /** It is 0 until the picture is there. */
 export const useNeeded = create<{ width: number; height: number }>(() => ({ width: 0, height: 0 }));

@@ -14,7 +14,7 @@ const LEAST_WIDTH = 720;
 const ROOMY = { height: 180, width: 1000 };
 
 /** The row of charts, which fills the box around it. With `isExpanded`, rows of further charts follow, and scroll. */
-export function ChartRow({ isExpanded = false }: { isExpanded?: boolean }) {
+export function ChartRow({ isExpanded = false, leastWidth = LEAST_WIDTH }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const shown = useRow(isExpanded ? 'all' : 'row');
@@ -22,7 +22,7 @@ export function ChartRow({ isExpanded = false }: { isExpanded?: boolean }) {
   useEffect(() => {
     useChartView.setState({ shown: fromUs === undefined || toUs === undefined ? null : { fromUs, toUs } });
   }, [fromUs, toUs]);
-  const isNarrow = size !== null && size.width < LEAST_WIDTH;
+  const isNarrow = size !== null && size.width < leastWidth;
   return (
     <div
       ref={box}
@@ -44,7 +44,7 @@ export function ChartRow({ isExpanded = false }: { isExpanded?: boolean }) {
   );
 }
 
-function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: boolean }) {
+export function AllCharts({ row, lab, isLow }: { row: Row; lab: Lab; isLow: boolean }) {
   const { first, more } = row;
   const columns = !first[0]?.isLesson ? 'even' : first.length > 3 ? 'cache' : 'usual';
   return (

@@ -3,6 +3,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { typedAmount } from '../../../scenario/typed';
 import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
+import { useRowSetting } from '../../charts/live/use-row';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import type { Shown } from '../../views/picture';
 import { useOpenedCards, useShownPicture } from '../../diagram/inside/open-cards';
@@ -56,12 +57,13 @@ export function FilmDialog() {
   const [said, setSaid] = useState('');
   const canvas = useRef<HTMLCanvasElement>(null);
   const { shown, leavesOut } = useFilmed();
+  const subject = useRowSetting('row')?.subject;
   const endSec = useLab(({ headUs }) => tenthsOf(headUs));
   const speed = numberIn(form.speed, '×');
   const times = timesOf({ fromSec: numberIn(form.from, 's'), toSec: numberIn(form.to, 's'), speed }, endSec);
   const refusal = !times.ok ? times.problem : done === null ? null : 'The film is being drawn.';
   const save = async (encode: typeof gifEncoder): Promise<void> => {
-    if (!times.ok || !canvas.current) return;
+    if (!times.ok || !canvas.current || !subject) return;
     const dialog = useDialogs.getState();
     const goesOn = (share: number): boolean => {
       setDone(share);
@@ -69,7 +71,7 @@ export function FilmDialog() {
     };
     setDone(0);
     const isSaved = await saveFilm(
-      { times: times.value, speed, shown },
+      { times: times.value, speed, shown, subject },
       canvas.current,
       encode,
       goesOn,

@@ -1,6 +1,7 @@
 /** Makes a film in an unseen frame with a run of its own. The run on screen stays where it is. */
 import { fileStem } from '../../../scenario/file-names';
 import { beatTold, invitationOf } from '../../state/beats/store';
+import type { Subject } from '../../charts/model/subject';
 import type { Shown } from '../../views/picture';
 import { fileName } from '../export/names';
 import { saveBlob } from '../../../ui/save-file';
@@ -18,15 +19,17 @@ export interface Film {
   times: readonly number[];
   speed: number;
   shown: Shown;
+  subject: Subject;
 }
 
-function shotOf({ lab, spec }: RunPlace, { times, speed, shown }: Film): Shot {
+function shotOf({ lab, spec }: RunPlace, { times, speed, shown, subject }: Film): Shot {
   const state = useLab.getState();
   const invitation = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
   return {
     lab,
     spec,
     shown,
+    subject,
     speed,
     selection: state.selection?.kind === 'node' ? state.selection : null,
     theme: themeInForce(),

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useSize } from '../../../ui/use-size';
+import { AllCharts } from '../../charts/live/chart-row';
 import { Picture } from '../../views/picture';
 import { formatSince } from '../../../ui/format';
 import { useLab } from '../../state/run/store';
@@ -9,15 +10,15 @@ import type { SetFrame } from './shot';
 import { FILM } from './stretch';
 import { prepare, useTaken } from './take';
 
-const ROOM = { width: FILM.width - 32, height: FILM.height - 104 };
+const ROOM = { width: FILM.width - 32, height: FILM.height - 206 };
 
-/** The page in the frame that draws a film: the picture, the line and the clock. */
+/** The page in the frame that draws a film: the picture, the line, the clock and the charts. */
 export function FilmSet() {
   const set = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
   const height = useSize(picture)?.height ?? ROOM.height;
   const hasArrived = useShare((share) => share.hasArrived);
-  const { shot, line } = useTaken();
+  const { shot, line, row } = useTaken();
   const clock = useLab(({ position }) => formatSince(position.us));
   useEffect(() => {
     const frame = window.frameElement as SetFrame;
@@ -45,6 +46,9 @@ export function FilmSet() {
           )}
         </p>
         <span>{clock}</span>
+      </div>
+      <div className={styles.charts}>
+        {shot && row && <AllCharts row={row} lab={shot.lab} isLow={false} />}
       </div>
     </div>
   );

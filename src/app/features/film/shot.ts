@@ -1,6 +1,7 @@
 /** What the page and the frame that draws its film tell each other. Types only. */
 import type { RunSpec, Told } from '../../../protocol/messages';
 import type { Lab } from '../../../scenario/types';
+import type { Subject } from '../../charts/model/subject';
 import type { Shown } from '../../views/picture';
 import type { Theme } from '../../state/storage/prefs';
 import type { Selection } from '../../state/run/store';
@@ -10,6 +11,8 @@ export interface Shot {
   lab: Lab;
   spec: RunSpec;
   shown: Shown;
+  /** What the lesson chart is about. The frame knows no steps. */
+  subject: Subject;
   selection: Selection | null;
   theme: Theme;
   fromUs: number;

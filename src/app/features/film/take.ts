@@ -1,6 +1,9 @@
 /** Moves the run of the film's frame from picture to picture. Nothing here depends on the real time. */
 import { create } from 'zustand';
 import type { Told } from '../../../protocol/messages';
+import { RowReader } from '../../charts/live/feed';
+import { Plot } from '../../charts/live/lazy-plot';
+import type { Row } from '../../charts/model/row';
 import { loadDrawers } from '../../diagram/instruments/drawers';
 import { codeFailure } from '../narration/code-failure';
 import { openedNodes } from '../../diagram/layout/first';
@@ -12,10 +15,16 @@ import { VIEWS } from '../../views/views';
 import { drawPart } from './camera';
 import type { Shot, Take } from './shot';
 
-export const useTaken = create<{ shot: Shot | null; line: Told['parts'] }>(() => ({ shot: null, line: [] }));
+export const useTaken = create<{ shot: Shot | null; line: Told['parts']; row: Row | null }>(() => ({
+  shot: null,
+  line: [],
+  row: null,
+}));
 
 /** The space-time view asks for its data after a pause of its own, which is shorter than this. */
 const SLOW_VIEW_MS = 160;
+/** Recharts draws new data up to two frames of the screen after it has got them. */
+const CALM_ROUNDS = 3;
 /** A part that has not come after so many frames of the screen is missing. */
 const MOST_ROUNDS = 3_000;
 
@@ -43,26 +52,29 @@ async function settled(set: HTMLElement, calm: number): Promise<void> {
 
 /** Opens the run of the shot at its first time. @throws Error when it cannot be opened */
 export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
-  const { lab, spec, shown, selection, speed, fromUs } = shot;
+  const { lab, spec, shown, subject, selection, speed, fromUs } = shot;
   imposeTheme(shot.theme);
   const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
   if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
-  await Promise.all(shown.open.map(async (id) => VIEWS[id]?.preload()));
+  await controller.ask('stepGrid', { grid: subject.step?.grid ?? null });
+  await Promise.all([Plot.preload(), ...shown.open.map(async (id) => VIEWS[id]?.preload())]);
   const { opened, labId } = useLab.getState();
   useLab.setState({ lab, selection });
   setOpenViews(labId, shown.opening ? [] : shown.open);
   const cards = openedNodes(opened?.nodes ?? [], shown.opening?.opened ?? []);
   const ask = cards.length > 0 ? { opened: { cards, names: lab.names ?? {} } } : {};
+  const charts = opened && new RowReader({ lab, opened, subject, shown: shown.cards, charts: 'row' });
   return async (us, pen) => {
     const isFirst = useTaken.getState().shot === null;
     const still = await controller.ask('still', { us, speed, ...ask });
     if (!still) throw new Error('The run has ended.');
     await loadDrawers(still.insides);
+    const row = (await charts?.read()) ?? null;
     const failure = codeFailure(useLab.getState());
-    useTaken.setState({ shot, line: failure ? [{ text: failure }] : shot.lineAt(us, still.told) });
+    useTaken.setState({ shot, row, line: failure ? [{ text: failure }] : shot.lineAt(us, still.told) });
     if (isFirst) await settled(set, 12);
     if (shown.open.includes('space-time')) await pause(SLOW_VIEW_MS);
-    await settled(set, 2);
+    await settled(set, CALM_ROUNDS);
     await drawPart(set, pen);
   };
 }

@@ -22,17 +22,17 @@ import { ReplayPlace } from '../../features/why/replay-places';
 import { WhySection } from '../../features/why/why-section';
 import styles from './embed.module.css';
 import { talkToParent } from './messages';
-import { Room } from './room';
+import { Scene } from './scene';
 import { Words } from './words';
 
-/** A lab in a frame of another page: the picture, the line, and one row of buttons. */
+/** A lab in a frame of another page: the picture, the charts, the line, and one row of buttons. */
 export function Embed({ options }: { options: readonly string[] }) {
   useOptions(options);
   const isLocked = options.includes('locked');
   const isGuided = useGuide(isLed);
   return (
     <main className={styles.embed}>
-      <Room isLocked={isLocked} />
+      <Scene isLocked={isLocked} />
       <div className={styles.below}>
         <Words isLocked={isLocked} />
         <div className={styles.buttons}>

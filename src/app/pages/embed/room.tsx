@@ -12,10 +12,10 @@ import { useOpeningCards } from '../../views/opening';
 import { useShownViews } from '../../views/use-shown-views';
 import styles from './embed.module.css';
 import { Picture } from '../../views/picture';
-import { GOOD_HEIGHT, need } from '../../state/embed-height';
+import { GOOD_HEIGHT, need, USABLE_HEIGHT } from '../../state/embed-height';
 
 /** The picture of an embedded lab. It tells how high the frame must be, so that nothing scrolls. */
-export function Room({ isLocked }: { isLocked: boolean }) {
+export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeight: number }) {
   const room = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
   const [roomSize, size] = [useSize(room), useSize(picture)];
@@ -30,12 +30,12 @@ export function Room({ isLocked }: { isLocked: boolean }) {
   useEffect(() => {
     // At a new width the parts find their places first.
     const timer = setTimeout(() => {
-      if (isShown && room.current && picture.current) tellNeed(room.current, picture.current);
+      if (isShown && room.current && picture.current) tellNeed(room.current, picture.current, chartsHeight);
     }, 150);
     return () => {
       clearTimeout(timer);
     };
-  }, [isShown, roomSize, size]);
+  }, [isShown, roomSize, size, chartsHeight]);
   return (
     <div
       ref={room}
@@ -79,12 +79,13 @@ export function Room({ isLocked }: { isLocked: boolean }) {
   );
 }
 
-function tellNeed(room: HTMLElement, picture: HTMLElement): void {
-  const below = room.nextElementSibling?.getBoundingClientRect().height ?? 0;
+function tellNeed(room: HTMLElement, picture: HTMLElement, chartsHeight: number): void {
+  const below = room.parentElement?.nextElementSibling?.getBoundingClientRect().height ?? 0;
   // For a moment the picture takes no more than it must.
   picture.style.flexGrow = '0';
   const least = picture.offsetHeight;
   picture.style.flexGrow = '';
   const fills = picture.querySelector('[data-fit="fills"]') !== null;
-  need(window.innerWidth, Math.max(least, fills ? GOOD_HEIGHT : 0) + below + 1);
+  const wanted = Math.max(least, fills ? GOOD_HEIGHT : 0, chartsHeight > 0 ? USABLE_HEIGHT : 0);
+  need(window.innerWidth, wanted + chartsHeight + below + 1);
 }

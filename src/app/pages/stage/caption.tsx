@@ -77,8 +77,8 @@ function onTheWay(stop: Stop, told: string): Said {
   return plain((!below && told) || 'The run goes on. Watch what follows.', below);
 }
 
-/** So many letters fit two lines. */
-const LETTERS = { large: 88, middle: 118 };
+/** So many letters fit two lines; above the charts, `short` ones fit one. */
+const LETTERS = { short: 56, large: 88, middle: 118 };
 
 /** While one run gives way to another, the old words stay. */
 const Words = memo(
@@ -86,7 +86,7 @@ const Words = memo(
     const size = below || letters > LETTERS.middle ? styles.long : letters > LETTERS.large && styles.middle;
     return (
       <div className={styles.caption}>
-        <h1 className={classes(size)}>{main}</h1>
+        <h1 className={classes(size, !below && letters <= LETTERS.short && styles.short)}>{main}</h1>
         {Boolean(below) && <p>{below}</p>}
       </div>
     );

@@ -15,7 +15,7 @@ import { useOpeningCards } from '../../views/opening';
 import { Picture } from '../../views/picture';
 import { useShownViews } from '../../views/use-shown-views';
 
-/** So few cards stand in one row, and leave room below them. */
+/** So few cards stand in one row. */
 const FEW = 3;
 
 /** The least room in which a picture loses nothing that matters. */
@@ -35,8 +35,6 @@ function roomOfOwn({ nodes }: Scenario): Size {
 }
 
 interface ScaledPictureProps {
-  /** It stands below a picture of few cards. */
-  below?: ReactNode;
   /** It takes the place of the picture, as large as one of few cards. */
   instead?: ReactNode;
   /** The stop of a guide, whose cards the picture must have. */
@@ -60,7 +58,7 @@ function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
 }
 
 /** The open views without any control around them, scaled to their room. */
-export function ScaledPicture({ below, instead, stop }: ScaledPictureProps) {
+export function ScaledPicture({ instead, stop }: ScaledPictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { open, opening, row } = usePictureOf(stop, Boolean(instead));
@@ -90,12 +88,7 @@ export function ScaledPicture({ below, instead, stop }: ScaledPictureProps) {
               <Canvas cards={row.cards} opens={{ opening: row }} />
             </div>
           )}
-          {instead ?? (
-            <>
-              <Picture open={open} opening={opening} cards={cards} />
-              {count <= FEW && open.every((id) => id === TOPOLOGY) && below}
-            </>
-          )}
+          {instead ?? <Picture open={open} opening={opening} cards={cards} />}
         </div>
       )}
       <ActionMenu />

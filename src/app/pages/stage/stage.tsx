@@ -5,13 +5,13 @@ import { classes } from '../../../ui/classes';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { SingleChart } from '../../charts/live/single-chart';
+import { StageCharts } from '../../charts/live/stage-charts';
 import { isLed, lookOf, useGuide } from '../../state/guide';
 import { followLine } from '../../features/narration/held-line';
 import { part } from '../../state/loading/part';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../../features/share/title';
 import { Notices } from '../shell/notices';
-import { ChartRow } from '../../charts/live/chart-row';
 import { WhySection } from '../../features/why/why-section';
 import { Caption, End } from './caption';
 import { NextButton, Progress } from './progress';
@@ -26,7 +26,7 @@ import { usePrepared } from './use-prepared';
 
 const OnStage = part('The outage', async () => (await import('../../features/outage/story')).OnStage);
 
-/** The lab for the last row of a hall: the picture, a caption, and the stops as dots. */
+/** The lab for the last row of a hall: the picture, a caption, two charts, and the stops as dots. */
 export function Stage() {
   const stage = useRef<HTMLElement>(null);
   useEffect(() => listenToRemote(window), []);
@@ -42,12 +42,18 @@ export function Stage() {
   const isBlank = useOnStage(({ isBlank }) => isBlank);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
+  // An outage and some stops have a chart of their own.
+  const hasCharts = !hasEnded && !isOfOutage && chart === undefined;
   return (
     <main
       tabIndex={-1}
       data-takes-focus
       ref={stage}
-      className={classes(styles.stage, isOfOutage && !hasEnded && 'outage-talk')}
+      className={classes(
+        styles.stage,
+        hasCharts && styles.withCharts,
+        isOfOutage && !hasEnded && 'outage-talk',
+      )}
       aria-label="Stage"
       aria-busy={!isPrepared}
     >
@@ -63,7 +69,6 @@ export function Stage() {
         <>
           <ScaledPicture
             stop={stop}
-            below={!isOfOutage && <ChartRow />}
             instead={
               chart === undefined || isOfOutage ? null : (
                 <div className={styles.chart}>
@@ -85,6 +90,7 @@ export function Stage() {
           )}
         </>
       )}
+      {hasCharts && <StageCharts />}
       <footer className={styles.foot}>
         {isPrepared && hasStops && <Progress />}
         {!isAtThing && selection && selection.kind !== 'message' && (

@@ -1,0 +1,24 @@
+import { useRef } from 'react';
+import { ChartCard } from './chart-card';
+import styles from './stage-charts.module.css';
+import { useFontSize } from './use-font-size';
+import { useRow } from './use-row';
+
+/** The first two charts of the row, low and in large type: the lesson, and the hit ratio or else the throughput. */
+export function StageCharts() {
+  const box = useRef<HTMLDivElement>(null);
+  const fontSize = useFontSize(box);
+  const shown = useRow('row');
+  return (
+    <div ref={box} className={styles.room} role="group" aria-label="Charts">
+      <div className={styles.strip}>
+        {fontSize !== null &&
+          shown?.row.first
+            .slice(0, 2)
+            .map((chart, i) => (
+              <ChartCard key={chart.id} {...shown} chart={chart} index={i} fontSize={fontSize} />
+            ))}
+      </div>
+    </div>
+  );
+}
