@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { barriers, command, drop, expect, test } from './support';
+import { barriers, choose, command, drop, expect, test } from './support';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
@@ -49,7 +49,7 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   await expect(card).toContainText(/Goal: No request may fail[^]*half of the good answers must stay/);
   await button(page, 'Turn knobs…').click();
   await expect(page.locator('[data-knob="clients.ratePerSec"]')).toHaveCount(0);
-  await page.getByLabel('Strategy').selectOption('leastConnections');
+  await choose(page, 'Strategy', 'least connections');
   await button(page, 'Try it').click();
   await expect(card).toContainText('Goal met: 0 requests failed.');
   await button(page, 'Your result').click();

@@ -1,6 +1,6 @@
 /** Panels get the sizes that users give them, and keep them. */
 import type { Page } from '@playwright/test';
-import { expect, openLab, openTool, showTimeTools, test } from './support';
+import { clip, expect, openAt, openLab, openTool, placeOf, showTimeTools, test } from './support';
 
 const widthOf = async (page: Page, panel: string): Promise<number> =>
   (await page.locator(`[data-panel="${panel}"]`).boundingBox())?.width ?? 0;
@@ -50,6 +50,42 @@ test('a knob is turned by its slider, with the mouse and with keys', async ({ pa
   await page.mouse.click(x + width - 2, y + height / 2);
   await expect(slider).toHaveAttribute('aria-valuetext', /\d/);
   await expect.poll(async () => Number(await typed.inputValue())).toBeGreaterThan(2 * before);
+});
+
+test('a drag of Traffic forecasts the capacity; Esc cancels it, and release gives one input', async ({
+  page,
+}) => {
+  await openAt(page, 'load-balancing', 10);
+  await page.getByRole('button', { name: 'Play from here' }).click();
+  const traffic = page.getByRole('slider', { name: 'Traffic', exact: true });
+  const throughput = page.locator('[data-chart="throughput"] [data-numbers] p').first();
+  const playing = page.getByRole('button', { name: 'Pause', exact: true });
+  const { x, y, width, height } = await placeOf(traffic);
+  const drag = async (): Promise<void> => {
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move(x + width + 20, y + height / 2, { steps: 4 });
+    await expect(page.getByText('Traffic 40 → 400 req/s: release to apply')).toBeVisible();
+    await expect(playing).toHaveCount(0);
+  };
+
+  await drag();
+  await expect(page.getByText('forecast at 400 req/s')).toBeVisible();
+  // Four servers have six workers each, and a request takes 0.3 s: the capacity is 80 req/s.
+  await expect(throughput).toHaveText(/→ (7[2-9]|8[0-8]) /);
+  await page.keyboard.press('Escape');
+  await page.mouse.move(x + width / 4, y + height / 2);
+  await page.mouse.up();
+  await expect(playing).toBeVisible();
+  await expect(throughput).not.toContainText('→');
+  await expect(traffic).toHaveAttribute('aria-valuetext', '40 req/s');
+  await expect(page.locator('[data-clip]')).toHaveCount(0);
+
+  await drag();
+  await page.mouse.up();
+  await expect(playing).toBeVisible();
+  await expect(clip(page, 'clients.ratePerSec = 400')).toBeAttached();
+  await expect(page.locator('[data-clip]')).toHaveCount(1);
 });
 
 test('a knob reads what people type, or names it', async ({ page }) => {

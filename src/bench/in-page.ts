@@ -14,6 +14,8 @@ export interface Doings {
   inFlight: number;
   /** The simulated time of that frame. */
   atUs: number;
+  /** How far the latest data for the charts reach. In a forecast that is beyond the frame. */
+  chartsUs: number;
   /** Lengths of tasks that took longer than 50 ms, in milliseconds. */
   longTasks: number[];
 }
@@ -26,7 +28,15 @@ declare global {
  * Starts the counters. Must run before the page's own script. @param stride number of values per message in a frame
  */
 export function watch(stride: number): void {
-  const doings: Doings = { frames: 0, messages: 0, pictures: 0, inFlight: 0, atUs: 0, longTasks: [] };
+  const doings: Doings = {
+    frames: 0,
+    messages: 0,
+    pictures: 0,
+    inFlight: 0,
+    atUs: 0,
+    chartsUs: 0,
+    longTasks: [],
+  };
   globalThis.doings = doings;
   const request = requestAnimationFrame.bind(globalThis);
   globalThis.requestAnimationFrame = (callback) =>
@@ -39,8 +49,15 @@ export function watch(stride: number): void {
       super(address, options);
       this.addEventListener(
         'message',
-        ({ data }: MessageEvent<{ messages?: Float64Array; position: { us: number } }>) => {
+        ({
+          data,
+        }: MessageEvent<{
+          messages?: Float64Array;
+          position: { us: number };
+          value?: { signals?: object; atUs: number } | null;
+        }>) => {
           doings.messages++;
+          if (data.value?.signals) doings.chartsUs = data.value.atUs;
           if (!data.messages) return;
           doings.pictures++;
           doings.atUs = data.position.us;
@@ -105,4 +122,24 @@ export async function timeUntilMoving(): Promise<number> {
     if (pictures > 0 && document.querySelector('.react-flow__node, [data-node]')) times.add(atUs);
   }
   return performance.now();
+}
+
+/**
+ * Milliseconds from the next press of the pointer until the charts have drawn a whole forecast. Needs `watch`.
+ * @returns an object, so that the caller can press while the time is still open
+ */
+export function timeForecast(aheadUs: number): { ms: Promise<number> } {
+  const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+  const pressed = new Promise<Event>((resolve) => {
+    addEventListener('pointerdown', resolve, { once: true, capture: true });
+  });
+  const ms = pressed.then(async ({ timeStamp }) => {
+    while (globalThis.doings.chartsUs < globalThis.doings.atUs + aheadUs) {
+      if (performance.now() - timeStamp > 60_000) throw new Error('The forecast does not end.');
+      await nextFrame();
+    }
+    await nextFrame();
+    return performance.now() - timeStamp;
+  });
+  return { ms };
 }

@@ -1,10 +1,12 @@
 /** Rows about the built page in Chromium: smooth animation, no long blocking, and no work while paused. */
 import type { Page } from 'playwright';
 import { loadBeats } from '../labs/beats';
+import { labEntries } from '../labs/index';
 import { MESSAGE_STRIDE } from '../protocol/messages';
 import { beatsOf } from '../scenario/beats';
 import { crowd, hundredParts } from './crowd';
-import { pasteText, takeDoings, timeFrames, watch } from './in-page';
+import { pasteText, takeDoings, timeForecast, timeFrames, watch } from './in-page';
+import { median } from './measure';
 import type { Stage } from './places';
 import type { SingleRow } from './row';
 import { FAST, framesRow, scaledRow, SLOW, type Frames } from './scale';
@@ -21,13 +23,13 @@ const SCRIPT_MS = 5;
 const SETTLE_MS = 5_000;
 
 /** Opens a lab, and waits until it has run for a short time. */
-async function openLab(stage: Stage, lab: string): Promise<Page> {
+async function openLab(stage: Stage, lab: string, settleMs = SETTLE_MS): Promise<Page> {
   const { address } = await stage.builtApp();
   const page = await stage.newPage();
   await page.addInitScript(watch, MESSAGE_STRIDE);
   await page.goto(`${address}#/${lab}`);
-  await page.locator('.react-flow__node, [data-node]').first().waitFor();
-  await page.waitForTimeout(SETTLE_MS);
+  await page.locator('.react-flow__node, [data-node], [data-chart]').first().waitFor();
+  await page.waitForTimeout(settleMs);
   return page;
 }
 
@@ -98,6 +100,64 @@ export function beliefMatrix(stage: Stage): SingleRow {
     await knobs.click();
     await page.waitForTimeout(SETTLE_MS);
     return framesAtRealTime(page, FRAMES_MS);
+  });
+}
+
+/** A lab with a cache has the longest row of charts, and *More charts* adds all others. */
+export function movingCharts(stage: Stage): SingleRow {
+  return framesRow(stage, 'page: all charts moving', FAST, async () => {
+    const page = await openLab(stage, 'cache-stampede');
+    await page.getByRole('button', { name: 'More charts' }).click();
+    await page.locator('[data-chart="in-flight"] .recharts-surface').waitFor();
+    const more = `${await page.locator('[data-chart]').count()} charts`;
+    return { ...(await framesAtRealTime(page, FRAMES_MS)), more };
+  });
+}
+
+const FORECAST = { withinMs: 150, aheadUs: 20_000_000, settleMs: 1_500 };
+
+/** From a press on *Traffic*, to the right of its grip, until all 20 s are drawn. Null for a lab without it. */
+async function forecastMs(stage: Stage, lab: string): Promise<number | null> {
+  const page = await openLab(stage, lab, FORECAST.settleMs);
+  await page.locator('[data-chart] .recharts-surface').first().waitFor();
+  const slider = page.getByRole('slider', { name: 'Traffic', exact: true });
+  const box = (await slider.count()) > 0 ? await slider.boundingBox() : null;
+  let ms = null;
+  if (box) {
+    const share = await slider.evaluate(({ valueAsNumber, max }: HTMLInputElement) => valueAsNumber / +max);
+    await page.mouse.move(box.x + box.width * Math.min(0.95, share + 0.15), box.y + box.height / 2);
+    const timed = await page.evaluateHandle(timeForecast, FORECAST.aheadUs);
+    await page.mouse.down();
+    ms = await timed.evaluate((time) => time.ms);
+  }
+  await page.context().close();
+  return ms;
+}
+
+/** The first forecast in each lab, while it plays. The median lab is judged. */
+export function firstForecast(stage: Stage): SingleRow {
+  return scaledRow(stage, {
+    name: 'page: first forecast, median lab',
+    goal: `< ${FORECAST.withinMs} ms`,
+    simjs: FAST,
+    measure: async () => {
+      const labs: { id: string; ms: number }[] = [];
+      for (const { id } of labEntries) {
+        const ms = await forecastMs(stage, id);
+        if (ms !== null) labs.push({ id, ms });
+      }
+      return labs.sort((a, b) => b.ms - a.ms);
+    },
+    judge: (labs, faster) => {
+      const all = labs.map(({ id, ms }) => `${id} ${ms.toFixed(0)} ms`);
+      const ms = median(labs.map((lab) => lab.ms));
+      return {
+        says: `${ms.toFixed(0)} ms of ${labs.length} labs; slowest: ${all[0]}`,
+        scaled: `${(ms * faster).toFixed(0)} ms`,
+        all,
+        met: ms * faster < FORECAST.withinMs,
+      };
+    },
   });
 }
 

@@ -2,7 +2,16 @@
 import { firstVisits } from './first-visit';
 import { labRows } from './lab-rows';
 import { median } from './measure';
-import { beliefMatrix, longTasks, manyParts, openedCards, smoothness, workWhilePaused } from './page-rows';
+import {
+  beliefMatrix,
+  firstForecast,
+  longTasks,
+  manyParts,
+  movingCharts,
+  openedCards,
+  smoothness,
+  workWhilePaused,
+} from './page-rows';
 import type { Place, Stage } from './places';
 import { inNode } from './places';
 import type { PairRow, SingleRow } from './row';
@@ -56,6 +65,8 @@ export function singleRows(stage: Stage): SingleRow[] {
     smoothness(stage),
     manyParts(stage),
     beliefMatrix(stage),
+    movingCharts(stage),
+    firstForecast(stage),
     ...openedCards(stage),
     longTasks(stage),
     workWhilePaused(stage),

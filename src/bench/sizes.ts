@@ -15,7 +15,7 @@ const WORKER_KIB = 250;
 /** The time after which a lab has requested everything that it needs to open, in milliseconds. */
 const SETTLE_MS = 2_000;
 /** The charts are loaded after the lab itself. */
-const CHARTS = 'src/app/charts/panel/plot.tsx';
+const CHARTS = 'src/app/charts/live/plot.tsx';
 
 /** Scripts that a lab had loaded when it ran. */
 interface Visit {

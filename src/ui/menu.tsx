@@ -13,6 +13,8 @@ export interface MenuItem {
   /** For a choice, whether it is selected: one of its group (`one`), or independent of others (`any`). */
   chosen?: { of: 'one' | 'any'; is: boolean };
   run: () => void;
+  /** The pointer or the arrow keys have come to the item. */
+  onPoint?: () => void;
 }
 
 export interface MenuGroup {
@@ -81,10 +83,10 @@ function Groups({ groups }: Pick<MenuProps, 'groups'>) {
 const ROLES = { one: 'menuitemradio', any: 'menuitemcheckbox' } as const;
 const MARKS = { one: '●', any: '✓' } as const;
 
-function Item({ item: { title, note, shortcut, disabled, chosen, run } }: { item: MenuItem }) {
+function Item({ item: { title, note, shortcut, disabled, chosen, run, onPoint } }: { item: MenuItem }) {
   const choice = chosen && { role: ROLES[chosen.of], 'aria-checked': chosen.is };
   return (
-    <Radix.Item className={styles.item} disabled={disabled} onSelect={run} {...choice}>
+    <Radix.Item className={styles.item} disabled={disabled} onSelect={run} onFocus={onPoint} {...choice}>
       <span>
         {title}
         {note !== undefined && <span className={styles.reason}>{note}</span>}

@@ -1,3 +1,4 @@
+import type { DOMAttributes, MouseEvent } from 'react';
 import styles from './switch.module.css';
 
 /** A switch for on or off. Its name comes from a label for `id`. */
@@ -5,10 +6,13 @@ export function Switch({
   id,
   checked,
   onChange,
+  pressing,
 }: {
   id: string;
   checked: boolean;
-  onChange: (checked: boolean) => void;
+  onChange: (checked: boolean, click: MouseEvent) => void;
+  /** For a switch that does something while it is pressed. */
+  pressing?: DOMAttributes<HTMLButtonElement>;
 }) {
   return (
     <button
@@ -17,8 +21,9 @@ export function Switch({
       id={id}
       className={styles.switch}
       aria-checked={checked}
-      onClick={() => {
-        onChange(!checked);
+      {...pressing}
+      onClick={(click) => {
+        onChange(!checked, click);
       }}
     >
       <span className={styles.thumb} />

@@ -1,4 +1,4 @@
-import { useRef, type ReactNode } from 'react';
+import { useRef, type ComponentType, type ReactNode } from 'react';
 import { classes } from '../../ui/classes';
 import { ActionMenu } from '../diagram/canvas/action-menu';
 import { ChosenMessage } from '../diagram/canvas/letter';
@@ -23,8 +23,14 @@ const RunCaption = part('The name of the run', async () => (await import('./twin
   waiting: null,
 });
 
+interface ViewAreaProps {
+  tools: ReactNode;
+  /** Stands at the right of the bar, in the width that the buttons leave. */
+  Settings?: ComponentType<{ roomPx?: number }>;
+}
+
 /** The canvas, and at most one more view beside it. */
-export function ViewArea({ tools }: { tools: ReactNode }) {
+export function ViewArea({ tools, Settings }: ViewAreaProps) {
   const missing = useLab((state) => state.missing);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
   const wide = useMedia(WIDE);
@@ -63,15 +69,26 @@ export function ViewArea({ tools }: { tools: ReactNode }) {
           caption: open.includes('twin') ? <RunCaption side="own" /> : undefined,
         }}
       />
-      <div ref={bar} className={styles.bar}>
+      <div ref={bar} className={classes(styles.bar, Settings && styles.whole)}>
         <QuietButtons />
-        <Upcoming />
         <ViewButtons {...views} />
         {tools}
         <Legend />
+        <BarEnd Settings={Settings} />
       </div>
       <ActionMenu />
       <ChosenMessage />
     </main>
+  );
+}
+
+function BarEnd({ Settings }: Pick<ViewAreaProps, 'Settings'>) {
+  const box = useRef<HTMLDivElement>(null);
+  const roomPx = useSize(box)?.width ?? 0;
+  return (
+    <div ref={box} className={styles.end}>
+      <Upcoming />
+      {Settings && <Settings roomPx={roomPx} />}
+    </div>
   );
 }

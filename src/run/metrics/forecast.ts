@@ -1,4 +1,4 @@
-/** A copy of a run that has got one more input. The run itself does not change. */
+/** A copy of a run that has got one more input, or none. The run itself does not change. */
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
 import { currentBranch } from '../history/log';
@@ -7,9 +7,9 @@ import type { ReplayableRun } from './exact-count';
 
 const SLICE_EVENTS = 500;
 
-export function beginForecast(session: Session, act: Act): ReplayableRun {
+export function beginForecast(session: Session, act: Act | null): ReplayableRun {
   const { model, playheadUs } = session;
-  const branch = currentBranch(session.logWith(act).log);
+  const branch = act ? currentBranch(session.logWith(act).log) : session.branch;
   const sim = new Simulation(model, { without: ['hash'] });
   sim.restore(copyWorld(session.sim.world));
   sim.setInputs(branch.inputs);

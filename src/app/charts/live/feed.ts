@@ -135,17 +135,24 @@ export function feedRow(reader: RowReader, show: (row: Row) => void): () => void
   let askedAtMs = -Infinity;
   /** Set from the planning of a request until its answer. */
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let hasEnded = false;
+  let [isReading, hasEnded] = [false, false];
   const request = async (): Promise<void> => {
     [requested, askedAtMs] = [dependencies(), performance.now()];
     const { opened } = useLab.getState();
+    isReading = true;
     const row = await reader.read();
+    isReading = false;
     if (row && !hasEnded && opened === useLab.getState().opened) show(row);
     timer = undefined;
     plan();
   };
   const plan = (): void => {
     const { life } = useLab.getState();
+    // A request that was planned at the pace of a playing run would delay a forecast.
+    if (!isReading && useForecast.getState().held) {
+      clearTimeout(timer);
+      timer = undefined;
+    }
     // While a run is being opened, the page may already show another lab than the worker.
     if (life === 'loading' || life === 'failed' || document.hidden || timer !== undefined || hasEnded) return;
     if (!reader.isUnfinished && dependencies().every((one, i) => one === requested[i])) return;

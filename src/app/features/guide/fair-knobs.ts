@@ -3,7 +3,7 @@ import { US_PER_S } from '../../../kernel/time';
 import type { Clip, ParamSpec } from '../../../protocol/messages';
 import { knobWords, type Trouble } from '../../../scenario/guide-goal';
 import type { Lab, LabKnob } from '../../../scenario/types';
-import { knobSpec } from '../../state/run/knob-spec';
+import { knobSpec, valueText } from '../../state/run/knob-spec';
 import { useLab, type LabState } from '../../state/run/store';
 import type { Knobs } from '../../state/guide';
 
@@ -41,10 +41,8 @@ export function nameOf({ target, spec }: SpecKnob): string {
 }
 
 export function valueWords({ spec }: SpecKnob, value: Knobs[string]): string {
-  if (spec.type === 'switch') return value ? 'on' : 'off';
-  if (spec.type === 'choice')
-    return `“${spec.options.find((option) => option.value === value)?.title ?? ''}”`;
-  return `${String(value)} ${spec.type === 'number' ? spec.unit : ''}`.trim();
+  const text = valueText(spec, value);
+  return spec.type === 'choice' ? `“${text}”` : text;
 }
 
 /** Turned knobs under the labels of their controls: `Strategy (lb): “least connections”`. */

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
-import { OWN_LAB, type LabKnob } from '../../../scenario/types';
+import type { LabKnob } from '../../../scenario/types';
 import { mainKnobs } from '../../../scenario/main-knobs';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { useGuide } from '../../state/guide';
 import { part } from '../../state/loading/part';
 import { startWith } from '../../state/run/baseline';
-import { knobsNow, partsOf, useLab } from '../../state/run/store';
+import { knobsNow, useLab } from '../../state/run/store';
 import { Knob } from './knob';
 import { useKnobList } from './knob-list';
-import { knobSpec, LATENCY_KNOB } from '../../state/run/knob-spec';
+import { knobSpec, LATENCY_KNOB, withPart } from '../../state/run/knob-spec';
 import styles from './panels.module.css';
 
 const GoalKnobs = part('The knobs', async () => (await import('../guide/goal-knobs')).GoalKnobs);
@@ -44,7 +44,7 @@ function LabKnobs() {
       ) : (
         <section className={classes(styles.section, styles.knobs)}>
           {main.map((knob) => (
-            <Knob key={knob.target} knob={withPart(knob)} />
+            <Knob key={knob.target} knob={withPart(useLab.getState(), knob)} />
           ))}
         </section>
       )}
@@ -61,14 +61,6 @@ function LabKnobs() {
       {changed && <Button onClick={() => void startWith({})}>Back to the lab’s own settings</Button>}
     </div>
   );
-}
-
-/** The main knobs have no headings. Where the heading is the name of a part, the title takes it. */
-function withPart(knob: LabKnob): LabKnob {
-  const title = knobSpec(useLab.getState(), knob)?.title;
-  const [name] = partsOf(knob.target);
-  const isOwn = useLab.getState().labId === OWN_LAB && knob.section === name;
-  return isOwn && title !== undefined ? { ...knob, title: `${name}: ${title}` } : knob;
 }
 
 function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {

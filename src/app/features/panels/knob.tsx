@@ -1,14 +1,23 @@
 import { useId, useMemo, useState } from 'react';
-import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+import type { NumberSpec, ParamValue } from '../../../protocol/messages';
 import { readingOf, typedValue } from '../../../scenario/typed';
 import type { LabKnob } from '../../../scenario/types';
 import { Chip } from '../../../ui/chip';
-import { Slider } from '../../../ui/slider';
-import { Switch } from '../../../ui/switch';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { knobValue, useLab } from '../../state/run/store';
-import { knobAdvice, knobProblem, knobRelevant, knobSpec, turnKnob } from '../../state/run/knob-spec';
+import type { Setting } from '../../state/run/forecast';
+import {
+  knobAdvice,
+  knobInput,
+  knobProblem,
+  knobRelevant,
+  knobSpec,
+  turnKnob,
+} from '../../state/run/knob-spec';
 import styles from './knob.module.css';
+import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
+import { stopsOf } from './slider-stops';
+import { useShownValue } from './use-hold';
 
 /** A control for one parameter, made from its spec. */
 export function Knob({ knob }: { knob: LabKnob }) {
@@ -20,14 +29,15 @@ export function Knob({ knob }: { knob: LabKnob }) {
   const [refused, setRefused] = useState('');
   if (!spec || value === undefined || !relevant) return null;
   const problem = (to: ParamValue): string | null => knobProblem(useLab.getState(), knob.target, spec, to);
-  const turn = (to: ParamValue): void => {
+  const inputFor = (to: ParamValue) => knobInput(useLab.getState(), knob.target, spec, to);
+  const turn = async (to: ParamValue): Promise<void> => {
     const why = problem(to);
     setRefused(why ?? '');
-    if (why === null) turnKnob(knob.target, spec, to);
+    if (why === null) await turnKnob(knob.target, spec, to);
   };
   return (
     <div data-knob={knob.target}>
-      <KnobControl spec={spec} value={value} turn={turn} problem={problem} />
+      <KnobControl spec={spec} value={value} turn={turn} problem={problem} inputFor={inputFor} />
       {refused !== '' && (
         <p className={styles.problem} role="alert">
           {refused}
@@ -42,24 +52,16 @@ export function Knob({ knob }: { knob: LabKnob }) {
   );
 }
 
-interface ControlProps<S extends ParamSpec = ParamSpec> {
-  spec: S;
-  value: ParamValue;
-  turn: (value: ParamValue) => void;
-  /** The problem with a value; null when it is valid. */
-  problem: (value: ParamValue) => string | null;
-}
-
-export function KnobControl({ spec, value, turn, problem }: ControlProps) {
+export function KnobControl(setting: Setting) {
   const id = useId();
-  const note = spec.restarts === true ? 'restarts the run' : null;
-  if (spec.type === 'number') return <NumberKnob spec={spec} value={value} turn={turn} problem={problem} />;
+  const { spec, value } = setting;
+  if (spec.type === 'number') return <NumberKnob {...setting} spec={spec} />;
   if (spec.type === 'switch') {
     return (
       <div className={styles.knob}>
         <div className={styles.head}>
           <label htmlFor={id}>{spec.title}</label>
-          <Switch id={id} checked={value === true} onChange={turn} />
+          <SettingSwitch id={id} setting={setting} />
         </div>
         {spec.breaks !== undefined && (
           <p className={styles.help}>
@@ -80,23 +82,10 @@ export function KnobControl({ spec, value, turn, problem }: ControlProps) {
     return (
       <div className={styles.knob}>
         <div className={styles.head}>
-          <label htmlFor={id}>{spec.title}</label>
-          {note !== null && <span className={styles.note}>{note}</span>}
+          <label id={id}>{spec.title}</label>
+          {spec.restarts === true && <span className={styles.note}>restarts the run</span>}
         </div>
-        <select
-          id={id}
-          className={styles.select}
-          value={String(value)}
-          onChange={(event) => {
-            turn(event.target.value);
-          }}
-        >
-          {spec.options.map((option) => (
-            <option key={option.value} value={option.value}>
-              {option.title}
-            </option>
-          ))}
-        </select>
+        <SettingMenu labelId={id} setting={setting} className={styles.select} />
         <p className={styles.help}>{chosen?.help ?? spec.help}</p>
       </div>
     );
@@ -104,48 +93,18 @@ export function KnobControl({ spec, value, turn, problem }: ControlProps) {
   return null;
 }
 
-const POSITIONS = 200;
-
-/**
- * Converts a value to its position on the slider, and back. The scale is linear, or logarithmic from a value above 0
- * on.
- */
-function scaleOf(spec: NumberSpec) {
-  const { min, max } = spec;
-  if (spec.logScale !== true || max <= 0) {
-    return {
-      place: (value: number) => ((value - min) / (max - min)) * POSITIONS,
-      value: (place: number) => min + (place / POSITIONS) * (max - min),
-    };
-  }
-  const low = min > 0 ? min : Math.max(max / 1e6, spec.integer ? 1 : 0.01);
-  const ratio = Math.log(max / low);
-  return {
-    place: (value: number) => (value < low ? 0 : (Math.log(value / low) / ratio) * (POSITIONS - 1) + 1),
-    value: (place: number) => (place < 1 ? min : low * Math.exp(((place - 1) / (POSITIONS - 1)) * ratio)),
-  };
-}
-
-/** Rounds a value of the slider to two digits. Integers stay integers. */
-function neat(spec: NumberSpec, value: number): number {
-  const digits = Number(value.toPrecision(2));
-  const whole = spec.integer ? Math.round(digits) : digits;
-  return Math.min(spec.max, Math.max(spec.min, whole));
-}
-
-function NumberKnob({ spec, value, turn, problem: problemOf }: ControlProps<NumberSpec>) {
+function NumberKnob(setting: Setting<NumberSpec>) {
+  const { spec, value, turn, problem: problemOf } = setting;
   const id = useId();
-  const [dragged, setDragged] = useState<number | null>(null);
   const [draft, setDraft] = useState<string | null>(null);
   const [read, setRead] = useState<{ value: ParamValue; says: string | null } | null>(null);
-  const scale = scaleOf(spec);
-  const number = Number(value);
-  const shown = dragged ?? number;
+  const shown = Number(useShownValue(id, setting));
+  const stops = useMemo(() => stopsOf(spec), [spec]);
   const typed = draft === null ? null : typedValue(spec, draft, decimalSign());
   const problem = typed === null ? null : problemOf(typed);
   const commit = (): void => {
     if (typed !== null && problem === null) {
-      turn(typed);
+      void turn(typed);
       setRead({ value: typed, says: readingOf(draft ?? '', typed) });
       setDraft(null);
     } else if (draft !== null && draft.trim() === '') setDraft(null);
@@ -175,18 +134,15 @@ function NumberKnob({ spec, value, turn, problem: problemOf }: ControlProps<Numb
           <span className={styles.unit}>{spec.unit}</span>
         </span>
       </div>
-      <Slider
-        label={spec.title}
-        text={`${Number(shown.toPrecision(6))} ${spec.unit}`}
-        place={scale.place(shown)}
-        most={POSITIONS}
-        onMove={(place) => {
-          setDragged(neat(spec, scale.value(place)));
-        }}
-        onDone={(place) => {
-          setDragged(null);
-          setDraft(null);
-          turn(neat(spec, scale.value(place)));
+      <SettingSlider
+        id={id}
+        stops={stops}
+        setting={{
+          ...setting,
+          turn: (to) => {
+            setDraft(null);
+            return turn(to);
+          },
         }}
       />
       <p

@@ -31,7 +31,7 @@ export function TimelineNotes({ rangeUs }: { rangeUs: number }) {
     <>
       {held && (
         <div className={styles.forecast} style={between(nowUs, forecastRange(nowUs).toUs)}>
-          <span role="status">{held.change}: release to apply, Esc to cancel</span>
+          <span role="status">{held.change}</span>
         </div>
       )}
       {staged && firstRun !== undefined && (

@@ -1,5 +1,6 @@
 import { Dialog } from 'radix-ui';
 import { ChartRow } from '../../charts/live/chart-row';
+import { MainSettings } from '../../features/panels/main-settings';
 import { ToolContent } from '../../features/panels/tool-panel';
 import { Guard } from '../../state/loading/guard';
 import { showCanvas, type SheetId } from '../../state/sheet';
@@ -42,6 +43,7 @@ export function Sheet({ id }: { id: SheetId }) {
 function ChartSheet() {
   return (
     <div className={styles.chartSheet}>
+      <MainSettings />
       <ChartRow isExpanded />
     </div>
   );

@@ -1,6 +1,8 @@
 import { Fragment, type ReactNode } from 'react';
 import { Group, Panel, Separator } from '../../../ui/panels';
+import { isLed, useGuide } from '../../state/guide';
 import { Guard } from '../../state/loading/guard';
+import { part } from '../../state/loading/part';
 import { ToolPanel } from '../../features/panels/tool-panel';
 import { usePrefs } from '../../state/storage/prefs';
 import { useLab } from '../../state/run/store';
@@ -11,15 +13,23 @@ import { usePanelSizes } from './panel-sizes';
 import styles from './shell.module.css';
 import { TimeSheet, VerdictSheet } from './time-sheet';
 
+const MainSettings = part(
+  'The settings',
+  async () => (await import('../../features/panels/main-settings')).MainSettings,
+  { waiting: null },
+);
+
 /** An own system has none of these tools. */
 const OF_LABS = ['story', 'code', 'interview'];
 
 /** The picture with the time below it. @param line stands in place of the line that speaks */
 export function RunColumn({ line }: { line?: ReactNode }) {
+  // A verdict and the card of a guide stand in place of the charts, which show what a setting does.
+  const hasCharts = !useGuide(isLed) && !line;
   return (
     <div className={styles.middle}>
       <Guard what="The system">
-        <ViewArea tools={<ExportMenu />} />
+        <ViewArea tools={<ExportMenu />} Settings={hasCharts ? MainSettings : undefined} />
       </Guard>
       {line ? (
         <div className={styles.verdictSheet}>

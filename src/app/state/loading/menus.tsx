@@ -6,13 +6,19 @@ import { load, loadMenus, useCode } from './menu-code';
 /** A button with a menu. */
 export function MenuButton({
   button,
+  onClose,
   ...menu
 }: Omit<MenuProps, 'trigger' | 'open' | 'onOpen'> & {
   button: ReactElement<ButtonHTMLAttributes<HTMLButtonElement>>;
+  onClose?: () => void;
 }) {
   const { Menu } = useCode();
   const [open, setOpen] = useState(false);
-  if (Menu) return <Menu {...menu} trigger={button} open={open} onOpen={setOpen} />;
+  const toggle = (isOpen: boolean): void => {
+    setOpen(isOpen);
+    if (!isOpen) onClose?.();
+  };
+  if (Menu) return <Menu {...menu} trigger={button} open={open} onOpen={toggle} />;
   return cloneElement(button, {
     'aria-haspopup': 'menu',
     'aria-expanded': false,

@@ -1,14 +1,145 @@
-/** A setting that is held and not yet applied. The charts show what it would do. */
+/** A setting that is held and not yet applied. The run pauses, and the charts show what the setting would do. */
 import { create } from 'zustand';
-import type { Act } from '../../../protocol/messages';
+import type { Act, ParamSpec, ParamValue } from '../../../protocol/messages';
+import { isLed, useGuide } from '../guide';
+import { controller } from './controller';
+import { valueText } from './knob-spec';
+import { useLab } from './store';
+
+/** What a control shows and changes. */
+export interface Setting<S extends ParamSpec = ParamSpec> {
+  spec: S;
+  value: ParamValue;
+  turn: (value: ParamValue) => void | Promise<void>;
+  /** The problem with a value; null when it is valid. */
+  problem: (value: ParamValue) => string | null;
+  /** The input that `turn` gives the run. Without one, as when the run restarts, there is no forecast. */
+  inputFor?: (value: ParamValue) => Act | null;
+}
 
 export interface Held {
-  /** The input that release gives. */
-  act: Act;
+  /** The input that release gives; null when it gives none. */
+  act: Act | null;
   /** For the chart: `forecast at 120 req/s`. */
   words: string;
-  /** For the timeline: `traffic 40 → 120 req/s`. */
+  /** For the timeline: `Traffic 40 → 120 req/s: release to apply, Esc to cancel`. */
   change: string;
 }
 
 export const useForecast = create<{ held: Held | null }>(() => ({ held: null }));
+
+interface Draft {
+  /** The id of the control. */
+  owner: string;
+  setting: Setting;
+  value: ParamValue;
+  /** False from the release until the run has the value, so that the control does not jump back in between. */
+  isHeld: boolean;
+}
+
+/** The value that a control shows in place of the run's. Only one control is held at a time. */
+export const useDraft = create<{ draft: Draft | null }>(() => ({ draft: null }));
+
+/** A shorter press of a key or a switch is a tap, for which a forecast would only flash. */
+export const TAP_MS = 200;
+
+let tapTimer: ReturnType<typeof setTimeout> | undefined;
+/** A hold has paused the run. */
+let resumes = false;
+/** The releases under way. Each waits for the one before, so that it is compared with the right value. */
+let applying: Promise<void> | null = null;
+
+function heldOf({ setting: { spec, value: from, problem, inputFor }, value }: Draft): Held | null {
+  const act = inputFor?.(value);
+  // A guide shows no charts and may be asking for a prediction. A replay shows another moment than the run's.
+  if (!act || isLed(useGuide.getState()) || controller.comeBack) return null;
+  const [before, after] = [valueText(spec, from), valueText(spec, value)];
+  if (value === from || problem(value) !== null) {
+    const change = value === from ? `${spec.title} stays ${before}` : `${spec.title} cannot be ${after}`;
+    return { act: null, words: 'forecast, unchanged', change };
+  }
+  const start = spec.type === 'number' && spec.unit !== '×' ? valueText({ ...spec, unit: '' }, from) : before;
+  const gesture = spec.type === 'choice' ? 'select' : 'release';
+  return {
+    act,
+    words: spec.type === 'number' ? `forecast at ${after}` : `forecast: ${after}`,
+    change: `${spec.title} ${start} → ${after}: ${gesture} to apply, Esc to cancel`,
+  };
+}
+
+function showForecast(): void {
+  clearTimeout(tapTimer);
+  tapTimer = undefined;
+  const { draft } = useDraft.getState();
+  const held = draft?.isHeld ? heldOf(draft) : null;
+  if (held && controller.playing) {
+    resumes = true;
+    controller.pause();
+  }
+  useForecast.setState({ held });
+}
+
+function resume(): void {
+  if (!resumes || applying || useDraft.getState().draft) return;
+  resumes = false;
+  controller.play();
+}
+
+function heldBy(owner: string | undefined): Draft | null {
+  const { draft } = useDraft.getState();
+  return draft?.isHeld && (owner ?? draft.owner) === draft.owner ? draft : null;
+}
+
+/** Holds a setting at a value. @param afterMs the forecast begins only when the hold has lasted this long */
+export function holdSetting(owner: string, setting: Setting, value: ParamValue, afterMs = 0): void {
+  useDraft.setState({ draft: { owner, setting, value, isHeld: true } });
+  clearTimeout(tapTimer);
+  if (afterMs > 0) tapTimer = setTimeout(showForecast, afterMs);
+  else showForecast();
+}
+
+/** Changes the held value. It does nothing after a cancel, while the pointer or the key is still down. */
+export function moveSetting(owner: string, value: ParamValue): void {
+  const draft = heldBy(owner);
+  if (!draft || draft.value === value) return;
+  useDraft.setState({ draft: { ...draft, value } });
+  if (tapTimer === undefined) showForecast();
+}
+
+/** Applies the held value, and lets the run go on if it was playing. */
+export function releaseSetting(owner: string): void {
+  const held = heldBy(owner);
+  if (!held) return;
+  const draft = { ...held, isHeld: false };
+  useDraft.setState({ draft });
+  showForecast();
+  const turn = async (): Promise<void> => draft.setting.turn(draft.value);
+  const applied: Promise<void> = (applying ? applying.then(turn) : turn()).finally(() => {
+    if (applying === applied) applying = null;
+    if (useDraft.getState().draft === draft) useDraft.setState({ draft: null });
+    resume();
+  });
+  applying = applied;
+}
+
+/** Applies a value without a forecast. */
+export function applySetting(owner: string, setting: Setting, value: ParamValue): void {
+  holdSetting(owner, setting, value, TAP_MS);
+  releaseSetting(owner);
+}
+
+/** Ends the hold of a control, or else of any, without an input. */
+export function cancelSetting(owner?: string): void {
+  if (!heldBy(owner)) return;
+  useDraft.setState({ draft: null });
+  showForecast();
+  resume();
+}
+
+// A forecast is that of one paused run. Whatever replaces, plays or moves the run also decides whether it plays.
+useLab.subscribe(({ opened, life }, before) => {
+  const hasMoved = life !== before.life && life !== 'paused';
+  if (opened === before.opened && !hasMoved) return;
+  resumes = false;
+  if (opened !== before.opened || useForecast.getState().held) cancelSetting();
+});

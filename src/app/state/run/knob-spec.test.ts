@@ -119,7 +119,7 @@ describe('turning a knob', () => {
 
   it('is an input of the run', () => {
     state();
-    turnKnob('servers.workers', number(), 9);
+    void turnKnob('servers.workers', number(), 9);
     expect(act).toHaveBeenCalledWith({ action: 'set', target: 'servers.workers', args: [9] });
     expect(restart).not.toHaveBeenCalled();
   });
@@ -135,15 +135,15 @@ describe('turning a knob', () => {
       muted: false,
     };
     state({ log: createLog([set]) });
-    turnKnob('servers.threads', restarts, 9);
+    void turnKnob('servers.threads', restarts, 9);
     expect(restart).toHaveBeenCalledWith({ 'lb.strategy': 'ring', 'servers.threads': 9 });
     expect(act).not.toHaveBeenCalled();
   });
 
   it('to where it stands does nothing', () => {
     state();
-    turnKnob('servers.workers', number(), 4);
-    turnKnob('servers.threads', restarts, 4);
+    void turnKnob('servers.workers', number(), 4);
+    void turnKnob('servers.threads', restarts, 4);
     expect([act, restart].map(({ mock }) => mock.calls.length)).toEqual([0, 0]);
   });
 });

@@ -1,7 +1,7 @@
 /** The specification behind a knob, and the effect of changing the knob. */
 import { adviceOn, combinationProblem, isRelevant, paramProblem } from '../../../kernel/params';
-import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
-import type { LabKnob } from '../../../scenario/types';
+import type { Act, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+import { OWN_LAB, type LabKnob } from '../../../scenario/types';
 import { controller } from './controller';
 import { startWith } from './baseline';
 import { knobsNow, knobValue, partsOf, useLab, type LabState } from './store';
@@ -119,15 +119,37 @@ export function knobRelevant(state: LabState, target: string, spec: ParamSpec): 
   return isRelevant(spec, valuesBeside(state, target));
 }
 
-/**
- * Changes a knob. While the run continues, the change is an input. With a pinned run, or for a parameter that cannot
- * change during a run, the run starts again.
- */
-export function turnKnob(target: string, spec: ParamSpec, value: ParamValue): void {
+/** The input that gives a knob a value; null with a pinned run, or for a parameter that cannot change during a run. */
+export function knobInput(state: LabState, target: string, spec: ParamSpec, value: ParamValue): Act | null {
+  return isPinned(state) || spec.restarts === true ? null : { action: 'set', target, args: [value] };
+}
+
+function isPinned({ baseline, trial }: LabState): boolean {
+  return baseline !== null && trial === null;
+}
+
+/** Changes a knob: by an input where there is one, and else the run starts again. */
+export async function turnKnob(target: string, spec: ParamSpec, value: ParamValue): Promise<void> {
   const state = useLab.getState();
   if (knobValue(state, target) === value) return;
-  if (state.baseline && !state.trial) {
-    void startWith({ ...state.spec?.knobs, [target]: value }, [target]);
-  } else if (spec.restarts === true) void controller.restart({ ...knobsNow(state), [target]: value });
-  else void controller.act({ action: 'set', target, args: [value] });
+  const input = knobInput(state, target, spec, value);
+  if (input) await controller.act(input);
+  else if (isPinned(state)) await startWith({ ...state.spec?.knobs, [target]: value }, [target]);
+  else await controller.restart({ ...knobsNow(state), [target]: value });
+}
+
+/** A value as its control shows it: `120 req/s`, `×2`, `round robin`, `on`. */
+export function valueText(spec: ParamSpec, value: ParamValue): string {
+  if (spec.type === 'switch') return value ? 'on' : 'off';
+  if (spec.type === 'choice') return spec.options.find((option) => option.value === value)?.title ?? '';
+  if (spec.type !== 'number') return String(value);
+  return spec.unit === '×' ? `×${String(value)}` : `${String(value)} ${spec.unit}`.trim();
+}
+
+/** A main knob has no heading. Where the heading is the name of a part, the title takes it. */
+export function withPart(state: LabState, knob: LabKnob): LabKnob {
+  const title = knobSpec(state, knob)?.title;
+  const [name] = partsOf(knob.target);
+  const isOwn = state.labId === OWN_LAB && knob.section === name;
+  return isOwn && title !== undefined ? { ...knob, title: `${name}: ${title}` } : knob;
 }

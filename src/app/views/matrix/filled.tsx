@@ -49,7 +49,7 @@ function ColumnSwitch({ column: { title, knob, value } }: { column: LabMatrix['c
     // Off is the value of the scenario.
     const to = on ? value : knobValue({ ...useLab.getState(), log: null, spec: null }, knob);
     const known = spec();
-    if (known && to !== undefined) turnKnob(knob, known, to);
+    if (known && to !== undefined) void turnKnob(knob, known, to);
   };
   return (
     <span className={styles.control} title={spec()?.help}>

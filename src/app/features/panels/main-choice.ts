@@ -1,0 +1,112 @@
+/** Chooses the two settings of the first screen: the traffic, and the one that the lesson is about. */
+import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
+import { mainKnobs } from '../../../scenario/main-knobs';
+import type { LabKnob } from '../../../scenario/types';
+import { beatsFor, openingKnobs } from '../../state/beats/store';
+import type { Setting } from '../../state/run/forecast';
+import {
+  knobInput,
+  knobProblem,
+  knobRelevant,
+  knobSpec,
+  turnKnob,
+  withPart,
+} from '../../state/run/knob-spec';
+import { knobValue, partsOf, useLab, type LabState } from '../../state/run/store';
+
+/** A setting of the first screen, and the knob that it turns. */
+export type MainSetting = Setting & { target: string };
+
+const RATE = 'ratePerSec';
+/** Clients without a rate pause between their requests. Like a spike, a factor divides that pause. */
+const PAUSES = ['thinkTimeMs', 'thinkMs'];
+/** How far the traffic goes where the lab gives no range. */
+const MOST_TIMES = 10;
+/** A longer title is taken only when no other setting is left. */
+const SHORT_TITLE = 26;
+
+/** The setting of a knob that has a control and an effect, and can change during a run. */
+function liveSetting(state: LabState, knob: LabKnob): MainSetting | null {
+  const { target } = knob;
+  const [spec, value] = [knobSpec(state, knob), knobValue(state, target)];
+  if (!spec || value === undefined || spec.restarts === true || !knobRelevant(state, target, spec))
+    return null;
+  if (!['number', 'choice', 'switch'].includes(spec.type)) return null;
+  return {
+    ...{ target, spec, value },
+    turn: (to) => turnKnob(target, spec, to),
+    problem: (to) => knobProblem(useLab.getState(), target, spec, to),
+    inputFor: (to) => knobInput(useLab.getState(), target, spec, to),
+  };
+}
+
+/** The number with which the lab opens. */
+function openingValue(state: LabState, target: string): number {
+  const spec = state.spec && { ...state.spec, knobs: openingKnobs() };
+  return Number(knobValue({ ...state, spec, log: null }, target));
+}
+
+function isNumber(spec: ParamSpec | undefined): spec is NumberSpec {
+  return spec?.type === 'number';
+}
+
+function rateOf(state: LabState, name: string, members: number): MainSetting | null {
+  const target = `${name}.${RATE}`;
+  const most = MOST_TIMES * Math.max(MOST_TIMES, openingValue(state, target));
+  const range = state.lab?.knobs.find((knob) => knob.target === target)?.range ?? [0, most];
+  const rate = liveSetting(state, { target, range, title: 'Traffic' });
+  if (!rate || !isNumber(rate.spec)) return null;
+  const [unit, help] = members > 1 ? ['req/s each', `each of ${name}`] : ['req/s', name];
+  return { ...rate, spec: { ...rate.spec, unit, help: `Requests per second from ${help}.` } };
+}
+
+function factorOf(state: LabState, name: string): MainSetting | null {
+  const pause = PAUSES.flatMap((param) => liveSetting(state, { target: `${name}.${param}` }) ?? []).at(0);
+  if (!pause || !isNumber(pause.spec)) return null;
+  const [baseMs, { integer }] = [openingValue(state, pause.target), pause.spec];
+  if (baseMs === 0 || pause.value === 0) return null;
+  const value = Number((baseMs / Number(pause.value)).toPrecision(2));
+  const pauseAt = (factor: ParamValue): ParamValue => {
+    const ms = baseMs / Number(factor);
+    return factor === 1 ? baseMs : integer ? Math.round(ms) : Number(ms.toPrecision(4));
+  };
+  return {
+    target: pause.target,
+    value,
+    spec: {
+      ...{ type: 'number', title: 'Traffic', unit: '×', integer: false, logScale: true },
+      ...{ min: 1 / MOST_TIMES, max: MOST_TIMES, default: 1 },
+      help: `Divides the pause of ${name} between two requests.`,
+    },
+    // The factor is rounded, so the same one need not give the same pause again.
+    turn: (to) => pause.turn(to === value ? pause.value : pauseAt(to)),
+    problem: (to) => pause.problem(pauseAt(to)),
+    inputFor: (to) => pause.inputFor?.(pauseAt(to)) ?? null,
+  };
+}
+
+/** The traffic of the clients whose requests the charts count, or else of the first ones; null without clients. */
+export function trafficSetting(state: LabState): MainSetting | null {
+  const { lab, opened } = state;
+  const sources = (opened?.nodes ?? []).filter(({ isSource, present }) => isSource && present);
+  const counted = sources.filter(({ id, group }) => lab?.victims?.some((name) => [id, group].includes(name)));
+  for (const { group } of [...counted, ...sources]) {
+    const members = sources.filter((source) => source.group === group).length;
+    const setting = rateOf(state, group, members) ?? factorOf(state, group);
+    if (setting) return setting;
+  }
+  return null;
+}
+
+/** The first setting that the lab's fix turns, or else the first of its main ones, that can change during a run. */
+export function lessonSetting(state: LabState): MainSetting | null {
+  const { lab } = state;
+  if (!lab) return null;
+  const beats = beatsFor(state);
+  const fixed = Object.keys((beats && 'cure' in beats && beats.cure.knobs) || {});
+  const ofFix = fixed.flatMap((target) => lab.knobs.filter((knob) => knob.target === target));
+  const settings = [...ofFix, ...mainKnobs(lab), ...lab.knobs]
+    .filter(({ target }) => ![RATE, ...PAUSES].includes(partsOf(target)[1]))
+    .flatMap((knob) => liveSetting(state, withPart(state, knob)) ?? []);
+  return settings.find(({ spec }) => spec.title.length <= SHORT_TITLE) ?? settings.at(0) ?? null;
+}

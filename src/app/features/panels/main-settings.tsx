@@ -1,0 +1,103 @@
+import { useId, useMemo, type CSSProperties } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { ParamValue } from '../../../protocol/messages';
+import { currentBranch } from '../../../run/history/log';
+import { classes } from '../../../ui/classes';
+import { widthOf } from '../../../ui/text-width';
+import { beatsFor } from '../../state/beats/store';
+import { valueText } from '../../state/run/knob-spec';
+import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
+import { lessonSetting, trafficSetting, type MainSetting } from './main-choice';
+import styles from './main-settings.module.css';
+import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
+import { stopsOf } from './slider-stops';
+import { useShownValue } from './use-hold';
+
+/** In pixels, as the styles have them: the narrowest slider, a menu without its text, a switch, and the gaps. */
+const PX = { slider: 72, menu: 44, switch: 38, gap: 8, between: 24 };
+
+interface Shown {
+  setting: MainSetting;
+  /** For a slider: the values that are valid beside the other settings. */
+  stops: number[];
+  /** The width of the longest value, so that nothing moves during a drag. */
+  valuePx: number;
+  leastPx: number;
+}
+
+function shownOf(main: MainSetting): Shown {
+  const { spec, value, problem } = main;
+  const stops = spec.type === 'number' ? stopsOf(spec).filter((stop) => problem(stop) === null) : [];
+  const widths = [value, ...stops].map((one) => widthOf(valueText(spec, one), { isBold: true }));
+  const valuePx = Math.ceil(Math.max(...widths));
+  const controlPx =
+    spec.type === 'switch' ? PX.switch : valuePx + (spec.type === 'number' ? PX.slider + PX.gap : PX.menu);
+  const turn = async (to: ParamValue): Promise<void> => {
+    const why = problem(to);
+    if (why === null) await main.turn(to);
+    else notify(why, 'warn');
+  };
+  const leastPx = PX.between + widthOf(spec.title) + PX.gap + controlPx;
+  return { setting: { ...main, turn }, stops, valuePx, leastPx };
+}
+
+/** What the settings depend on. It stays the same from frame to frame. */
+function basisOf(state: LabState) {
+  const { lab, opened, log } = state;
+  const inputs = log ? currentBranch(log).inputs : [];
+  const targets = new Set(inputs.flatMap(({ action, target }) => (action === 'set' ? target : [])));
+  const values = JSON.stringify([...targets].map((target) => [target, knobValue(state, target)]));
+  return { lab, opened, values, beats: beatsFor(state) };
+}
+
+/**
+ * Traffic and the lab's main setting.
+ * @param roomPx the width of a row, from which the last ones are left out until it fits. Without it they are stacked
+ */
+export function MainSettings({ roomPx }: { roomPx?: number }) {
+  const basis = useLab(useShallow(basisOf));
+  const all = useMemo(() => {
+    const state = { ...useLab.getState(), ...basis };
+    return [trafficSetting(state), lessonSetting(state)].flatMap((main) => (main ? shownOf(main) : []));
+  }, [basis]);
+  const fitting = all.filter(
+    (_, i) => all.slice(0, i + 1).reduce((sum, { leastPx }) => sum + leastPx, 0) <= (roomPx ?? Infinity),
+  );
+  if (fitting.length === 0) return null;
+  return (
+    <div
+      className={classes(styles.settings, roomPx === undefined && styles.stacked)}
+      role="group"
+      aria-label="Main settings"
+    >
+      {fitting.map((shown) => (
+        <Control key={shown.setting.target} {...shown} side={roomPx === undefined ? 'bottom' : 'top'} />
+      ))}
+    </div>
+  );
+}
+
+function Control({ setting, stops, valuePx, side }: Shown & { side: 'top' | 'bottom' }) {
+  const id = useId();
+  const { spec, value } = setting;
+  const shown = useShownValue(id, setting);
+  return (
+    <div className={styles.setting} style={{ '--value': `${valuePx}px` } as CSSProperties}>
+      <label {...(spec.type === 'switch' ? { htmlFor: id } : { id })} title={spec.help}>
+        {spec.title}
+      </label>
+      {spec.type === 'switch' && <SettingSwitch id={id} setting={setting} />}
+      {spec.type === 'choice' && (
+        <SettingMenu labelId={id} setting={setting} className={styles.menu} side={side} align="end" />
+      )}
+      {spec.type === 'number' && (
+        <>
+          <SettingSlider id={id} setting={setting} stops={stops} />
+          <span className={classes(styles.value, shown !== value && styles.changed)} aria-hidden="true">
+            {valueText(spec, shown)}
+          </span>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,135 @@
+/** The three controls of a setting. Each forecasts while it is held, and gives one input when it is released. */
+import { ChevronDown } from 'lucide-react';
+import { useRef, type SyntheticEvent } from 'react';
+import type { MenuItem, MenuProps } from '../../../ui/menu';
+import { Slider } from '../../../ui/slider';
+import { Switch } from '../../../ui/switch';
+import { MenuButton } from '../../state/loading/menus';
+import {
+  applySetting,
+  cancelSetting,
+  holdSetting,
+  moveSetting,
+  releaseSetting,
+  TAP_MS,
+  type Setting,
+} from '../../state/run/forecast';
+import { valueText } from '../../state/run/knob-spec';
+import { useHold, useShownValue } from './use-hold';
+
+interface ControlProps {
+  id: string;
+  setting: Setting;
+}
+
+export function SettingSlider({ id, setting, stops }: ControlProps & { stops: readonly number[] }) {
+  const isHeld = useHold(id);
+  const [from, shown] = [Number(setting.value), Number(useShownValue(id, setting))];
+  // A value that was typed or that the lab begins with may lie between two stops.
+  const values = [...new Set([...stops, from, shown])].sort((a, b) => a - b);
+  return (
+    <Slider
+      label={setting.spec.title}
+      text={valueText(setting.spec, shown)}
+      place={values.indexOf(shown)}
+      from={isHeld ? values.indexOf(from) : undefined}
+      most={values.length - 1}
+      onHold={(by) => {
+        holdSetting(id, setting, shown, by === 'key' ? TAP_MS : 0);
+      }}
+      onMove={(place) => {
+        moveSetting(id, values[place] ?? shown);
+      }}
+      onRelease={() => {
+        releaseSetting(id);
+      }}
+      onCancel={() => {
+        cancelSetting(id);
+      }}
+      onSet={(place) => {
+        applySetting(id, setting, values[place] ?? shown);
+      }}
+    />
+  );
+}
+
+/** The click that belongs to a release comes within this time. */
+const CLICK_MS = 1_000;
+
+export function SettingSwitch({ id, setting }: ControlProps) {
+  const isHeld = useHold(id);
+  const shown = useShownValue(id, setting) === true;
+  const releasedAtMs = useRef(-Infinity);
+  const hold = (): void => {
+    holdSetting(id, setting, !shown, TAP_MS);
+  };
+  const release = ({ timeStamp }: SyntheticEvent): void => {
+    releasedAtMs.current = timeStamp;
+    releaseSetting(id);
+  };
+  const cancel = (): void => {
+    cancelSetting(id);
+  };
+  return (
+    <Switch
+      id={id}
+      checked={isHeld ? setting.value === true : shown}
+      onChange={(to, { timeStamp }) => {
+        // Enter, the label and screen readers click without a press.
+        if (timeStamp - releasedAtMs.current > CLICK_MS) applySetting(id, setting, to);
+        releasedAtMs.current = -Infinity;
+      }}
+      pressing={{
+        onPointerDown: ({ button }) => {
+          if (button === 0) hold();
+        },
+        onKeyDown: ({ key, repeat }) => {
+          if (key === ' ' && !repeat) hold();
+        },
+        onKeyUp: (event) => {
+          if (event.key === ' ') release(event);
+        },
+        onPointerUp: release,
+        onPointerLeave: cancel,
+        onBlur: cancel,
+      }}
+    />
+  );
+}
+
+/** The options of a choice. The one that was pointed at last is forecast, until the menu closes. */
+export function SettingMenu({
+  labelId: id,
+  setting,
+  className,
+  ...place
+}: { labelId: string; setting: Setting; className: string | undefined } & Pick<MenuProps, 'side' | 'align'>) {
+  useHold(id, true);
+  const { spec, value } = setting;
+  const items = (spec.type === 'choice' ? spec.options : []).map((option): MenuItem => ({
+    id: option.value,
+    title: option.title,
+    chosen: { of: 'one', is: option.value === value },
+    onPoint: () => {
+      holdSetting(id, setting, option.value);
+    },
+    run: () => {
+      applySetting(id, setting, option.value);
+    },
+  }));
+  return (
+    <MenuButton
+      {...place}
+      button={
+        <button type="button" className={className} aria-labelledby={`${id} ${id}value`}>
+          <span id={`${id}value`}>{valueText(spec, value)}</span>
+          <ChevronDown size={14} aria-hidden="true" />
+        </button>
+      }
+      groups={() => [{ title: '', items }]}
+      onClose={() => {
+        cancelSetting(id);
+      }}
+    />
+  );
+}
