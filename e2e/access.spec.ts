@@ -51,7 +51,7 @@ test('a phone keeps the effect in sight: over a high picture, the action bar and
   expect((await edges(line(page))).bottom).toBeLessThanOrEqual((await edges(bar)).top);
   const clients = page.getByRole('group', { name: 'Requests of the clients' });
   await expect(clients).toBeInViewport({ ratio: 1 });
-  await expect(clients).toContainText(await node(page, 'clients').locator('dd').first().innerText());
+  await expect(clients).toContainText(await node(page, 'clients').locator('b').first().innerText());
   expect(await sideways(page)).toEqual([]);
 
   // A finger on the picture scrolls the page.

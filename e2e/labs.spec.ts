@@ -133,7 +133,7 @@ for (const id of testedLabs) {
     await goTo(page, 30);
     const first = page
       .locator('.react-flow__node, [aria-label="Ring"] button:has(small)')
-      .filter({ hasText: /answered|failed|records a second|launches|trips\/s/ })
+      .filter({ hasText: /req\/s|errors|records a second|launches|trips\/s/ })
       .or(page.locator('[data-inside], [data-node]'))
       .first();
     await expect(first).not.toContainText('–');

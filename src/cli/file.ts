@@ -4,7 +4,7 @@ import { isCodeFile } from '../exercises/code-file';
 import { programAsMade } from '../exercises/moment';
 import { PROMISES, scenarioOf } from '../exercises/scenario';
 import { bytesOf } from '../library/bytes';
-import { ownSubject, type Subject } from '../library/subject';
+import { ownSubject, scopeOfLab, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
 import { labAround, labNamedIn, labMadeWith } from '../run/history/made-with';
@@ -116,7 +116,8 @@ async function openRecording(path: string, moment: Moment): Promise<Subject> {
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${moment.lab}.`);
   const made = await labMadeWith(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;
-  return { name: path, scenario, invariants, outcomes, charts, recorded: { moment, known: made !== null } };
+  const recorded = { moment, known: made !== null };
+  return { name: path, scenario, invariants, outcomes, charts, scope: scopeOfLab(made ?? today), recorded };
 }
 
 /** A guide is a recording of the run that leads to its last stop. */

@@ -38,7 +38,7 @@ const INDENT = ' '.repeat(COMMAND.length + 13);
 const USAGE = `${isPackage ? PLAYGROUND : ''}Usage:
   ${COMMAND} list [--outages] [--json]
   ${COMMAND} run <lab> [--seed 7] [--until 30s] [--set lb.strategy=powerOfTwo]
-${INDENT}[--input "10s crash s1"] [--json] [--link] [--base <address>]
+${INDENT}[--input "10s crash s1"] [--json] [--signals] [--link] [--base <address>]
   ${COMMAND} run <lab> --help
   ${COMMAND} check <lab> [--json]
   ${COMMAND} search <lab> --outcome <id> [--seeds 1..10000] [--shard 1/8] [--workers 4]
@@ -64,6 +64,7 @@ ${INDENT}[--workers 2] [--json]
 guide. A recording runs with its own knobs, seed and inputs up to its moment, unless an option changes them. A guide runs
 to its last stop; run also prints its right answers, and judges its goals with the knobs of --set. A link to a
 moment runs like a recording.
+--signals adds offered load, throughput, error rate, p50, p99 and hit ratio of each second to the output of run --json.
 --link adds a link that opens the result in the playground on this machine, or with --base in the one at that address.
 What does not fit into a link is saved as a recording.
 check runs every experiment and every beat of a lab, and says whether its expected result came true. An outage

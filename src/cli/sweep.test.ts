@@ -147,11 +147,8 @@ describe('sweep in words', () => {
   it('prints a row of each point, with the mean of each figure and its interval', () => {
     expect([code, err]).toEqual([0, '']);
     expect(lines[0]).toBe('Means over seeds 3..5 with 95 % intervals.');
-    for (const { title, series } of lab.charts.slice(0, 2)) {
-      expect(lines[2]).toContain(title);
-      for (const { label } of series) expect(lines[3]).toContain(label);
-    }
-    expect(lines[3]).toMatch(/^lb\.strategy +servers\.present +p50/);
+    expect(lines[2]).toMatch(/^ +Latency, ms +Throughput, req\/s +Error rate$/);
+    expect(lines[3]).toMatch(/^lb\.strategy +servers\.present +p50 +p99 +succeeded +offered +errors$/);
     expect(lines.slice(4).map((line) => line.split(/ +/).slice(0, 2))).toEqual(
       ['powerOfTwo', 'roundRobin'].flatMap((strategy) =>
         ['2', '4', '6'].map((present) => [strategy, present]),
@@ -198,13 +195,13 @@ describe('sweep in words', () => {
       '--until',
       '100ms',
     );
-    expect(bare.out.trimEnd().split('\n')[4]).toMatch(/^4( +unknown){3} +0 +0$/);
+    expect(bare.out.trimEnd().split('\n')[4]).toMatch(/^4( +unknown){2} +0 +\d+ +0$/);
   });
 
-  it('shows throughput and response time of a scenario from a file', () => {
+  it('shows the signals of a scenario from a file', () => {
     const mine = fileOf('mine.json', JSON.stringify(lab.scenario));
     const { out } = sim('sweep', mine, '--vary', 'servers.present=3,4', '--seeds', '1..2', '--until', '3s');
-    expect(out).toMatch(/\nservers\.present +ok +errors +mean +p99\n3 +\S+ ±/);
+    expect(out).toMatch(/\nservers\.present +p50 +p99 +succeeded +offered +errors\n3 +\S+ ±/);
   });
 });
 

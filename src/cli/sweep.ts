@@ -1,40 +1,17 @@
 /** Prints a sweep: one line per run, or a table with one row per point. */
 import type { Host } from '../library/host';
+import type { Subject } from '../library/subject';
 import { makeRuns, readSweep, type Sweep, type SweepWords } from '../library/sweep';
 import { UsageError } from '../library/usage-error';
 import { figureOf, figuresOf } from '../run/sweep/figures';
-import { checkSweep } from '../run/sweep/sweep';
+import { checkSweep, modelAt } from '../run/sweep/sweep';
 import { runAt, seedCount, variedAt } from '../run/sweep/sweep-plan';
 import { spreadOf } from '../run/sweep/statistics';
-import type { RunSummary } from '../run/metrics/view';
-import type { ChartSpec } from '../scenario/types';
+import { sourcesOf } from '../run/metrics/scope';
+import { signalFiguresOf } from '../scenario/signal-figures';
 import { write } from './note';
 import { findScenario } from './subject';
 import { SweepTable } from './sweep-table';
-
-/** The charts for a scenario that has none of its own. */
-const PLAIN_CHARTS: readonly ChartSpec[] = [
-  {
-    id: 'throughput',
-    title: 'Throughput',
-    unit: '/s',
-    help: '',
-    series: [
-      { label: 'ok', metric: 'throughputPerSec', stat: 'rate' },
-      { label: 'errors', metric: 'errorsPerSec', stat: 'rate' },
-    ],
-  },
-  {
-    id: 'response-time',
-    title: 'Response time',
-    unit: 'ms',
-    help: '',
-    series: [
-      { label: 'mean', metric: 'responseTimeMs', stat: 'mean' },
-      { label: 'p99', metric: 'responseTimeMs', stat: 'p99' },
-    ],
-  },
-];
 
 export async function sweepLab(
   host: Host,
@@ -50,22 +27,27 @@ export async function sweepLab(
     await makeRuns(host, sweep, [], (summary) => {
       write(`${JSON.stringify(summary)}\n`);
     });
-  else await printTable(host, sweep, found.charts ?? PLAIN_CHARTS);
+  else await printTable(host, sweep, found);
 }
 
 /**
  * Prints the row of each point after its last seed. The table has no hashes and promises, so the runs leave them out.
  */
-async function printTable(host: Host, sweep: Sweep, charts: readonly ChartSpec[]): Promise<void> {
-  const { plan } = sweep;
-  const figures = figuresOf(charts);
+async function printTable(host: Host, sweep: Sweep, { charts, scope = {} }: Subject): Promise<void> {
+  const plan = { ...sweep.plan, scope };
+  const model = modelAt(host.catalogue, plan, 0);
+  const has = {
+    requests: model.nodes.some(({ kind }) => kind.isSource),
+    cache: sourcesOf(model, scope).lookups.length > 0,
+  };
+  const figures = [...signalFiguresOf(has), ...figuresOf(charts ?? [])];
   const table = new SweepTable(plan, figures);
   write(table.header());
-  let ofPoint: RunSummary[] = [];
-  await makeRuns(host, sweep, ['hash', 'invariants'], (summary, run) => {
-    ofPoint.push(summary);
+  let ofPoint: number[][] = [];
+  await makeRuns(host, { ...sweep, plan }, ['hash', 'invariants'], (summary, run, signals) => {
+    ofPoint.push(figures.map((figure) => figureOf(figure, summary, signals)));
     if (ofPoint.length < seedCount(plan)) return;
-    const spreads = figures.map((figure) => spreadOf(ofPoint.map((one) => figureOf(figure, one))));
+    const spreads = figures.map((_, i) => spreadOf(ofPoint.map((values) => values[i])));
     write(table.row(variedAt(plan, runAt(plan, run).point), spreads));
     ofPoint = [];
   });

@@ -20,7 +20,11 @@ const LINK = ['link', 'base'];
 export const COMMANDS: Readonly<Record<string, Command>> = {
   list: { most: 0, takes: 'nothing', options: ['outages', 'json'], runsNothing: true },
   schema: { most: 1, takes: 'scenario or challenge', options: ['json'], runsNothing: true },
-  run: { most: 1, takes: 'one lab or file', options: ['seed', 'until', 'set', 'input', 'json', ...LINK] },
+  run: {
+    most: 1,
+    takes: 'one lab or file',
+    options: ['seed', 'until', 'set', 'input', 'json', 'signals', ...LINK],
+  },
   mermaid: { most: 1, takes: 'one lab or file', options: [], runsNothing: true },
   check: { most: 1, takes: 'one lab', options: ['json'] },
   search: {
@@ -102,6 +106,7 @@ function parse(words: string[]) {
         link: { type: 'boolean' },
         base: { type: 'string' },
         json: { type: 'boolean' },
+        signals: { type: 'boolean' },
         starter: { type: 'boolean' },
         reference: { type: 'boolean' },
         outages: { type: 'boolean' },

@@ -7,6 +7,7 @@
  * - A tour has five to seven stops, and takes one to two minutes. A talk has notes, and takes 4 to 11 minutes.
  */
 import { describe, expect, it } from 'vitest';
+import { SIGNAL_CHART_IDS } from '../scenario/signals';
 import type { Scoreboard } from '../nodes/quorum/shown';
 import { holds } from '../run/grading/facts';
 import { createLog } from '../run/history/log';
@@ -169,7 +170,7 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
       for (const node of [...(look.nodes ?? []), ...clicked]) expect(nodes).toContain(node);
       for (const view of look.views ?? []) expect([...lab.views, 'topology']).toContain(view);
       if (look.link) expect(links).toContainEqual(look.link.toSorted());
-      expect([undefined, ...lab.charts.map((chart) => chart.id)]).toContain(look.chart);
+      expect([undefined, ...SIGNAL_CHART_IDS, ...lab.charts.map((chart) => chart.id)]).toContain(look.chart);
     }
   });
 

@@ -10,6 +10,7 @@ import { labRevision } from '../scenario/revision';
 import { OUTAGE_LAB } from '../scenario/types';
 import { labEntries, loadLab, loadReleased, releasedRevision } from './index';
 import { outages } from './outages/index';
+import { currentChartId, SIGNAL_CHART_IDS } from '../scenario/signals';
 import { namesOfLab, namesOfParts, releasedLab } from './testing/released';
 
 const releasing = process.env.RELEASE === '1';
@@ -34,6 +35,11 @@ const released = readFileSync(NAMES, 'utf8').trim().split('\n');
 describe('released names', () => {
   it('are all there still, with the defaults they had: files leave out what is a default', () => {
     const now = new Set(namesNow);
+    for (const { id, lab } of labs)
+      for (const line of released.filter((one) => one.startsWith(`chart ${id}/`))) {
+        const successor = currentChartId(line.slice(`chart ${id}/`.length), lab.charts);
+        if ([...SIGNAL_CHART_IDS, ...lab.charts.map((chart) => chart.id)].includes(successor)) now.add(line);
+      }
     expect(
       released.filter((line) => !now.has(line) && !/^value .* (from|to) -?[\d.e+]+$/.test(line)),
     ).toEqual([]);

@@ -53,6 +53,9 @@ const knobValue: Read<string> = (value, name) =>
     ? String(value)
     : wrong(name, 'a number, a text, true or false', value);
 
+const flag: Read<boolean> = (value, name) =>
+  typeof value === 'boolean' ? value : wrong(name, 'true or false', value);
+
 const OPTIONS = {
   seed: number,
   faults: number,
@@ -65,7 +68,8 @@ const OPTIONS = {
   scenario: (value) => value,
   inputs: listOf(textLike('5s crash s1')),
   promises: listOf(textLike('no-stale-read')),
-  healed: (value, name) => (typeof value === 'boolean' ? value : wrong(name, 'true or false', value)),
+  healed: flag,
+  signals: flag,
   set: (value, name) =>
     fieldsOf(value, name, "an object such as { 'lb.strategy': 'powerOfTwo' }").map(
       ([knob, one]) => `${knob}=${knobValue(one, knob)}`,

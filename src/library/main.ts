@@ -53,7 +53,7 @@ export function run(system: unknown, ...given: unknown[]): RunResult & Noted {
   const { host, noted } = beginCall();
   const endGuard = guardThisThread();
   try {
-    const words = readOptions('run', ['seed', 'until', 'set', 'inputs', 'promises'], given);
+    const words = readOptions('run', ['seed', 'until', 'set', 'inputs', 'promises', 'signals'], given);
     const found = readSystem('run', system, words.promises);
     const { result } = runSubject(host, found, { ...words, input: words.inputs });
     return noted(madeWith(found, printed(result)));

@@ -7,18 +7,24 @@ import { failingIn } from './failing';
 import type { Host } from './host';
 import { readSeed } from './options';
 import { readPlan, type PlanWords } from './plan';
+import { signalSeries } from './signals';
 import type { Subject } from './subject';
 import { toldRun } from './told-run';
+import type { SignalSeries } from './types';
 
 export interface RunWords extends PlanWords {
   seed?: string;
+  signals?: boolean;
 }
 
 export function runSubject(
   host: Host,
   found: Subject,
   options: RunWords,
-): { plan: SweepPlan; result: RunSummary & { told: string | null; failing?: string } } {
+): {
+  plan: SweepPlan;
+  result: RunSummary & { told: string | null; failing?: string; signals?: SignalSeries };
+} {
   const { recorded } = found;
   const seed = readSeed(options.seed, recorded?.moment.seed ?? found.scenario.seed);
   const plan = readPlan(host, found, options, [seed, seed]);
@@ -33,5 +39,9 @@ export function runSubject(
   const isOwn = found.charts === null || Boolean(recorded?.moment.scenario);
   const hasFailures = DERIVED.errorsPerSec.plus.some((name) => name in summary.metrics);
   const failing = isOwn && hasFailures ? failingIn(host.catalogue, plan) : null;
-  return { plan, result: { ...summary, told, ...(failing !== null && { failing }) } };
+  const signals = options.signals === true ? signalSeries(host.catalogue, plan, found.scope ?? {}) : null;
+  return {
+    plan,
+    result: { ...summary, told, ...(failing !== null && { failing }), ...(signals && { signals }) },
+  };
 }

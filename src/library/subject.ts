@@ -7,6 +7,7 @@ import type { GuideLab } from '../scenario/guide-goal';
 import type { Moment } from '../scenario/moment';
 import type { Outcome } from '../scenario/outcome';
 import { labRevision } from '../scenario/revision';
+import { scopeOf, type SignalScope } from '../scenario/signals';
 import type { ChartSpec, Lab, Scenario } from '../scenario/types';
 import { UsageError } from './usage-error';
 
@@ -18,6 +19,8 @@ export interface Subject {
   outcomes: readonly Outcome[];
   /** The charts of the lab; a scenario file has none. */
   charts: readonly ChartSpec[] | null;
+  /** Whose requests the signals count; by default those of all clients. */
+  scope?: SignalScope;
   /** The run of a recording, and whether its scenario still exists. */
   recorded?: { moment: Moment; known: boolean };
   guide?: { lab: GuideLab; guide: Guide };
@@ -35,11 +38,16 @@ export function noSuchLab(name: string): UsageError {
   );
 }
 
+/** The scope of the charts when the page opens the lab. */
+export function scopeOfLab(lab: Lab): SignalScope {
+  return scopeOf(lab, lab.opening?.cards);
+}
+
 /** @param released the lab in the revision that the name has, if there is such a one */
 export function labSubject(name: string, lab: Lab, released: ReleasedLab | null): Subject {
   const { id, revision } = splitName(name);
   const { scenario, invariants, outcomes = [], charts } = lab;
-  const today = { name, scenario, invariants, outcomes, charts };
+  const today = { name, scenario, invariants, outcomes, charts, scope: scopeOfLab(lab) };
   if (revision === undefined || revision === labRevision(lab)) return today;
   if (released) return { ...today, ...released };
   throw new UsageError(

@@ -1,4 +1,5 @@
 /** `sweep`: the same run with one or two varied knobs, and many seeds for each point. */
+import type { Signals } from '../run/metrics/signals';
 import type { RunSummary } from '../run/metrics/view';
 import { shardOf, type Seeds } from '../run/search/seeds';
 import { markOf, type ShardMark, type Shard } from '../run/sweep/joining';
@@ -56,18 +57,18 @@ export async function makeRuns(
   host: Host,
   { plan, shard, runs, workers }: Sweep,
   without: Spared,
-  take: (summary: RunSummary & { sweep?: ShardMark }, run: number) => void,
+  take: (summary: RunSummary & { sweep?: ShardMark }, run: number, signals?: Signals) => void,
 ): Promise<void> {
   const mark = shard && markOf(plan, shard);
   const told = new Set<string>();
   const runAt = (place: number): number => runs.from + place * runs.step;
-  const inOrder = new InOrder<Swept>(({ summary, refusals }, place) => {
+  const inOrder = new InOrder<Swept>(({ summary, refusals, signals }, place) => {
     const run = runAt(place);
     for (const sentence of refusals) {
       if (!told.has(sentence)) host.note(sentence);
       told.add(sentence);
     }
-    take(mark ? { ...summary, sweep: mark(run) } : summary, run);
+    take(mark ? { ...summary, sweep: mark(run) } : summary, run, signals);
   });
   let given = 0;
   const workOff = async (thread: (run: number) => Promise<Swept>): Promise<void> => {

@@ -88,9 +88,11 @@ export interface RunOptions {
   inputs?: readonly string[];
   /** Ids of the promises to check on a scenario. A lab has its own. */
   promises?: readonly string[];
+  /** Adds `signals` to the result. */
+  signals?: boolean;
 }
 
-export interface SweepOptions extends Omit<RunOptions, 'seed'> {
+export interface SweepOptions extends Omit<RunOptions, 'seed' | 'signals'> {
   /** Up to two knobs, each with a list of values or a range such as `2..6:2`. */
   vary?: Readonly<Record<string, readonly KnobValue[] | string>>;
   /** A range. By default `1..20`; in a search `1..10000`. */
@@ -161,6 +163,28 @@ export interface RunResult extends Summary {
   told: string | null;
   /** Why requests of a scenario fail before any input; missing when none does. */
   failing?: string;
+  /** Only with the option `signals`. */
+  signals?: SignalSeries;
+}
+
+/**
+ * What the charts show, with one item for each whole window of 1 s. A request counts when it ends. Windows are 10 s
+ * long in a run of more than 24 h, and 60 s in one of more than 240 h.
+ */
+export interface SignalSeries {
+  /** The end of each window. */
+  atSec: number[];
+  /** Requests that began, per second. */
+  offered: number[];
+  /** Requests that succeeded, per second, fallbacks included. */
+  throughput: number[];
+  /** The share of errors among the requests that ended, from 0 to 1. */
+  errorRate: number[];
+  /** Latency of successes and timeouts; null where there was none. */
+  p50Ms: (number | null)[];
+  p99Ms: (number | null)[];
+  /** From 0 to 1; null without a cache lookup. */
+  hitRatio: (number | null)[];
 }
 
 export interface SweepRun extends Summary {

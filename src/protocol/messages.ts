@@ -33,7 +33,7 @@ import type { Fact, Guide } from '../scenario/guide';
 import type { GuideLab, Judged, Rights } from '../scenario/guide-goal';
 import type { ChartSpec, Scenario } from '../scenario/types';
 import type { readWithKinds } from '../scenario/written/file';
-import type { ChartStretch, RowRequests } from './charts';
+import type { ChartStretch, RowRequests, Signals } from './charts';
 import type { Frame, Position, RunId, Still } from './frame';
 import type { Opened } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
@@ -44,7 +44,9 @@ export const PROTOCOL_VERSION = 1;
 export interface SweptRun {
   /** The figures of the charts, in their order. */
   figures: number[];
-  /** The lines of the charts for each requested interval. */
+  /** Of the whole run, if the plan has a scope. */
+  signals?: Signals;
+  /** The lines of the charts for each requested interval; with a scope, those of the signals too. */
   lines: ChartData[][];
   /** Sentences of inputs without an effect. */
   refusals: string[];

@@ -51,6 +51,8 @@ export interface LabSignals {
 
 export interface ChartSpec {
   id: string;
+  /** Its id in a release. The chart of a signal has that id now. */
+  formerId?: string;
   title: string;
   unit: string;
   help: string;

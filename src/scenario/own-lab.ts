@@ -46,7 +46,7 @@ export function ownLab(scenario: Scenario, original: Lab | null = null): Lab {
     scenario,
     knobs: parts.flatMap(knobsOf),
     mainKnobs: parts.flatMap((part) => knobsOf(part).at(0)?.target ?? []).slice(0, MAIN_KNOBS),
-    charts: [...OF_THE_RUN, ...charts],
+    charts,
     ...(ratePerSec > BUSY_PER_SEC && { opensAtSec: 0 }),
     firstBreak: first && `crash ${first.id}`,
     views: ['space-time', ...(parts.some(({ kind }) => kind === 'collector') ? ['waterfall'] : [])],
@@ -75,34 +75,11 @@ function knobsOf({ name, kind, members: [{ params = {} }] }: Part): LabKnob[] {
   return [...all].map((param) => ({ target: `${name}.${param}`, section: name }));
 }
 
-const OF_THE_RUN: readonly ChartSpec[] = [
-  {
-    id: 'response-time',
-    title: 'Response time',
-    unit: 'ms',
-    help: 'Time from a client’s request to its good answer. The line “p99, all” counts failed requests too.',
-    scale: 'log',
-    series: [
-      { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-      { label: 'p95', metric: 'responseTimeMs', stat: 'p95', colour: 'warn' },
-      { label: 'p99, all', metric: 'answerTimeMs', stat: 'p99', colour: 'bad' },
-    ],
-  },
-  {
-    id: 'throughput',
-    title: 'Throughput',
-    unit: '/s',
-    help: 'Answers per second: good ones, and errors, refusals and timeouts.',
-    series: [
-      { label: 'ok', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-      { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-    ],
-  },
-];
-
 /** Charts with a line for each node of some kinds. A sum over a group would be unknown while one member is down. */
 const OF_NODES: readonly (Omit<ChartSpec, 'series'> & {
   kinds: readonly string[];
+  /** With a single line it would repeat the chart of a signal. */
+  needsSeveral?: true;
   line: (id: string) => Omit<ChartSeries, 'label'>;
 })[] = [
   {
@@ -115,11 +92,12 @@ const OF_NODES: readonly (Omit<ChartSpec, 'series'> & {
   },
   {
     id: 'hits',
-    title: 'Cache hits',
+    title: 'Hits by cache',
     unit: '',
     top: 1,
     help: 'The share of lookups that each cache answers itself.',
     kinds: ['cache', 'cache-level'],
+    needsSeveral: true,
     line: (id) => ({ metric: `${id}.hits`, over: `${id}.lookups`, stat: 'ratio' }),
   },
   {
@@ -133,11 +111,12 @@ const OF_NODES: readonly (Omit<ChartSpec, 'series'> & {
 ];
 
 function chartsOf(parts: readonly Part[]): ChartSpec[] {
-  return OF_NODES.flatMap(({ kinds, line, ...chart }) => {
+  return OF_NODES.flatMap(({ kinds, line, needsSeveral, ...chart }) => {
     const shown = parts.filter(({ kind }) => kinds.includes(kind));
     const linesOf = ({ members }: Part) => members.map(({ id }) => ({ label: id, ...line(id) }));
     const series = shown.flatMap(linesOf);
-    if (series.length <= LINES) return series.length > 0 ? { ...chart, id: `own-${chart.id}`, series } : [];
+    if (series.length < (needsSeveral ? 2 : 1)) return [];
+    if (series.length <= LINES) return { ...chart, id: `own-${chart.id}`, series };
     return shown.map((part) => ({
       ...chart,
       id: `own-${chart.id}-${part.name}`,

@@ -1,5 +1,5 @@
 /** Whose requests the signals count, and in which windows. `run/metrics/signals.ts` defines the signals. */
-import type { LabSignals } from './chart-spec';
+import type { ChartSpec, LabSignals } from './chart-spec';
 
 const US_PER_S = 1_000_000;
 /** Counters have windows of this length, so every window of a signal is made of whole ones. */
@@ -34,6 +34,11 @@ export function windowStart({ windowUs, originUs }: Grid, us: number): number {
   return originUs + Math.floor((us - originUs) / windowUs) * windowUs;
 }
 
+/** The share of errors among the requests that ended, from 0 to 1. */
+export function errorRateOf({ throughput, errors }: { throughput: number; errors: number }): number {
+  return errors > 0 ? errors / (throughput + errors) : 0;
+}
+
 const FAILURES = /^(.+)\.requests\.\{failed,rejected,timedOut,dropped\}$/;
 
 /** The node whose failed requests a metric counts; empty for any other metric. */
@@ -54,16 +59,16 @@ export function scopeOf(
 export const SIGNAL_CHART_IDS = ['hit-ratio', 'throughput', 'latency', 'in-flight'] as const;
 export type SignalChartId = (typeof SIGNAL_CHART_IDS)[number];
 
-/** Ids of released lab charts that repeated a signal. */
+/** Ids of released charts that repeated a signal. Other labs still have charts of their own with some of these ids. */
 const SUCCESSORS: Readonly<Record<SignalChartId, readonly string[]>> = {
-  'hit-ratio': ['hits', 'cache-hits'],
-  throughput: ['answers', 'errors', 'goodput', 'operations', 'requests', 'users', 'clients'],
+  'hit-ratio': ['hits', 'own-hits'],
+  throughput: ['answers', 'errors', 'goodput', 'users', 'clients'],
   latency: ['response-time', 'read-time', 'time'],
   'in-flight': [],
 };
 
-/** The signal's chart to which an id leads, unless the lab has a chart with that id. */
-export function signalChartOf(id: string, own: readonly { id: string }[]): SignalChartId | undefined {
-  if (own.some((chart) => chart.id === id)) return undefined;
-  return SIGNAL_CHART_IDS.find((signal) => signal === id || SUCCESSORS[signal].includes(id));
+/** The id of the chart that a guide or a story means by an id, which may be that of an older release. */
+export function currentChartId(id: string, own: readonly Pick<ChartSpec, 'id' | 'formerId'>[]): string {
+  const chart = own.find((one) => one.id === id || one.formerId === id);
+  return chart?.id ?? SIGNAL_CHART_IDS.find((signal) => SUCCESSORS[signal].includes(id)) ?? id;
 }

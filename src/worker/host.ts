@@ -14,6 +14,7 @@ import type {
 } from '../protocol/messages';
 import { machinesOf } from '../run/cards/faces';
 import { EditProblem } from '../run/history/log';
+import { allWindows, wholeRunSignals } from '../run/metrics/whole-run';
 import { ScenarioProblem } from '../scenario/build';
 import { formatInput } from '../scenario/words';
 import { buffersOf } from './frame';
@@ -206,6 +207,13 @@ export class Host {
       case 'row':
       case 'glances':
         return glance(session, message);
+      case 'stepGrid':
+        run.setStepGrid(message.grid);
+        return null;
+      case 'signals':
+        return message.per === 'run'
+          ? [wholeRunSignals(session, message.scope)]
+          : allWindows(session, message.scope);
       case 'forecast':
         return answerForecast(session, message, this.options.clockMs);
       case 'beat':

@@ -2,12 +2,12 @@
 import { standings } from '../kernel/invariant';
 import { RunStopped } from '../kernel/stopped';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
-import type { ShownFace } from '../run/cards/faces';
-import { showFace } from '../run/cards/faces';
+import { showFace, type ShownFace } from '../run/cards/faces';
 import { clipsOf, type Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
 import { builtIn } from '../scenario/parts';
+import type { StepGrid } from '../scenario/signals';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
 import { PARTS } from './parts';
@@ -22,7 +22,7 @@ const MEASURED_MS = 500;
 const LONGEST_TICK_MS = 100;
 /** Interval, in real milliseconds, of new faces for nodes whose metrics alone have changed. */
 const FACES_EVERY_MS = 80;
-/** The line and the cards of clients count the same requests, so both change together, this often: nobody reads faster. */
+/** The numbers of the line and of the clients' cards change this often: nobody reads faster. */
 const COUNTS_EVERY_MS = 250;
 /** Words that have not come are asked for again after so many real milliseconds. */
 const WORDS_AGAIN_MS = 5_000;
@@ -46,7 +46,8 @@ export class ShownRun {
   private generation = 0;
   private facesAtMs = -Infinity;
   private countsAtMs = -Infinity;
-  private readonly tallies: ShownFace['tally'][] = [];
+  private readonly clientSignals: ShownFace['signals'][] = [];
+  private stepGrid: StepGrid | null = null;
   private sentFaces = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
@@ -142,6 +143,13 @@ export class ShownRun {
     this.show();
   }
 
+  /** The cards read the same windows as the charts. */
+  setStepGrid(grid: StepGrid | null): void {
+    this.stepGrid = grid;
+    this.hurry();
+    this.show();
+  }
+
   /** The current speed, in relation to the chosen pace. */
   private adapt(elapsedMs: number): number {
     const { sim, playheadUs } = this.session;
@@ -168,7 +176,11 @@ export class ShownRun {
     const { session, targetUs } = this;
     // A run between two events of the same time stays there.
     if (session.playheadUs >= targetUs || this.stopped !== null) return true;
-    if (this.happen(() => session.advance(targetUs, SLICE_MS), true)) return true;
+    if (this.happen(() => session.advance(targetUs, SLICE_MS), true)) {
+      // No frame follows this one, so it must not keep the numbers of a frame that was sent on the way.
+      if (this.standing) this.hurry();
+      return true;
+    }
     const nowMs = this.clockMs();
     if (nowMs - this.tickedAtMs < LATE_MS) return false;
     if (this.following) this.tickedAtMs = nowMs;
@@ -320,9 +332,9 @@ export class ShownRun {
     const { sim, playheadUs } = this.session;
     const changed: ShownFace[] = [];
     for (const node of sim.world.nodes) {
-      const face = showFace(sim, node, playheadUs);
-      if (counts) this.tallies[node.index] = face.tally;
-      else if (face.tally) face.tally = this.tallies[node.index];
+      const face = showFace(sim, node, playheadUs, this.stepGrid);
+      if (counts) this.clientSignals[node.index] = face.signals;
+      else if (face.signals) face.signals = this.clientSignals[node.index];
       const text = JSON.stringify(face);
       if (this.sentFaces.get(node.id) === text) continue;
       this.sentFaces.set(node.id, text);

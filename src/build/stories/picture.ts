@@ -5,6 +5,7 @@ import { standings } from '../../kernel/invariant';
 import { givesPicture, glanceAt, showFace } from '../../run/cards/faces';
 import { clipsOf } from '../../run/history/log';
 import type { Session } from '../../run/session';
+import type { StepGrid } from '../../scenario/signals';
 import type { Lab } from '../../scenario/types';
 import type { Pen } from '../../ui/pen';
 import { packLinks, packMessages } from '../../worker/frame';
@@ -21,7 +22,7 @@ export interface DrawnRun extends Still {
   draw: (pen: Pen, tokens: Tokens) => void;
 }
 
-function momentOf(lab: Lab, session: Session): Moment {
+function momentOf(lab: Lab, session: Session, step?: StepGrid): Moment {
   const { sim, model, playheadUs: nowUs } = session;
   const position = { branch: '', us: nowUs, events: sim.world.events };
   return {
@@ -29,7 +30,7 @@ function momentOf(lab: Lab, session: Session): Moment {
     position,
     opened: openedOf(model, []),
     insidesOf: (cards) => insidesOf(session, { cards, names: lab.names ?? {} }, () => undefined),
-    faces: sim.world.nodes.map((node) => showFace(sim, node, nowUs)),
+    faces: sim.world.nodes.map((node) => showFace(sim, node, nowUs, step)),
     clips: clipsOf(session.branch.inputs, session.marks),
     traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },
     pictures: (name, ask) =>
@@ -41,8 +42,13 @@ function momentOf(lab: Lab, session: Session): Moment {
 }
 
 /** @param lab with the picture of the step or stop */
-export async function drawRun(lab: Lab, session: Session, room: keyof typeof ROOMS): Promise<DrawnRun> {
-  const still = await stillOf(momentOf(lab, session), ROOMS[room]);
+export async function drawRun(
+  lab: Lab,
+  session: Session,
+  room: keyof typeof ROOMS,
+  step?: StepGrid,
+): Promise<DrawnRun> {
+  const still = await stillOf(momentOf(lab, session, step), ROOMS[room]);
   return {
     ...still,
     draw: (pen, tokens) => {

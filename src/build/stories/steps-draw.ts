@@ -1,5 +1,6 @@
 /** Draws the steps of one lab or outage, and its preview. */
 import type { Row } from '../../app/charts/model/row';
+import { subjectOf } from '../../app/charts/model/subject';
 import { labEntries } from '../../labs/index';
 import { outageCards } from '../../labs/outages/cards';
 import { OUTAGE_LAB } from '../../scenario/types';
@@ -27,10 +28,11 @@ export async function illustrate(id: string): Promise<Illustrated> {
   const steps: StoryStep[] = [];
   const pictures: Drawing[] = [];
   for await (const run of runsOfSteps(id)) {
-    const picture = await drawRun(run.lab, run.session, 'wide');
+    const grid = 'beats' in run.of ? subjectOf(run.lab, run.of.beats, run.of.staged).step?.grid : undefined;
+    const picture = await drawRun(run.lab, run.session, 'wide', grid);
     const row = rowOfStep(run);
     const wide = withCharts(row, picture, 'wide');
-    const phone = withCharts(row, await drawRun(run.lab, run.session, 'phone'), 'phone');
+    const phone = withCharts(row, await drawRun(run.lab, run.session, 'phone', grid), 'phone');
     const fileOf = (one: Drawing): StepPicture => ({
       svg: themedSvg(one, `${title}: ${run.title}`),
       width: one.width,

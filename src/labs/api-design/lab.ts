@@ -86,13 +86,10 @@ export const lab: Lab = {
   charts: [
     {
       id: 'errors',
-      title: 'Errors',
+      title: 'Hidden failures',
       unit: '/s',
-      help: 'The errors that a chart of statuses shows, and the failures that came as 200 OK.',
-      series: [
-        { label: 'counted', metric: 'errorsPerSec', stat: 'rate', colour: 'warn' },
-        { label: 'as 200 OK', metric: ofAll('hiddenFailures'), stat: 'rate', colour: 'bad' },
-      ],
+      help: 'Failures that came as 200 OK. The error rate counts statuses, and so it misses them.',
+      series: [{ label: 'as 200 OK', metric: ofAll('hiddenFailures'), stat: 'rate', colour: 'bad' }],
     },
     {
       id: 'defences',

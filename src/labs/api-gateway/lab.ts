@@ -109,22 +109,6 @@ export const lab: Lab = {
   ],
   charts: [
     {
-      id: 'users',
-      title: 'Users',
-      unit: '/s',
-      help: 'Requests of users per second: answered, refused with a 4xx status, and failed with a 5xx status or no response.',
-      series: [
-        { label: 'answered', metric: 'users.requests.completed', stat: 'rate', colour: 'good' },
-        { label: 'refused', metric: 'users.requests.rejected', stat: 'rate', colour: 'warn' },
-        {
-          label: 'failed',
-          metric: ['users.requests.failed', 'users.requests.timedOut'],
-          stat: 'rate',
-          colour: 'bad',
-        },
-      ],
-    },
-    {
       id: 'refusals',
       title: 'Refused by the gateway',
       unit: '/s',

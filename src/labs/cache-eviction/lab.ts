@@ -14,8 +14,9 @@ function ratios(policies: Readonly<Record<string, string>>): ChartSeries[] {
 
 const charts: ChartSpec[] = [
   {
-    id: 'hit-ratio',
-    title: 'Hit ratio',
+    id: 'policies',
+    formerId: 'hit-ratio',
+    title: 'Hits by policy',
     unit: '%',
     help: 'Share of about the last hundred reads that found their key: policies that learn, LRU, and the optimum.',
     top: 100,
@@ -23,7 +24,7 @@ const charts: ChartSpec[] = [
   },
   {
     id: 'cache-hits',
-    title: 'Hits of the cache',
+    title: 'Hits of all pages',
     unit: '',
     top: 1,
     help: 'Share of the reads that the real cache has answered itself. It stores a key only when the database has answered, and its shadows do so at once. So with fast reads their hits differ.',
@@ -33,21 +34,8 @@ const charts: ChartSpec[] = [
     id: 'database-load',
     title: 'Database load',
     unit: '/s',
-    help: 'Reads per second that missed the cache and went to the database, and reads without an answer.',
-    series: [
-      { label: 'reads', metric: 'db.reads', stat: 'rate', colour: 'warn' },
-      { label: 'no answer', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-    ],
-  },
-  {
-    id: 'response-time',
-    title: 'Read time',
-    unit: 'ms',
-    help: 'Time from a reader’s request to its answer, links included.',
-    series: [
-      { label: 'mean', metric: 'responseTimeMs', stat: 'mean', colour: 'calm' },
-      { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'muted' },
-    ],
+    help: 'Reads per second that missed the cache and went to the database.',
+    series: [{ label: 'reads', metric: 'db.reads', stat: 'rate', colour: 'warn' }],
   },
 ];
 

@@ -134,14 +134,6 @@ export const lab: Lab = {
   ],
   charts: [
     {
-      id: 'hit-ratio',
-      title: 'Hit ratio',
-      unit: '',
-      help: 'Share of the lookups that found their key in the cache.',
-      top: 1,
-      series: [{ label: 'hits', metric: 'cache.hits', stat: 'ratio', over: 'cache.lookups', colour: 'calm' }],
-    },
-    {
       id: 'response-time',
       title: 'Read and write time',
       unit: 'ms',
@@ -158,11 +150,10 @@ export const lab: Lab = {
       id: 'database-load',
       title: 'Database load',
       unit: '/s',
-      help: 'Reads and writes per second in the database, and requests without an answer.',
+      help: 'Reads and writes per second in the database.',
       series: [
         { label: 'reads', metric: 'db.reads', stat: 'rate', colour: 'calm' },
         { label: 'writes', metric: 'db.writes', stat: 'rate', colour: 'warn' },
-        { label: 'no answer', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
       ],
     },
     {

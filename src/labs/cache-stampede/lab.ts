@@ -121,17 +121,6 @@ export const lab: Lab = {
   ],
   charts: [
     {
-      id: 'response-time',
-      title: 'Read time',
-      unit: 'ms',
-      help: 'Time from a client’s read to its answer.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'bad' },
-      ],
-    },
-    {
       id: 'loads',
       title: 'Loads',
       unit: '/s',
@@ -140,16 +129,6 @@ export const lab: Lab = {
         { label: 'read', metric: 'db.reads', stat: 'rate', colour: 'muted' },
         { label: 'needed', metric: 'cache.fills', stat: 'rate', colour: 'calm' },
         { label: 'needless', metric: 'cache.refusedFills', stat: 'rate', colour: 'bad' },
-      ],
-    },
-    {
-      id: 'answers',
-      title: 'Answers',
-      unit: '/s',
-      help: 'Reads answered in time, and reads that failed.',
-      series: [
-        { label: 'answered', metric: 'requests.completed', stat: 'rate', colour: 'good' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
       ],
     },
     {

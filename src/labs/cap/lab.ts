@@ -158,7 +158,7 @@ export const lab: Lab = {
     },
     {
       id: 'response-time',
-      title: 'Response time',
+      title: 'Median latency by store',
       unit: 'ms',
       help: 'Half of the good answers came within this time, links included.',
       series: byStore('tookMs', 'p50'),

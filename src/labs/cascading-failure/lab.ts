@@ -171,13 +171,12 @@ export const lab: Lab = {
   charts: [
     {
       id: 'answers',
-      title: 'Answers',
+      title: 'Successes by client',
       unit: '/s',
-      help: 'Buyers and readers that are answered in time, fallbacks included, and requests without an answer.',
+      help: 'Requests of buyers and of readers that succeed in time, fallbacks included.',
       series: [
         { label: 'buyers', metric: 'buyers.requests.completed', stat: 'rate', colour: 'good' },
         { label: 'readers', metric: 'readers.requests.completed', stat: 'rate', colour: 'calm' },
-        { label: 'no answer', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
       ],
     },
     {

@@ -171,31 +171,6 @@ export const lab: Lab = {
   ],
   charts: [
     {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a client’s request to its answer, links included. The lines marked “all” count errors and refusals too; the line “good” counts good answers only.',
-      scale: 'log',
-      series: [
-        { label: 'p50, all', metric: 'answerTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99, all', metric: 'answerTimeMs', stat: 'p99', colour: 'bad' },
-        { label: 'p99, good', metric: 'responseTimeMs', stat: 'p99', colour: 'good' },
-      ],
-    },
-    {
-      id: 'answers',
-      title: 'Answers',
-      unit: '/s',
-      help: 'How requests end for the clients. A request is refused by the breaker, or by a caller whose workers are all busy.',
-      series: [
-        { label: 'ok', metric: 'goodputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'refused', metric: 'requests.rejected', stat: 'rate', colour: 'muted' },
-        { label: 'failed', metric: 'requests.failed', stat: 'rate', colour: 'bad' },
-        { label: 'timed out', metric: 'requests.timedOut', stat: 'rate', colour: 'warn' },
-        { label: 'fallback', metric: 'requests.degraded', stat: 'rate', colour: 'calm' },
-      ],
-    },
-    {
       id: 'calls',
       title: 'Calls',
       unit: '/s',

@@ -164,7 +164,7 @@ export const guide: Guide = {
     {
       atSec: 30,
       caption: 'Now most requests fail. A strict breaker makes a small fault a big one.',
-      look: { chart: 'answers' },
+      look: { chart: 'throughput' },
       notes:
         'Most of the refused calls would have succeeded. Sum up: give every call a timeout, add a breaker to protect the caller, and choose its threshold on purpose.',
       shows: [

@@ -105,17 +105,6 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a session’s request to its good answer, including links and waits.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
-      ],
-    },
-    {
       id: 'answers',
       title: 'Answers',
       unit: '/s',

@@ -16,7 +16,7 @@ export const guide: Guide = {
       atSec: 20,
       caption: 'One more cache, and 163 of 200 keys changed their owner.',
       text: 'Dividing by six leaves other remainders than dividing by five. The new owners lack these keys, so hits fall.',
-      look: { chart: 'hits' },
+      look: { chart: 'hit-ratio' },
       shows: [
         { metric: 'router.keysMoved', stat: 'count', atMost: 163, atLeast: 163 },
         { metric: 'db.reads', stat: 'rate', fromSec: 16, atLeast: 15 },

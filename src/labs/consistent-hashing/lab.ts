@@ -130,16 +130,6 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'hits',
-      title: 'Hit ratio',
-      unit: '',
-      help: 'Share of reads that a cache answered from memory.',
-      top: 1,
-      series: [
-        { label: 'hits', metric: 'router.hits', stat: 'ratio', over: 'router.lookups', colour: 'calm' },
-      ],
-    },
-    {
       id: 'share',
       title: 'Share of requests',
       unit: '',
@@ -158,26 +148,12 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'From a client’s request to its good answer, links included.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
-      ],
-    },
-    {
-      id: 'throughput',
-      title: 'Throughput',
+      id: 'database-load',
+      formerId: 'throughput',
+      title: 'Database load',
       unit: '/s',
-      help: 'Answers per second, errors per second, and reads that the database serves.',
-      series: [
-        { label: 'ok', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-        { label: 'database', metric: 'db.reads', stat: 'rate', colour: 'warn' },
-      ],
+      help: 'Reads per second that the database serves.',
+      series: [{ label: 'database', metric: 'db.reads', stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'waiting',

@@ -175,24 +175,6 @@ export const lab: Lab = {
         { label: 'early', metric: EARLY, stat: 'rate', colour: 'warn' },
       ],
     },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a user’s read or command to its answer, links included.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
-      ],
-    },
-    {
-      id: 'errors',
-      title: 'Errors',
-      unit: '/s',
-      help: 'Reads and commands without an answer.',
-      series: [{ label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' }],
-    },
   ],
   mainKnobs: ['users.ownReads', 'bus.pollMs', 'bus.delivery', 'models.intake'],
   opening: {

@@ -90,16 +90,8 @@ export const lab: Lab = {
       id: 'updates',
       title: 'Updates',
       unit: '/s',
-      help: 'Updates that were done, and updates that clients gave up after a long wait.',
-      series: [
-        { label: 'done', metric: 'storage.writes', stat: 'rate', colour: 'good' },
-        {
-          label: 'given up',
-          metric: ['c1.requests.timedOut', 'c2.requests.timedOut', 'c3.requests.timedOut'],
-          stat: 'rate',
-          colour: 'bad',
-        },
-      ],
+      help: 'Updates that were written to the storage.',
+      series: [{ label: 'done', metric: 'storage.writes', stat: 'rate', colour: 'good' }],
     },
     {
       id: 'late',

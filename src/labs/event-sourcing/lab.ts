@@ -142,24 +142,6 @@ export const lab: Lab = {
         },
       ],
     },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a user’s read or command to its answer, links included.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
-      ],
-    },
-    {
-      id: 'errors',
-      title: 'Errors',
-      unit: '/s',
-      help: 'Reads and commands without an answer, and commands given up after too many conflicts.',
-      series: [{ label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' }],
-    },
   ],
   mainKnobs: [
     'services.snapshotEvery',

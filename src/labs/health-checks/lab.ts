@@ -120,17 +120,6 @@ export const lab: Lab = {
   ],
   charts: [
     {
-      id: 'answers',
-      title: 'Answers',
-      unit: '/s',
-      help: 'Answers to clients per second: good ones, the degraded ones among them, and errors.',
-      series: [
-        { label: 'good', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'degraded', metric: 'requests.degraded', stat: 'rate', colour: 'warn' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-      ],
-    },
-    {
       id: 'servers',
       title: 'Servers in service',
       unit: 'servers',
@@ -149,17 +138,6 @@ export const lab: Lab = {
       series: [
         { label: 'taken out', metric: 'ops.removals', stat: 'count', colour: 'warn' },
         { label: 'restarted', metric: 'ops.restarts', stat: 'count', colour: 'bad' },
-      ],
-    },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'From a client’s request to its good answer, links included.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
       ],
     },
   ],

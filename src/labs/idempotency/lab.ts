@@ -141,17 +141,6 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'time',
-      title: 'Time to a receipt',
-      unit: 'ms',
-      help: 'Time from an order to its receipt, including all attempts.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
-      ],
-    },
-    {
       id: 'keys',
       title: 'Keys kept',
       unit: 'keys',

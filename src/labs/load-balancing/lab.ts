@@ -141,28 +141,6 @@ export const lab: Lab = {
   ],
   charts: [
     {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a client’s request to its good answer, links included. The line “p99, all” counts failed requests too: a timeout counts with the time the client waited.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p95', metric: 'responseTimeMs', stat: 'p95', colour: 'warn' },
-        { label: 'p99, all', metric: 'answerTimeMs', stat: 'p99', colour: 'bad' },
-      ],
-    },
-    {
-      id: 'throughput',
-      title: 'Throughput',
-      unit: '/s',
-      help: 'Answers per second: good ones, and errors, refusals and timeouts.',
-      series: [
-        { label: 'ok', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-      ],
-    },
-    {
       id: 'share',
       title: 'Share of requests',
       unit: '',
@@ -171,7 +149,8 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'requests.arrived', of: 'servers', stat: 'share' }],
     },
     {
-      id: 'in-flight',
+      id: 'server-load',
+      formerId: 'in-flight',
       title: 'Load per server',
       unit: 'requests',
       help: 'Requests that each server is serving or has in its queue.',

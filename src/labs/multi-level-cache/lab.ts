@@ -168,24 +168,13 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'read-time',
-      title: 'Read time',
-      unit: 'ms',
-      help: 'Time from a client’s request to its answer.',
-      series: [
-        { label: 'mean', metric: 'responseTimeMs', stat: 'mean', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'bad' },
-      ],
-    },
-    {
       id: 'disk',
       title: 'Disk',
       unit: '/s',
-      help: 'Reads of clients, reads that reach the disk, and reads without an answer.',
+      help: 'Reads of clients, and reads that reach the disk.',
       series: [
         { label: 'asked', metric: 'requests.arrived', stat: 'rate', colour: 'muted' },
         { label: 'disk reads', metric: 'disk.reads', stat: 'rate', colour: 'warn' },
-        { label: 'no answer', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
       ],
     },
     {

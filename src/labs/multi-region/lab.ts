@@ -102,14 +102,10 @@ export const lab: Lab = {
   charts: [
     {
       id: 'answers',
-      title: 'Answers',
+      title: 'Acknowledged writes',
       unit: '/s',
-      help: 'Good answers, the acknowledged writes among them, and errors.',
-      series: [
-        { label: 'ok', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'writes', metric: 'writesAcknowledged', stat: 'rate', colour: 'calm' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-      ],
+      help: 'Writes that were acknowledged to their clients.',
+      series: [{ label: 'writes', metric: 'writesAcknowledged', stat: 'rate', colour: 'calm' }],
     },
     {
       id: 'load',

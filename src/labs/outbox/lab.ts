@@ -133,19 +133,10 @@ export const lab: Lab = {
     },
     {
       id: 'answers',
-      title: 'Answers to clients',
+      title: 'Half-done orders',
       unit: '/s',
-      help: 'Orders that clients were told are placed, orders that they were told have failed, and orders that are half done.',
-      series: [
-        { label: 'placed', metric: 'requests.completed', stat: 'rate', colour: 'good' },
-        {
-          label: 'failed',
-          metric: ['requests.failed', 'requests.timedOut', 'requests.rejected'],
-          stat: 'rate',
-          colour: 'warn',
-        },
-        { label: 'half done', metric: 'orders.halfDone', stat: 'rate', colour: 'bad' },
-      ],
+      help: 'Orders that are only half done.',
+      series: [{ label: 'half done', metric: 'orders.halfDone', stat: 'rate', colour: 'bad' }],
     },
     {
       id: 'flow',

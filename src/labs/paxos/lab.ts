@@ -77,14 +77,10 @@ export const lab: Lab = {
     },
     {
       id: 'operations',
-      title: 'Operations',
+      title: 'Client retries',
       unit: '/s',
-      help: 'Answers to clients, repeated attempts, and operations that clients gave up. These may still take effect.',
-      series: [
-        { label: 'answered', metric: 'goodputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'repeated', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' },
-        { label: 'given up', metric: 'requests.timedOut', stat: 'rate', colour: 'bad' },
-      ],
+      help: 'Attempts that clients repeated. An operation that a client gives up may still take effect.',
+      series: [{ label: 'repeated', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'changes',
@@ -103,17 +99,6 @@ export const lab: Lab = {
       unit: 'slots',
       help: 'How many slots each server knows to be chosen. A flat line means that it is cut off, or that there is no quorum.',
       series: [{ label: '', metric: 'learnt', of: 'servers', stat: 'last' }],
-    },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a client’s operation to its answer, including all attempts.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'bad' },
-      ],
     },
   ],
   opening: { view: { id: 'board', share: 1 } },

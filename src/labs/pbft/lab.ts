@@ -75,14 +75,10 @@ export const lab: Lab = {
     },
     {
       id: 'requests',
-      title: 'Requests',
+      title: 'Client retries',
       unit: '/s',
-      help: 'Requests that were answered, sent again to all replicas, and given up.',
-      series: [
-        { label: 'answered', metric: 'goodputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'sent to all', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' },
-        { label: 'given up', metric: 'requests.timedOut', stat: 'rate', colour: 'bad' },
-      ],
+      help: 'Requests that a client sent again, to all replicas.',
+      series: [{ label: 'sent to all', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'messages',
@@ -97,17 +93,6 @@ export const lab: Lab = {
           stat: 'ratio',
           colour: 'calm',
         },
-      ],
-    },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a request until the client has enough equal replies.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'bad' },
       ],
     },
   ],

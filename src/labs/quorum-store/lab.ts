@@ -172,17 +172,6 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'From a client’s request to its good answer, links included.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
-      ],
-    },
-    {
       id: 'hints',
       title: 'Writes kept for others',
       unit: '',

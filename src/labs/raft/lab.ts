@@ -226,14 +226,10 @@ export const lab: Lab = {
     },
     {
       id: 'operations',
-      title: 'Operations',
+      title: 'Client retries',
       unit: '/s',
-      help: 'Answers to clients, repeated attempts, and operations that clients gave up. Of these nobody knows whether they took effect.',
-      series: [
-        { label: 'answered', metric: 'goodputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'repeated', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' },
-        { label: 'given up', metric: 'requests.timedOut', stat: 'rate', colour: 'bad' },
-      ],
+      help: 'Attempts that clients repeated. An operation that a client gives up may still take effect.',
+      series: [{ label: 'repeated', metric: ['c1.retries', 'c2.retries'], stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'commit-latency',
@@ -243,17 +239,6 @@ export const lab: Lab = {
       series: [
         { label: 'p50', metric: 'commitLatencyMs', stat: 'p50', colour: 'calm' },
         { label: 'p99', metric: 'commitLatencyMs', stat: 'p99', colour: 'bad' },
-      ],
-    },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a client’s operation to its answer, including all attempts and elections.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'bad' },
       ],
     },
     {

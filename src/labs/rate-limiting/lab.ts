@@ -151,32 +151,6 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'clients',
-      title: 'Other clients',
-      unit: '/s',
-      help: 'Requests of all other clients per second: answered, refused, and failed for other reasons.',
-      series: [
-        { label: 'answered', metric: 'clients.requests.completed', stat: 'rate', colour: 'good' },
-        { label: 'refused', metric: 'clients.requests.rejected', stat: 'rate', colour: 'warn' },
-        {
-          label: 'failed',
-          metric: ['clients.requests.failed', 'clients.requests.timedOut'],
-          stat: 'rate',
-          colour: 'bad',
-        },
-      ],
-    },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a client’s request to its good answer, including links and the wait in a leaky bucket.',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'bad' },
-      ],
-    },
-    {
       id: 'api',
       title: 'The API',
       unit: 'requests',

@@ -160,26 +160,6 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'goodput',
-      title: 'Goodput',
-      unit: '/s',
-      help: 'Calls that end per second: those answered in time, by any attempt, and the others.',
-      series: [
-        { label: 'in time', metric: 'clients.requests.completed', stat: 'rate', colour: 'good' },
-        {
-          label: 'failed',
-          metric: [
-            'clients.requests.timedOut',
-            'clients.requests.rejected',
-            'clients.requests.failed',
-            'clients.requests.dropped',
-          ],
-          stat: 'rate',
-          colour: 'bad',
-        },
-      ],
-    },
-    {
       id: 'work',
       title: 'Work of the service',
       unit: '/s',

@@ -150,7 +150,7 @@ export const guide: Guide = {
     {
       atSec: 39,
       caption: 'The queue drains, and clients get answers again.',
-      look: { chart: 'goodput' },
+      look: { chart: 'throughput' },
       notes: 'Nobody had to step in. That is the remedy in the client. There is one in the server too.',
       shows: [
         { metric: 'api.queueLength', stat: 'now', atMost: 5 },
@@ -176,7 +176,7 @@ export const guide: Guide = {
     {
       atSec: 29,
       caption: 'api recovered in seconds. Limit your retries, and keep queues short.',
-      look: { chart: 'goodput' },
+      look: { chart: 'throughput' },
       notes:
         'Both remedies give up some requests early to save the rest. Leave the room with a question: could your service carry its load if every client retried?',
       shows: [

@@ -175,7 +175,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'response-time',
-      title: 'Response time, p95',
+      title: 'p95 latency by system',
       unit: 'ms',
       help: 'Time from a client’s request to its good answer, including links, queues and the read of the session. Both systems get the same requests.',
       scale: 'log',

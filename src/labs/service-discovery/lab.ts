@@ -108,16 +108,6 @@ export const lab: Lab = {
   ],
   charts: [
     {
-      id: 'answers',
-      title: 'Answers',
-      unit: '/s',
-      help: 'Good answers and errors that users get in a second.',
-      series: [
-        { label: 'good', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-      ],
-    },
-    {
       id: 'lists',
       title: 'Listed instances',
       unit: 'instances',

@@ -118,16 +118,6 @@ export const lab: Lab = {
   victims: ['users'],
   charts: [
     {
-      id: 'answers',
-      title: 'Answers',
-      unit: '/s',
-      help: 'Good answers and errors that callers outside the mesh get in a second.',
-      series: [
-        { label: 'good', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-      ],
-    },
-    {
       id: 'canary',
       title: 'Share of the canary',
       unit: '%',

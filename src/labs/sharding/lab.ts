@@ -114,25 +114,10 @@ export const lab: Lab = {
     },
     {
       id: 'answers',
-      title: 'Answers',
+      title: 'Redirects',
       unit: '/s',
-      help: 'Good answers to clients, errors, and requests that a shard passed on because it no longer had the keys.',
-      series: [
-        { label: 'ok', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
-        { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
-        { label: 'passed on', metric: 'router.redirected', stat: 'rate', colour: 'warn' },
-      ],
-    },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'From a client’s request to its good answer, links included.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'warn' },
-      ],
+      help: 'Requests that a shard passed on because it no longer had the keys.',
+      series: [{ label: 'passed on', metric: 'router.redirected', stat: 'rate', colour: 'warn' }],
     },
     {
       id: 'scans',

@@ -143,22 +143,6 @@ export const lab: Lab = {
       ],
     },
     {
-      id: 'answers',
-      title: 'Answers',
-      unit: '/s',
-      help: 'Requests that end per second: with a complete answer, with a partial one, or without an answer.',
-      series: [
-        { label: 'answered', metric: 'requests.completed', stat: 'rate', colour: 'good' },
-        { label: 'partial', metric: 'requests.degraded', stat: 'rate', colour: 'warn' },
-        {
-          label: 'none',
-          metric: ['requests.timedOut', 'requests.failed', 'requests.rejected'],
-          stat: 'rate',
-          colour: 'bad',
-        },
-      ],
-    },
-    {
       id: 'twice',
       title: 'Copies',
       unit: '/s',

@@ -10,6 +10,7 @@ import { US_PER_S } from '../../kernel/time';
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
 import { nodeKinds } from '../../nodes/index';
+import { SIGNAL_CHART_IDS } from '../../scenario/signals';
 import { chartData } from '../../run/metrics/charts';
 import { createLog } from '../../run/history/log';
 import { outcomeProblem } from '../../run/search/outcome';
@@ -153,7 +154,9 @@ function testCharts({ id, lab }: OpenedLab): void {
   it('show metrics that exist, each in a way that fits it, and have something to draw', () => {
     const start = runFor(lab, 5);
     const { model } = start;
-    expectUnique(lab.charts.map((chart) => chart.id));
+    expectUnique([...SIGNAL_CHART_IDS, ...lab.charts.map((chart) => chart.id)]);
+    for (const { title } of lab.charts)
+      expect(title).not.toMatch(/^(Throughput|Latency|Response time|Hit ratio|In flight)$/);
     expect(lab.charts).not.toEqual([]);
     for (const chart of lab.charts) {
       const after = DRAWN_AFTER[`${id} ${chart.id}`];
@@ -261,7 +264,7 @@ function testStory({ lab, story }: OpenedLab): void {
     const known = [
       '#experiments',
       ...lab.scenario.nodes.map((node) => `#node:${node.id}`),
-      ...lab.charts.map((chart) => `#chart:${chart.id}`),
+      ...[...SIGNAL_CHART_IDS, ...lab.charts.map((chart) => chart.id)].map((chart) => `#chart:${chart}`),
       ...lab.knobs.map(({ target }) => `#knob:${target}`),
       ...lab.experiments.map((experiment) => `#experiment:${experiment.id}`),
     ];

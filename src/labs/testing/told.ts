@@ -1,7 +1,8 @@
 /** Laws of the line under the picture: what it says must be what the counters and the cards show. */
 import { askedBetween } from '../../kernel/asked';
 import { US_PER_S } from '../../kernel/time';
-import { showFace, TALLY_US } from '../../run/cards/faces';
+import { showFace } from '../../run/cards/faces';
+import { RECENT_US } from '../../run/narration/losses';
 import { countOf } from '../../run/metrics/metrics-of';
 import type { Session } from '../../run/session';
 import { textOf } from '../../run/narration/parts';
@@ -52,10 +53,10 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
     const fromUs = Math.max(link.asked[0], deedUs);
     const own = sum(clients.map(({ index }) => askedBetween(metrics, fromUs, Infinity, index).givenUp));
     if (failedSince(session, fromUs) > own) return ['other clients are hit too'];
-    // The cards count the last seconds. *So far* says that this is their number.
-    const onCards = failedSince(session, Math.max(0, session.playheadUs - TALLY_US));
+    // *So far* says that these are all the recent failures.
+    const recent = failedSince(session, Math.max(0, session.playheadUs - RECENT_US));
     const isSoFar = /(failed|answer|error|refused( by \S+)?|dropped|lost) so far/.test(text.split(words)[1]);
-    return isSoFar && count !== onCards ? [`the cards show ${onCards} failed requests`] : [];
+    return isSoFar && count !== recent ? [`${recent} requests have failed recently`] : [];
   });
 }
 

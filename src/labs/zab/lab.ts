@@ -119,17 +119,6 @@ export const lab: Lab = {
         counted('gaps', 'gaps', 'warn'),
       ],
     },
-    {
-      id: 'response-time',
-      title: 'Response time',
-      unit: 'ms',
-      help: 'Time from a client’s operation to its answer, including all attempts and elections.',
-      scale: 'log',
-      series: [
-        { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
-        { label: 'p99', metric: 'responseTimeMs', stat: 'p99', colour: 'bad' },
-      ],
-    },
   ],
   opening: { view: { id: 'ring', share: 0.445, isLeft: true }, beside: 'log-grid' },
   views: ['ring', 'log-grid', 'role-timeline', 'matrix', 'statechart', 'space-time', 'side-by-side'],

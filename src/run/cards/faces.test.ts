@@ -64,15 +64,15 @@ describe('a face', () => {
   it('counts the requests of clients that wait overdue, before any has failed', () => {
     const log = logOf(at(2_000, 'crash', 'front'));
     const session = openSession(chain, { log, knobs: { 'clients.timeoutMs': 10_000 } });
-    const tallyAt = (sec: number) => {
+    const signalsAt = (sec: number) => {
       session.advance(sec * SEC);
-      return showFace(session.sim, nodeIn(session.sim, 'clients'), session.playheadUs).tally;
+      return showFace(session.sim, nodeIn(session.sim, 'clients'), session.playheadUs).signals;
     };
-    const early = tallyAt(4);
-    const late = tallyAt(6);
-    expect(early?.overdue).toBe(0);
-    expect(late?.givenUp).toBe(early?.givenUp);
-    expect(late?.overdue).toBeGreaterThan(60);
+    const early = signalsAt(4);
+    const late = signalsAt(6);
+    expect(early?.pending).toBe(0);
+    expect(late).toMatchObject({ throughput: 0, errors: 0 });
+    expect(late?.pending).toBeGreaterThan(60);
   });
 
   it('has nothing to read at the start', () => {

@@ -10,16 +10,23 @@ import { isKilled } from '../../kernel/kill';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
+import { gridAt, type StepGrid } from '../../scenario/signals';
 import { measure } from '../metrics/measure';
 import { placeOf } from '../metrics/metrics-of';
+import { signalsNow, type Signals } from '../metrics/signals';
 
 /** The period over which the readings of a face are computed. It is long enough for steady numbers. */
 const READING_US = 2_500_000;
 
-/** Clients show what became of the requests that they have asked in this stretch. */
-export const TALLY_US = 10_000_000;
-/** A request without an answer is overdue after this time. */
-const OVERDUE_US = 2_500_000;
+/** A request without a response counts as pending after this time. */
+const PENDING_US = 2_500_000;
+
+/** The signals of a client in the window that the charts call "now". Those of several clients add up. */
+export interface ClientSignals extends Pick<Signals, 'throughput' | 'errors'> {
+  windowUs: number;
+  /** Requests that have been in flight for unusually long. */
+  pending: number;
+}
 
 /** A face with every reading replaced by its number; NaN means there is nothing to read. */
 export interface ShownFace {
@@ -33,7 +40,8 @@ export interface ShownFace {
   paused: boolean;
   slow: number;
   isolated: boolean;
-  headline: { value: number | string; unit: string; help: string };
+  /** A hit ratio has its `lookups`, by which those of a group are weighted. */
+  headline: { value: number | string; unit: string; help: string; lookups?: number };
   chip: { text: string; tone: Tone } | null;
   leads?: boolean;
   /** The failure of the run shows at this node. */
@@ -48,14 +56,19 @@ export interface ShownFace {
   }[];
   slots: { label: string; tones: Tone[]; hidden: number } | null;
   note: string;
-  /** A source: what became of the requests that it has asked of late, and how many of all wait overdue. */
-  tally?: { answered: number; givenUp: number; overdue: number };
+  /** Only a source has them. */
+  signals?: ClientSignals;
   /** A source that reads, while a node that its reads get to gives answers that are out of date. */
   getsOld?: true;
 }
 
-/** The face of a node at a moment. */
-export function showFace(sim: Simulation, node: SimNode, playheadUs: number): ShownFace {
+/** The face of a node at a moment. @param step the windows of the charts, during a guided step */
+export function showFace(
+  sim: Simulation,
+  node: SimNode,
+  playheadUs: number,
+  step?: StepGrid | null,
+): ShownFace {
   const kind = sim.kindOf(node);
   const life = !node.present ? 'absent' : node.up ? 'up' : 'down';
   const face: Face = node.up
@@ -63,6 +76,9 @@ export function showFace(sim: Simulation, node: SimNode, playheadUs: number): Sh
     : { headline: { value: '', unit: '', help: '' }, meters: [] };
   const read = (value: number | string | Reading): number | string =>
     typeof value === 'object' ? readMetric(sim, node.id, value, playheadUs) : value;
+  const now = (): Signals =>
+    signalsNow({ model: sim.model, sim, playheadUs }, { node: node.id }, gridAt(step, playheadUs));
+  const { value } = face.headline;
   return {
     id: node.id,
     life,
@@ -73,7 +89,10 @@ export function showFace(sim: Simulation, node: SimNode, playheadUs: number): Sh
     paused: node.pauses > 0,
     slow: node.slow,
     isolated: isIsolated(sim, node),
-    headline: { ...face.headline, value: read(face.headline.value) },
+    headline: {
+      ...face.headline,
+      ...(isHitRatio(value) ? hitPercent(sim, node, playheadUs, now()) : { value: read(value) }),
+    },
     chip: face.chip ?? null,
     ...(face.leads !== undefined && { leads: face.leads }),
     meters: face.meters.map((meter) => ({
@@ -86,7 +105,7 @@ export function showFace(sim: Simulation, node: SimNode, playheadUs: number): Sh
     })),
     slots: face.slots ?? null,
     note: face.note ?? '',
-    ...(kind.isSource && { tally: tallyOf(sim, node, playheadUs) }),
+    ...(kind.isSource && { signals: clientSignals(sim, node, playheadUs, now()) }),
     ...(kind.isSource &&
       !kind.data?.onlyWrites?.(node.params) &&
       isOldServed(sim, node) && { getsOld: true }),
@@ -101,20 +120,29 @@ function isOldServed(sim: Simulation, reader: SimNode): boolean {
   return old.some((node) => reached.includes(node));
 }
 
-const FAILURES = ['failed', 'rejected', 'timedOut'];
-
-function tallyOf(sim: Simulation, node: SimNode, playheadUs: number): ShownFace['tally'] {
-  const fromUs = Math.max(0, playheadUs - TALLY_US);
-  const { answered, givenUp } = askedBetween(sim.world.metrics, fromUs, playheadUs + 1, node.index);
-  const due = askedBetween(sim.world.metrics, 0, Math.max(0, playheadUs - OVERDUE_US), node.index);
-  // A patient client gives up a request that it has asked before this stretch.
-  const failures = FAILURES.map((how) => `${node.id}.requests.${how}`);
-  const ended = measure({ model: sim.model, sim, playheadUs }, 'count', failures, fromUs);
+function clientSignals(sim: Simulation, node: SimNode, playheadUs: number, now: Signals): ClientSignals {
+  const due = askedBetween(sim.world.metrics, 0, Math.max(0, playheadUs - PENDING_US), node.index);
   return {
-    answered,
-    givenUp: Math.max(givenUp, Math.floor(ended)),
-    overdue: due.asked - due.answered - due.givenUp,
+    throughput: now.throughput,
+    errors: now.errors,
+    windowUs: now.toUs - now.fromUs,
+    pending: due.asked - due.answered - due.givenUp,
   };
+}
+
+function isHitRatio(value: number | string | Reading): boolean {
+  return typeof value === 'object' && value.metric === 'hits' && value.over === 'lookups';
+}
+
+function hitPercent(
+  sim: Simulation,
+  { id }: SimNode,
+  playheadUs: number,
+  { hitRatio, fromUs, toUs }: Signals,
+) {
+  const run = { model: sim.model, sim, playheadUs };
+  const lookups = measure(run, 'count', [`${id}.lookups`], fromUs, Math.min(toUs, playheadUs));
+  return { value: 100 * hitRatio, lookups };
 }
 
 function readMetric(sim: Simulation, id: string, reading: Reading, playheadUs: number): number {

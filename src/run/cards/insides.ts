@@ -65,7 +65,8 @@ function watch(
   const sum = (name: string, of: (metric: string) => number): number =>
     full(name) === name ? of(name) : shared.members.reduce((all, { id }) => all + of(`${id}.${name}`), 0);
   const since = (us: number): number => Math.max(0, nowUs - us);
-  const steadyUs = since(STEADY_SEC * Math.max(US_PER_S, secondUs));
+  const steadySec = STEADY_SEC * Math.max(1, spec.scenario.pace);
+  const steadyUs = since(steadySec * US_PER_S);
   return {
     ...shared,
     node,
@@ -74,6 +75,7 @@ function watch(
     world: sim.world,
     nowUs,
     secondUs,
+    steadySec,
     troubleUs: troubleOf(session),
     count: (name, overUs) => sum(name, (one) => countOf(model, metrics, one, since(overUs), nowUs, nowUs)),
     rate: (name) => sum(name, (one) => rateOf(model, metrics, one, steadyUs, nowUs, nowUs) || 0),

@@ -1,7 +1,6 @@
 /** The rules of the line about requests that wait or have failed. */
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
-import { TALLY_US } from '../cards/faces';
 import { endedBy, keptPromise, newLeader } from './answers';
 import { alsoWords, deedNoun } from './deed-words';
 import { explanation } from './explanation';
@@ -15,6 +14,8 @@ import { retryLoad } from './retries';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
+/** Failures of this last period are recent. */
+export const RECENT_US = 10 * US_PER_S;
 /** Without a reason it is the end of losses only when there were none for so long. */
 const ENDED_US = 5 * US_PER_S;
 /** A new leader may need so long for its first answers. */
@@ -47,17 +48,17 @@ export function lossWords({ look, fate }: Facts): ToldPart[] {
   return say`${requests(fate, since.givenUp)}${whose(from)} ${words}${by ? say` by ${node(by.id)}` : ''}`;
 }
 
-/** The cards count their last seconds. The line says when it counts more than these, or fewer. */
+/** The line says when it counts more than the recent failures, or fewer. */
 export function soFar(facts: Facts): string {
   const { look, fate } = facts;
   if (failedBefore(facts)) return 'since then';
-  const shown = look.asked(fate.since.fromUs, Math.max(0, look.nowUs - TALLY_US));
+  const shown = look.asked(fate.since.fromUs, Math.max(0, look.nowUs - RECENT_US));
   return shown.givenUp > 0 ? 'in all' : 'so far';
 }
 
-/** The cards show failed requests from before the deed. */
+/** Some recent failures are from before the deed. */
 export function failedBefore({ look, fate: { since } }: Facts): boolean {
-  const fromUs = Math.max(0, look.nowUs - TALLY_US);
+  const fromUs = Math.max(0, look.nowUs - RECENT_US);
   return look.asked(fromUs, since.fromUs).givenUp > 0;
 }
 
@@ -82,7 +83,7 @@ function cause(facts: Facts): ToldPart[] | null {
 /** A new leader sounds like the end of the trouble. Long after it, clearly more requests fail than before the deed. */
 function notEnough({ look, fate }: Facts): ToldPart[] | null {
   const led = newLeader(look, look.atUs);
-  const fromUs = look.dueUs - TALLY_US;
+  const fromUs = look.dueUs - RECENT_US;
   if (!led || fromUs < led.atUs + ENDED_US || fate.silent || fate.from.length > 0) return null;
   const { answered, givenUp } = look.asked(fromUs, look.dueUs);
   const share = givenUp / Math.max(1, answered + givenUp);

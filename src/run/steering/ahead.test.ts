@@ -4,6 +4,7 @@
  */
 import { describe, expect, it, vi } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
+import { signalFiguresOf } from '../../scenario/signal-figures';
 import type { Input } from '../../kernel/input';
 import { parseInput } from '../../scenario/read-input';
 import { compareRuns, type Divergence } from './divergence';
@@ -92,6 +93,17 @@ describe('running until', () => {
     expect(progress.state === 'there' ? progress.says : '').toMatch(/^Errors, errors: [\d.]+ \/s$/);
     expect(session.playheadUs).toBeGreaterThan(2 * US_PER_S);
     expect(session.playheadUs % 500_000).toBe(0);
+  });
+
+  it('a signal passes a value, in a whole second', () => {
+    const session = open();
+    const [, , throughput, , errorRate] = signalFiguresOf({ requests: true, cache: false });
+    const progress = run(session, { kind: 'signal', figure: errorRate, scope: {}, above: true, value: 0.5 });
+    expect(progress.state === 'there' ? progress.says : '').toMatch(/^Error rate, errors: [\d.]+ %$/);
+    expect(session.playheadUs).toBeGreaterThan(2 * US_PER_S);
+    const fresh = open();
+    run(fresh, { kind: 'signal', figure: throughput, scope: {}, above: false, value: 1e6 });
+    expect(fresh.playheadUs).toBe(US_PER_S);
   });
 
   it('gives up at its limit, and can then be taken back as if it had not been', () => {

@@ -3,9 +3,12 @@ import type { CallTimer } from '../../kernel/events';
 import type { ModeChange } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
 import { entryAt, type Recorder, type TraceEntry } from '../../kernel/trace';
+import type { SignalFigure } from '../../scenario/signal-figures';
+import { PLAIN_GRID, type SignalScope } from '../../scenario/signals';
 import type { ChartSpec } from '../../scenario/types';
 import { chartData } from '../metrics/charts';
 import { placeOf } from '../metrics/metrics-of';
+import { signalsNow } from '../metrics/signals';
 import type { Session } from '../session';
 import { describe } from '../words';
 
@@ -29,7 +32,9 @@ export type Until =
   /** A gauge is above a value, now or after an event. */
   | { kind: 'gauge'; gauge: string; above: number }
   /** A line of a chart passes a value, in the unit of the metric. It is checked every half second. */
-  | { kind: 'metric'; chart: ChartSpec; line: string; above: boolean; value: number };
+  | { kind: 'metric'; chart: ChartSpec; line: string; above: boolean; value: number }
+  /** A signal of the last whole second passes a value. */
+  | { kind: 'signal'; figure: SignalFigure; scope: SignalScope; above: boolean; value: number };
 
 /** The state of the search. */
 export type Progress =
@@ -60,7 +65,7 @@ export interface Journey {
 export function setOut(session: Session, until: Until, limitUs: number): Journey {
   if (until.kind === 'time') return toTime(session, until.us);
   if (until.kind === 'meaningful') return toMeaningful(session, until.node, limitUs);
-  if (until.kind === 'metric') return toReading(session, until, limitUs);
+  if (until.kind === 'metric' || until.kind === 'signal') return toReading(session, until, limitUs);
   if (until.kind === 'gauge') return toGauge(session, until, limitUs);
   return toEvent(session, until, limitUs);
 }
@@ -96,7 +101,7 @@ function toGauge(session: Session, { gauge, above }: Until & { kind: 'gauge' }, 
   };
 }
 
-type EventUntil = Exclude<Until, { kind: 'time' | 'metric' | 'gauge' | 'meaningful' }>;
+type EventUntil = Exclude<Until, { kind: 'time' | 'metric' | 'signal' | 'gauge' | 'meaningful' }>;
 
 function toEvent(session: Session, until: EventUntil, limitUs: number): Journey {
   const { recorder } = session;
@@ -180,19 +185,28 @@ function isOfKind(what: Awaited, { kind, subject }: TraceEntry): boolean {
   }
 }
 
-function toReading(
-  session: Session,
-  { chart, line, above, value }: Until & { kind: 'metric' },
-  limitUs: number,
-): Journey {
-  const passed = (): number | null => {
-    const { model, sim, playheadUs } = session;
-    const fromUs = Math.max(0, playheadUs - LOOK_EVERY_US);
-    const data = chartData(model, sim.world.metrics, chart, fromUs, playheadUs, Infinity);
-    const points = data.lines.find(({ label }) => label === line)?.points;
-    const reading = points && points.length > 0 ? points[points.length - 1] : NaN;
-    return (above ? reading > value : reading < value) ? reading : null;
-  };
+type ReadingUntil = Until & { kind: 'metric' | 'signal' };
+
+function readingOf(session: Session, until: ReadingUntil): number {
+  const { model, sim, playheadUs } = session;
+  if (until.kind === 'signal') {
+    const now = signalsNow(session, until.scope, PLAIN_GRID);
+    return now.toUs <= playheadUs ? now[until.figure.signal] : NaN;
+  }
+  const fromUs = Math.max(0, playheadUs - LOOK_EVERY_US);
+  const data = chartData(model, sim.world.metrics, until.chart, fromUs, playheadUs, Infinity);
+  return data.lines.find(({ label }) => label === until.line)?.points.at(-1) ?? NaN;
+}
+
+function readingWords(until: ReadingUntil, reading: number): string {
+  const words = (chart: string, label: string, value: number, unit: string): string =>
+    `${chart}, ${label}: ${Number(value.toPrecision(4))} ${unit}`.trim();
+  if (until.kind === 'metric') return words(until.chart.title, until.line, reading, until.chart.unit);
+  const { chart, label, unit } = until.figure;
+  return unit === '' ? words(chart, label, 100 * reading, '%') : words(chart, label, reading, unit);
+}
+
+function toReading(session: Session, until: ReadingUntil, limitUs: number): Journey {
   const nextLookUs = (): number =>
     Math.min(limitUs, (Math.floor(session.playheadUs / LOOK_EVERY_US) + 1) * LOOK_EVERY_US);
   let lookUs = nextLookUs();
@@ -201,13 +215,9 @@ function toReading(
       const startMs = clockMs();
       do {
         if (!session.advance(lookUs, budgetMs)) return GOING;
-        const reading = passed();
-        if (reading !== null) {
-          return {
-            state: 'there',
-            says: `${chart.title}, ${line}: ${Number(reading.toPrecision(4))} ${chart.unit}`.trim(),
-          };
-        }
+        const reading = readingOf(session, until);
+        if (until.above ? reading > until.value : reading < until.value)
+          return { state: 'there', says: readingWords(until, reading) };
         if (lookUs >= limitUs) return MISSED;
         lookUs = nextLookUs();
       } while (clockMs() - startMs < budgetMs);

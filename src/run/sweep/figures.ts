@@ -1,9 +1,13 @@
-/** The figures of a run that are useful for a comparison with other runs: one for each line of its lab's charts. */
+/** The figures of a run that are useful for a comparison with other runs: its signals, and the lines of its lab's charts. */
+import type { SignalFigure } from '../../scenario/signal-figures';
 import { isLevel, type ChartSeries, type ChartSpec } from '../../scenario/types';
+import type { Signals } from '../metrics/signals';
 import type { RunSummary } from '../metrics/view';
 
 /** One number for a whole run, without the warm-up. */
-export interface Figure {
+export type Figure = LineFigure | SignalFigure;
+
+export interface LineFigure {
   /** Title of the chart it belongs to. */
   chart: string;
   unit: string;
@@ -19,7 +23,7 @@ const WHOLE = {
 } as const;
 
 /** The figures of some charts. Lines of single members are left out, because members can differ between runs. */
-export function figuresOf(charts: readonly ChartSpec[]): Figure[] {
+export function figuresOf(charts: readonly ChartSpec[]): LineFigure[] {
   return charts.flatMap(({ title, unit, series }) =>
     series
       .filter(({ of }) => of === undefined)
@@ -31,7 +35,13 @@ export function figuresOf(charts: readonly ChartSpec[]): Figure[] {
 }
 
 /** The value of a figure in a run; NaN when there was nothing to measure. */
-export function figureOf({ series }: Figure, { metrics }: Pick<RunSummary, 'metrics'>): number {
+export function figureOf(
+  figure: Figure,
+  { metrics }: Pick<RunSummary, 'metrics'>,
+  signals?: Signals,
+): number {
+  if ('signal' in figure) return signals?.[figure.signal] ?? NaN;
+  const { series } = figure;
   const { stat, over = '' } = series;
   const names = typeof series.metric === 'string' ? [series.metric] : series.metric;
   const sum = (of: readonly string[], field: string, otherwise: number): number =>

@@ -6,6 +6,7 @@
 import type { Input } from '../../kernel/input';
 import type { Axis } from '../../scenario/axis';
 import type { KnobValues } from '../../scenario/build';
+import type { SignalScope } from '../../scenario/signals';
 import type { Scenario } from '../../scenario/types';
 
 /** The runs to make. It is data, so that it can be sent to a worker. */
@@ -24,6 +25,8 @@ export interface SweepPlan {
   /** The inputs as the user wrote them, for the summaries. */
   inputWords: readonly string[];
   untilUs: number;
+  /** With a scope, each run keeps its windows and gives its signals. */
+  scope?: SignalScope;
 }
 
 /** The number of points of a sweep: each value of one knob with each value of the other. */

@@ -4,6 +4,8 @@ import { Simulation } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
 import { pointCount, runAt, runCount, variedAt, type SweepPlan } from './sweep-plan';
+import type { Signals } from '../metrics/signals';
+import { wholeRunSignals } from '../metrics/whole-run';
 import { summarise, type RunSummary, type Summarised } from '../metrics/view';
 
 const MOST_POINTS = 10_000;
@@ -14,7 +16,7 @@ function knobsAt(plan: SweepPlan, point: number): KnobValues {
   return { ...plan.knobs, ...variedAt(plan, point) };
 }
 
-function modelAt(catalogue: Catalogue, plan: SweepPlan, point: number): Model {
+export function modelAt(catalogue: Catalogue, plan: SweepPlan, point: number): Model {
   return buildModel(
     catalogue,
     plan.scenario,
@@ -55,6 +57,8 @@ export type Spared = readonly ('hash' | 'invariants' | 'past')[];
 export interface Swept {
   summary: RunSummary;
   refusals: string[];
+  /** Of the whole run, if the plan has a scope. */
+  signals?: Signals;
 }
 
 /** A run of a sweep that is not finished. */
@@ -88,7 +92,7 @@ export class Sweeper {
    */
   run(run: number, events = Infinity): Swept {
     // The summary needs only totals.
-    const under = this.begin(run, ['past']);
+    const under = this.begin(run, this.plan.scope ? [] : ['past']);
     under.goOn(events);
     return under.swept();
   }
@@ -115,7 +119,11 @@ export class Sweeper {
         sim.advance(plan.untilUs, limit);
         return sim.nextUs() > plan.untilUs;
       },
-      swept: () => ({ summary: summarise(done, plan.lab, plan.inputWords), refusals }),
+      swept: () => ({
+        summary: summarise(done, plan.lab, plan.inputWords),
+        refusals,
+        ...(plan.scope && { signals: wholeRunSignals(done, plan.scope) }),
+      }),
     };
   }
 

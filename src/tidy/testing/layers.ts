@@ -170,6 +170,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/former-questions',
     'scenario/beats',
     'scenario/main-knobs',
+    'scenario/signal-figures',
     // A part that somebody opens, and a lab around it.
     'scenario/file',
     'scenario/backup-mark',

@@ -1,6 +1,6 @@
 /** What the row of charts asks of a run. */
 import type { Opened, RowAsk } from '../../../protocol/messages';
-import { gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
+import { currentChartId, gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
 import type { ChartSpec, Lab } from '../../../scenario/types';
 import type { Range } from '../time-axis';
 import type { Step, Subject } from './subject';
@@ -68,7 +68,7 @@ export function labSpecs(setting: RowSetting): ChartSpec[] {
   const { lab, charts, opened } = setting;
   if (charts === 'all') return [...outcomeSpecs(setting), ...lab.charts];
   if (charts === 'row') return hasRequests(opened) ? [] : lab.charts.slice(0, OWN_IN_ROW);
-  return lab.charts.filter(({ id }) => id === charts.id);
+  return lab.charts.filter(({ id }) => id === currentChartId(charts.id, lab.charts));
 }
 
 export function rowAsk(setting: RowSetting, range: Range, playheadUs: number, isForecast = false): RowAsk {

@@ -17,9 +17,9 @@ const server: ShownFace = {
   slots: { label: 'queue 3 of 12', tones: [], hidden: 0 },
   note: '',
 };
-const clients = (answered: number, overdue: number): ShownFace => ({
+const clients = (throughput: number, pending: number): ShownFace => ({
   ...server,
-  tally: { answered, givenUp: 0, overdue },
+  signals: { throughput, errors: 0, windowUs: 1_000_000, pending },
 });
 
 it('writes percentages without decimals, and small rates with one', () => {
@@ -31,17 +31,13 @@ it('writes percentages without decimals, and small rates with one', () => {
 });
 
 it('tells of overdue requests when they are many', () => {
-  expect([clients(69, 20), clients(5, 2), clients(400, 4)].map(manyOverdue)).toEqual([20, 0, 0]);
+  expect([clients(7, 20), clients(1, 2), clients(40, 4)].map(manyOverdue)).toEqual([20, 0, 0]);
 });
 
 it('shows the role of clients that compete for one, unless they have a fault', () => {
   const holder = { ...clients(5, 0), leads: true };
   const faces = [clients(5, 0), holder, { ...holder, paused: true }];
-  expect(faces.map((face) => stateOf(face, '')[0])).toEqual([
-    'last 10 s',
-    'has the lock · 10 s totals',
-    'paused',
-  ]);
+  expect(faces.map((face) => stateOf(face, '')[0])).toEqual(['last 1 s', 'has the lock', 'paused']);
 });
 
 it('moves the squares below the number before it leaves them out', () => {

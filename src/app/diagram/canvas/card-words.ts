@@ -1,19 +1,20 @@
 /** What a card says in the room that it has. Words that do not fit are left out whole, and its tip tells them. Pure. */
 import type { ShownFace, Tone } from '../../../protocol/messages';
-import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
+import { afterNumber, formatGlance, formatNumber, formatRatio } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { nameWidth } from '../layout/sizes';
 import type { Card } from '../layout/types';
 import { downWord } from '../../state/down-words';
+import { windowWords } from './client-words';
 
 export type CardRoom = Pick<Card, 'id' | 'level' | 'width'>;
 
 /** Widths in the style sheet of cards. */
-const PX = { edges: 28, tileEdges: 6, glyph: 24, gap: 8, tally: 108, places: 62 };
+const PX = { edges: 28, tileEdges: 6, glyph: 24, gap: 8, signals: 84, places: 62 };
 /** Widths of other type beside that of names. */
 const TYPE = { number: 1.6, large: 1.85 };
-/** A few slow requests are no trouble: overdue ones count from this number on, and from this share of the answered. */
-const MANY = { count: 3, share: 0.05 };
+/** A few slow requests are no trouble: overdue ones count from this number on, and from the throughput of so many seconds. */
+const MANY = { count: 3, sec: 0.5 };
 
 const smallWidth = (text: string): number => widthOf(text, { size: 12 });
 /** Short numbers count as three digits, so that words do not come and go with them. */
@@ -22,6 +23,7 @@ const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidt
 /** A reading with no more digits than can be read while it changes. */
 export function readingOf(value: number | string, unit: string): string {
   if (typeof value === 'string') return value;
+  if (unit === '% hits') return formatRatio(value / 100).replace(/\s%$/, '');
   return formatGlance(Number(value.toFixed(unit.startsWith('%') ? 0 : 1)));
 }
 
@@ -32,8 +34,10 @@ export function headlineWords({ headline: { value, unit } }: ShownFace): string 
 }
 
 /** The number of overdue requests of clients, when they are many; else 0. */
-export function manyOverdue({ tally }: ShownFace): number {
-  return tally && tally.overdue >= Math.max(MANY.count, MANY.share * tally.answered) ? tally.overdue : 0;
+export function manyOverdue({ signals }: ShownFace): number {
+  return signals && signals.pending >= Math.max(MANY.count, MANY.sec * signals.throughput)
+    ? signals.pending
+    : 0;
 }
 
 /** A fault in words, else the mode of the node, else how busy it is. */
@@ -43,24 +47,29 @@ export function stateOf(face: ShownFace, fault: string): [text: string, tone: To
   if (face.isolated) return ['cut off', 'chosen'];
   if (face.slow > 1) return [`slow ×${formatNumber(face.slow)}`, 'chosen'];
   if (fault !== '') return [fault, 'chosen'];
+  if (manyOverdue(face) > 0) return [`${formatNumber(manyOverdue(face))} pending`, 'warn'];
   if (face.getsOld) return ['old answers', 'warn'];
-  if (face.tally && face.leads === undefined) return ['last 10 s', 'muted'];
-  if (face.chip) return [face.chip.text + (face.tally ? ' · 10 s totals' : ''), face.chip.tone];
+  if (face.signals && face.leads === undefined) return [windowWords(face.signals), 'muted'];
+  if (face.chip) return [face.chip.text, face.chip.tone];
   const [meter] = face.meters;
   if (!meter) return ['', 'muted'];
   const reading = readingOf(meter.text, meter.unit);
   return [`${reading} ${afterNumber(reading, `${meter.unit} ${meter.label}`.trim())}`.trim(), 'muted'];
 }
 
-export function fitsState({ level, width }: CardRoom, { headline, tally }: ShownFace, text: string): boolean {
+export function fitsState(
+  { level, width }: CardRoom,
+  { headline, signals }: ShownFace,
+  text: string,
+): boolean {
   if (level === 'grid') return false;
   if (level === 'name') return smallWidth(text) <= width - PX.tileEdges;
   // A tile has four lines, and a long unit takes two.
   if (level === 'tile')
-    return Math.max(smallWidth(text), tally ? 0 : smallWidth(headline.unit)) <= width - PX.tileEdges;
+    return Math.max(smallWidth(text), signals ? 0 : smallWidth(headline.unit)) <= width - PX.tileEdges;
   if (level !== 'line') return smallWidth(text) <= width - PX.edges;
   const number = numberWidth(readingOf(headline.value, headline.unit)) * TYPE.number;
-  const beside = tally ? PX.tally : Math.max(number, smallWidth(headline.unit));
+  const beside = signals ? PX.signals : Math.max(number, smallWidth(headline.unit));
   return smallWidth(text) <= width - PX.edges - PX.gap - beside;
 }
 
@@ -94,6 +103,6 @@ export function isLong({ id, level, width }: CardRoom, value: string, unit: stri
 /** The kind of a node, its state, and the meaning of its numbers. */
 export function tipOf(title: string, face: ShownFace, state: string): string {
   if (face.life === 'down') return `${title}: ${state}.`;
-  if (face.tally) return `${title}. The numbers count the requests of the last 10 seconds.`;
+  if (face.signals) return `${title}. Throughput and error rate of the ${windowWords(face.signals)}.`;
   return `${title}${state === '' ? '' : `: ${state}`}. Its number: ${face.headline.help}.`;
 }

@@ -1,5 +1,6 @@
 /** The face of a folded group: the sum of its members, and the worst that is to be said of one. */
 import type { ShownFace } from '../../../protocol/messages';
+import { signalsOfAll } from './client-words';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -11,6 +12,11 @@ function combined(faces: readonly ShownFace[], first: ShownFace): ShownFace['hea
     .flatMap(({ headline: { value } }) => (typeof value === 'number' ? [value] : []));
   const values = parts.filter((value) => Number.isFinite(value));
   if (values.length === 0) return first.headline;
+  const lookups = sum(faces.map(({ headline }) => headline.lookups ?? 0));
+  if (lookups > 0) {
+    const hits = sum(faces.map(({ headline }) => Number(headline.value) * (headline.lookups ?? 0) || 0));
+    return { value: hits / lookups, unit, help: `${help}, of all members together` };
+  }
   if (unit.startsWith('%'))
     return { value: sum(values) / values.length, unit, help: `${help}, as the mean of all members` };
   if (/^m?s\b/.test(unit))
@@ -50,8 +56,8 @@ export function cardFace(id: string, faces: readonly ShownFace[]): ShownFace | u
   const working = faces.filter(({ life }) => life === 'up');
   const [first, worst] = [working[0], worstOf(faces)];
   if (!first || !worst || faces.length === 1) return worst;
-  const tallies = working.flatMap(({ tally }) => tally ?? []);
-  const total = (field: 'answered' | 'givenUp' | 'overdue'): number => sum(tallies.map((one) => one[field]));
+  // A member that is down counts too, as in the charts: its requests were lost.
+  const signals = signalsOfAll(faces);
   return {
     id,
     life: 'up',
@@ -65,8 +71,6 @@ export function cardFace(id: string, faces: readonly ShownFace[]): ShownFace | u
     meters: [],
     slots: null,
     note: '',
-    ...(first.tally && {
-      tally: { answered: total('answered'), givenUp: total('givenUp'), overdue: total('overdue') },
-    }),
+    ...(signals && { signals }),
   };
 }

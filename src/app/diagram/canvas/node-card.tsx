@@ -8,7 +8,7 @@ import { GlyphMark } from '../../../ui/glyph';
 import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
 import { useBeatAbout, useBeatTrouble } from '../../state/beats/about';
-import { afterNumber, formatNumber } from '../../../ui/format';
+import { afterNumber } from '../../../ui/format';
 import { CanOpen, toggleCard } from '../inside/open-cards';
 import { CardInside } from '../inside/parts';
 import { useIsPointed } from '../../state/pointed';
@@ -29,10 +29,10 @@ import {
   tipOf,
   type CardRoom,
 } from './card-words';
+import { ClientSignals } from './client-signals';
 import styles from './node-card.module.css';
 import { useCardFace, useSide } from './side';
 import { placeTag } from './tag-place';
-import { Tally } from './tally';
 
 const NodeInside = part('The inside of the node', async () => (await import('./node-inside')).NodeInside, {
   waiting: null,
@@ -54,8 +54,6 @@ export type CardNode = Node<
 const NEAR = 1.7;
 /** A card of clients that is higher than this has its numbers below its name, also among cards of one line. */
 const LOW = 80;
-/** A card of clients of this size has room for a third number. */
-const ROOMY = { width: 250, height: 90 };
 
 const ROLES = {
   driver: {
@@ -99,7 +97,6 @@ export const NodeCard = memo(function NodeCard({
   const isNear = useStore((store) => store.transform[2] > NEAR);
   const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
   const room = { id, level, width };
-  const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   const mark = use(CanOpen) && data.hasInside && !isGroup && (
     <OpenMark id={id} isOpened={level === 'opened'} />
   );
@@ -141,13 +138,9 @@ export const NodeCard = memo(function NodeCard({
                 <GlyphMark glyph={data.glyph} />
                 {id}
               </span>
-              {face && level !== 'team' && <State face={face} room={room} isRoomy={isRoomy} fault={fault} />}
+              {face && level !== 'team' && <State face={face} room={room} fault={fault} />}
             </header>
-            {level === 'team' ? (
-              <Team members={data.members} />
-            ) : (
-              face && <Body face={face} room={room} isRoomy={isRoomy} />
-            )}
+            {level === 'team' ? <Team members={data.members} /> : face && <Body face={face} room={room} />}
             {isNear && own && !isGroup && face?.life !== 'down' && <NodeInside id={id} />}
           </div>
         </div>
@@ -240,13 +233,10 @@ function useMarks(id: string, members: readonly string[], own: boolean): string 
 interface PartProps {
   face: ShownFace;
   room: CardRoom;
-  /** Overdue requests have a large number of their own. */
-  isRoomy: boolean;
 }
 
-function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
-  const overdue = isRoomy ? 0 : manyOverdue(face);
-  const [text, tone] = overdue > 0 ? [`${formatNumber(overdue)} overdue`, 'warn'] : stateOf(face, fault);
+function State({ face, room, fault }: PartProps & { fault: string }) {
+  const [text, tone] = stateOf(face, fault);
   // The smallest cards tell only roles and what is unusual.
   const isSmall = room.level === 'tile' || room.level === 'name';
   const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
@@ -257,12 +247,11 @@ function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
 }
 
-function Body({ face, room, isRoomy }: PartProps) {
-  const { headline, slots, tally } = face;
+function Body({ face, room }: PartProps) {
+  const { headline, slots, signals } = face;
   if (room.level === 'name') return null;
   if (face.life === 'down') return <Down sinceUs={face.sinceUs} />;
-  if (tally)
-    return <Tally {...tally} overdue={isRoomy ? manyOverdue(face) : 0} isTile={room.level === 'tile'} />;
+  if (signals) return <ClientSignals signals={signals} />;
   const value = readingOf(headline.value, headline.unit);
   const place = placeOfSlots(room, face);
   return (

@@ -132,7 +132,7 @@ function boxesFor(instruments: readonly Instrument[], room: Box): Box[] {
 export function drawPhone(ask: CardAsk): Mark[] | null {
   const [only, other] = ask.insides.cards[ask.face.id]?.instruments ?? [];
   if (!only || other || ask.height < ask.width || headOf(ask).stateType.isBold) return null;
-  return drawerOf(only)?.asPhone?.(only, ask, ask.face.id) ?? null;
+  return drawerOf(only)?.asPhone?.(only, ask, ask.face) ?? null;
 }
 
 export function drawInside(ask: CardAsk): Mark[] {

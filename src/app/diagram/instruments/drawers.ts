@@ -1,5 +1,5 @@
 /** The code that draws each instrument, found by its folder and loaded when a card first shows it. */
-import type { Instrument, ShownInsides } from '../../../protocol/messages';
+import type { Instrument, ShownFace, ShownInsides } from '../../../protocol/messages';
 import type { Size } from '../../../ui/use-size';
 import type { Mark } from './marks';
 
@@ -19,8 +19,8 @@ export interface Drawer<I extends Instrument> {
   say: (data: I, nowUs: number) => readonly string[];
   /** Where it lines up with those of other cards: the side of the head in a wide card of any height. */
   headSide?: (data: I) => 'left' | 'top' | undefined;
-  /** Draws the whole of an upright card in which it is alone, as a phone. @param name of the node */
-  asPhone?: (data: I, size: Size, name: string) => Mark[];
+  /** Draws the whole of an upright card in which it is alone, as a phone. */
+  asPhone?: (data: I, size: Size, face: ShownFace) => Mark[];
 }
 
 /** The data of the instrument with this name. */

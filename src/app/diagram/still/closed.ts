@@ -1,8 +1,10 @@
 /** Draws a closed card with the words that the page gives it. Pure. */
 import type { Glyph, ShownFace } from '../../../protocol/messages';
-import { afterNumber, formatNumber } from '../../../ui/format';
+import { errorRateOf } from '../../../scenario/signals';
+import { afterNumber, formatRate, formatRatio } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
-import { manyOverdue, readingOf } from '../canvas/card-words';
+import { readingOf } from '../canvas/card-words';
+import { errorWords, throughputWords } from '../canvas/client-words';
 import type { Point } from '../canvas/geometry';
 import { text, type Ink, type Mark, type Text, type Type } from '../instruments/marks';
 import { broken, fitted } from '../instruments/type';
@@ -24,8 +26,6 @@ const PAD = 13;
 const GAP = 8;
 /** A lower card has its number beside its name. */
 const LOW = 64;
-/** A source counts over so many seconds, or since the start. */
-const TALLY_SEC = 10;
 
 interface Figure {
   value: string;
@@ -35,28 +35,25 @@ interface Figure {
 
 /** The numbers of a card. One with room for only one shows the first. */
 export function figuresOf({ face, nowUs }: Pick<Closed, 'face' | 'nowUs'>): Figure[] {
-  const { life, sinceUs, tally, headline } = face;
+  const { life, sinceUs, signals, headline } = face;
   if (life === 'down') {
     const seconds = (nowUs - sinceUs) / 1e6;
     return [{ value: `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`, unit: 'down', ink: 'ink2' }];
   }
-  if (!tally) {
+  if (!signals) {
     const value = readingOf(headline.value, headline.unit);
     return [{ value, unit: afterNumber(value, headline.unit), ink: 'ink' }];
   }
-  const harms = [
-    [tally.givenUp, 'failed', 'bad'],
-    [manyOverdue(face), 'overdue', 'warn'],
-  ] as const;
-  return [...harms.filter(([count]) => count > 0), [tally.answered, 'answered', 'ink'] as const].map(
-    ([count, unit, ink]) => ({ value: formatNumber(count), unit, ink }),
-  );
+  const throughput: Figure = { value: formatRate(signals.throughput), unit: 'req/s', ink: 'ink' };
+  if (signals.errors === 0) return [throughput];
+  return [{ value: formatRatio(errorRateOf(signals)), unit: 'errors', ink: 'bad' }, throughput];
 }
 
-/** The period of the count of a source. */
-function periodOf({ face, nowUs }: Closed, figure?: Figure): string {
-  const isCounted = face.tally && face.life === 'up' && figure?.unit !== 'overdue';
-  return isCounted ? ` in ${Math.min(TALLY_SEC, Math.round(nowUs / 1e6))} s` : '';
+/** The wordings of the unit of a card's only number, the longest first. That of clients names their other signal. */
+function unitsOf({ face: { signals, life } }: Closed, figure?: Figure): string[] {
+  if (!figure || !signals || life !== 'up') return [figure?.unit ?? ''];
+  const other = signals.errors > 0 ? throughputWords(signals) : errorWords(signals);
+  return [`${figure.unit}, ${other}`, figure.unit];
 }
 
 /** The name, with its glyph where that has room. @param align of both together */
@@ -87,17 +84,14 @@ function stacked(card: Closed): Mark[] {
   const [at, room] = [{ x: width / 2, y: 0 }, width - 6];
   const [wordings, type] = stateWords(card.face, card.fault);
   const [first] = figuresOf(card);
-  const [{ tally }, when] = [card.face, periodOf(card, first)];
   const figure = level === 'name' ? undefined : first;
   const isTold =
     type.isBold === true || card.face.leads !== undefined || wordings[0]?.startsWith('×') === true;
-  const counts =
-    !isTold && !figure && tally && first ? [when, ''].map((end) => `${first.value} ${first.unit}${end}`) : [];
+  const counts = !isTold && !figure && card.face.signals && first ? [`${first.value} ${first.unit}`] : [];
   const small = { ...type, align: 'middle', ...(!isTold && { ink: first?.ink, isBold: true }) } as const;
   const state = fitted(isTold ? wordings : counts, at, room, small);
-  const unit = figure?.unit ?? '';
-  const timed = widthOf(unit + when, SMALL) <= room ? unit + when : unit;
-  const units = timed === '' ? [] : broken(timed, room, SMALL);
+  const unit = unitsOf(card, figure).find((one) => widthOf(one, SMALL) <= room) ?? figure?.unit ?? '';
+  const units = unit === '' ? [] : broken(unit, room, SMALL);
   const size = Math.min(22, height - 36 - 12 * (state.length + units.length));
   const fits =
     units.every((one) => widthOf(one, SMALL) <= room) && 42 + 14 * (state.length + units.length) <= height;
@@ -132,11 +126,8 @@ function inLine(card: Closed): Mark[] {
     /^[a-z]/i.test(figure?.value ?? '') && !type.isBold ? `${figure?.value} ${figure?.unit}` : '';
   const told = fitted([sentence], below, room, { ...SMALL, ink: 'ink' });
   if (told.length > 0) return [...nameMarks(card, { x: pad, y: y - 7 }, room, 'start'), ...told];
-  const units = [periodOf(card, figure), ''].map((end) => (figure?.unit ?? '') + end);
-  const unit = fitted(units, { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
-  // The unit of a source names its period already.
-  const isSaid = !type.isBold && card.face.tally && wordings[0]?.startsWith('last ');
-  const beside = fitted(isSaid ? [] : wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), type);
+  const unit = fitted(unitsOf(card, figure), { x: right, y: y + 11 }, room, { ...SMALL, align: 'end' });
+  const beside = fitted(wordings, below, room - widthOf(unit[0]?.text ?? '', SMALL), type);
   // A fault matters more than a number.
   const state = beside.length === 0 && type.isBold ? fitted(wordings, below, room, type) : beside;
   const hasNumber = figure && state.length === beside.length && (unit.length > 0 || figure.unit === '');

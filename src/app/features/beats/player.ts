@@ -9,11 +9,15 @@ import { remember } from '../../state/run/history';
 import type { RunStart } from '../../state/run/place';
 import { select, useLab, type RunPlace } from '../../state/run/store';
 import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, useBeats } from '../../state/beats/store';
+import { followStepGrid } from './step-grid';
 
 const US_PER_S = 1_000_000;
 const RUNS_BACK_MS = 600;
 /** Each beat computes its runs from their start. After a later press that would take long, so the lab begins anew. */
 const LATEST_SEC = 120;
+
+// Every step is opened here, on whatever page.
+followStepGrid();
 
 export async function playBeat(index: number): Promise<void> {
   const beats = beatsFor(useLab.getState());

@@ -1,6 +1,7 @@
 /** Exports the current view as files: pictures of the views, the trace as a log, the metrics as a table. */
 import type { ChartData, ShivizLog } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/file-names';
+import { shownSignals } from '../../charts/live/signal-figures';
 import { csvOf } from '../../charts/csv';
 import { pairsOf } from '../../charts/model/shapes';
 import { COUNTED_US } from '../../../scenario/signals';
@@ -132,24 +133,35 @@ function savedWords({ events, isCut, fromUs, toUs }: ShivizLog): string {
   return `${saved} Later events were left out, because ShiViz cannot show more. Choose another range in the space-time view.`;
 }
 
-/** All charts of the lab in one table, from the start until now. */
+/** The signals and all charts of the lab in one table, from the start until now. */
 export async function exportMetrics(): Promise<void> {
   const specs = useLab.getState().lab?.charts ?? [];
   const range = { fromUs: 0, toUs: nowUs() };
-  const data = await controller.ask('charts', { specs, ...range, stepUs: COUNTED_US });
-  if (!data) return;
+  const { scope, figures } = shownSignals();
+  const [windows, data] = await Promise.all([
+    controller.ask('signals', { scope, per: 'window' }),
+    controller.ask('charts', { specs, ...range, stepUs: COUNTED_US }),
+  ]);
+  if (!windows || !data) return;
+  const signals = figures.map(({ chart, label, unit, signal }) => ({
+    title: columnTitle(chart, label, unit),
+    points: windows.map((window) => ({ us: window.toUs, value: window[signal] })),
+  }));
   const lines = specs.flatMap(({ title, unit }, i) => linesOf(title, unit, data[i]));
-  const text = csvOf('', lines, range);
+  const text = csvOf('', [...signals, ...lines], range);
   saveBlob(
     new Blob([text], { type: 'text/csv;charset=utf-8' }),
     nameOf('metrics', 'csv', { atUs: 0, toUs: range.toUs }),
   );
 }
 
-/** The lines of a chart. The name of each line includes the name and unit of the chart. */
+function columnTitle(chart: string, label: string, unit: string): string {
+  return `${chart}: ${label}${unit === '' ? '' : ` (${unit})`}`;
+}
+
 function linesOf(chart: string, unit: string, data: ChartData | undefined) {
   return (data?.lines ?? []).map((line) => ({
-    title: `${chart}: ${line.label}${unit === '' ? '' : ` (${unit})`}`,
+    title: columnTitle(chart, line.label, unit),
     points: pairsOf(line.points, 1e6),
   }));
 }

@@ -4,7 +4,7 @@ import { isThere } from '../../state/run/nodes';
 import { select, notify, useLab } from '../../state/run/store';
 import { showCanvas, showPanel } from '../../state/sheet';
 import { mainKnobs } from '../../../scenario/main-knobs';
-import { signalChartOf } from '../../../scenario/signals';
+import { currentChartId } from '../../../scenario/signals';
 import { useKnobList } from './knob-list';
 import { LATENCY_KNOB } from '../../state/run/knob-spec';
 
@@ -50,7 +50,7 @@ export function pointAtNode(id: string): void {
 
 /** Scrolls to a chart and highlights it. */
 export function pointAtChart(id: string): void {
-  const shown = signalChartOf(id, useLab.getState().lab?.charts ?? []) ?? id;
+  const shown = currentChartId(id, useLab.getState().lab?.charts ?? []);
   const selector = `[data-chart="${CSS.escape(shown)}"]`;
   if (!document.querySelector(selector)) showPanel('charts');
   whenThere(selector, bringToView, 'That chart is not shown now.');

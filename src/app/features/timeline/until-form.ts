@@ -1,9 +1,10 @@
 /** The fields of the *Run until* form, and the condition they give. Pure. */
 import type { Awaited, Until } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/typed';
-import type { ChartSeries, ChartSpec } from '../../../scenario/types';
+import type { ChartSpec } from '../../../scenario/types';
+import type { ShownSignals } from '../../charts/live/signal-figures';
 import { linesOf } from '../../charts/model/lab-chart';
-import { shownUnit } from '../../charts/units';
+import { shownUnit, unitOfFigure } from '../../charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
 import { formatMoment } from '../../../ui/format';
 
@@ -17,7 +18,7 @@ export const AWAITED_WORDS: Readonly<Record<Awaited, string>> = {
   input: 'your next input',
 };
 
-export type UntilKind = Exclude<Until['kind'], 'meaningful' | 'gauge'>;
+export type UntilKind = Exclude<Until['kind'], 'meaningful' | 'gauge' | 'signal'>;
 
 /** The values of all fields, including hidden ones. */
 export interface UntilAnswers {
@@ -34,16 +35,23 @@ export interface UntilAnswers {
   value: string;
 }
 
-/** A line of a chart that can be watched. */
+/** A signal or a line of a chart that can be watched. */
 export interface WatchedLine {
   key: string;
   title: string;
   unit: string;
-  chart: ChartSpec;
-  series: ChartSeries;
-  label: string;
+  until: (above: boolean, value: number) => Until;
   /** The factor between the values of the worker and the displayed values. */
   factor: number;
+}
+
+export function watchedSignals({ scope, figures }: ShownSignals): WatchedLine[] {
+  return figures.map((figure) => ({
+    key: figure.signal,
+    title: `${figure.chart}: ${figure.label}`,
+    ...unitOfFigure(figure, []),
+    until: (above, value) => ({ kind: 'signal', figure, scope, above, value }),
+  }));
 }
 
 export function watchedLines(
@@ -51,16 +59,20 @@ export function watchedLines(
   nodes: readonly { id: string; group: string }[],
 ): WatchedLine[] {
   return charts.flatMap((chart) =>
-    linesOf(chart, nodes).map(({ label, series }) => {
+    linesOf(chart, nodes).map(({ label, series }): WatchedLine => {
       const unit = shownUnit(chart);
       const share = series.stat === 'share' || series.stat === 'ratio';
       return {
         key: `${chart.id}/${label}`,
         title: `${chart.title}: ${label}`,
         unit,
-        chart: { ...chart, series: [series] },
-        series,
-        label,
+        until: (above, value) => ({
+          kind: 'metric',
+          chart: { ...chart, series: [series] },
+          line: label,
+          above,
+          value,
+        }),
         factor: share && unit === '%' ? 100 : 1,
       };
     }),
@@ -112,9 +124,9 @@ function metricOf(
   if (!line) return 'This lab has no charts.';
   const value = typedAmount(text, { unit: line.unit, max: Infinity }, decimalSign());
   if (Number.isNaN(value)) return 'Give a value.';
-  const { chart, label, factor, title, unit } = line;
+  const { until, factor, title, unit } = line;
   return {
-    until: { kind: 'metric', chart, line: label, above, value: value / factor },
+    until: until(above, value / factor),
     words: `${title} ${above ? 'above' : 'below'} ${value} ${unit}`.trim(),
   };
 }

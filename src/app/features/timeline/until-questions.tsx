@@ -1,10 +1,11 @@
 import { useState } from 'react';
 import { Button } from '../../../ui/button';
+import { shownSignals } from '../../charts/live/signal-figures';
 import { LIMITS_MIN, runUntil, USUAL_LIMIT_MIN } from '../../state/run/run-until';
 import { NONE, useLab } from '../../state/run/store';
 import { closeTools } from './tools';
 import { Choice, UntilFields } from './until-fields';
-import { untilOf, watchedLines, type UntilAnswers, type UntilKind } from './until-form';
+import { untilOf, watchedLines, watchedSignals, type UntilAnswers, type UntilKind } from './until-form';
 import styles from './until.module.css';
 
 const KINDS: readonly (readonly [UntilKind, string])[] = [
@@ -22,7 +23,7 @@ export function UntilQuestions() {
   const [limitMin, setLimitMin] = useState<number>(USUAL_LIMIT_MIN);
   const charts = useLab((state) => state.lab?.charts) ?? NONE;
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
-  const lines = watchedLines(charts, nodes);
+  const lines = [...watchedSignals(shownSignals()), ...watchedLines(charts, nodes)];
   const wanted = untilOf(answers, lines);
   const change = (some: Partial<UntilAnswers>): void => {
     setAnswers((before) => ({ ...before, ...some }));

@@ -1,28 +1,27 @@
-import { formatNumber } from '../../../ui/format';
+import { formatRate } from '../../../ui/format';
+import { errorWords, signalsOfAll, windowWords } from '../../diagram/canvas/client-words';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';
 import styles from './shell.module.css';
 
-/** The sums of the numbers on the cards of clients, for a picture in which those can be out of sight. */
+/** The signals of all clients on screen, for a picture in which their cards and the charts can be out of sight. */
 export function ClientsRow() {
   const cards = useShownCards((shown) => shown.cards);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
   const faces = useLab((state) => state.faces);
-  const tallies = nodes
-    .filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group))
-    .flatMap(({ id }) => faces[id]?.tally ?? []);
-  if (tallies.length === 0) return null;
-  const answered = tallies.reduce((sum, tally) => sum + tally.answered, 0);
-  const failed = tallies.reduce((sum, tally) => sum + tally.givenUp, 0);
+  const signals = signalsOfAll(
+    nodes
+      .filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group))
+      .flatMap(({ id }) => faces[id] ?? []),
+  );
+  if (!signals) return null;
   return (
     <div className={styles.clients} role="group" aria-label="Requests of the clients">
       <span>
-        <b>{formatNumber(answered)}</b> answered
+        <b>{formatRate(signals.throughput)}</b> req/s
       </span>
-      <span className={failed > 0 ? styles.failed : undefined}>
-        <b>{formatNumber(failed)}</b> failed
-      </span>
-      <small>clients, last 10 s</small>
+      <span className={signals.errors > 0 ? styles.failed : undefined}>{errorWords(signals)}</span>
+      <small>all clients, {windowWords(signals)}</small>
     </div>
   );
 }

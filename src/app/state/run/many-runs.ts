@@ -1,6 +1,7 @@
 /** Makes all runs of a sweep with workers in the background. Only one such job runs at a time. */
 import type { ChartStretch, SweepPlan, SweptRun } from '../../../protocol/messages';
 import { runCount } from '../../../run/sweep/sweep-plan';
+import type { SignalFigure } from '../../../scenario/signal-figures';
 import type { ChartSpec } from '../../../scenario/types';
 import { mostWorkers, WorkerPool, poolSize } from './worker-pool';
 import { notify } from './store';
@@ -13,6 +14,11 @@ export interface Job {
   lines: readonly ChartStretch[];
   /** Receives the result of each run, in any order. */
   take: (swept: SweptRun, place: number) => void;
+}
+
+/** The values of some signals in a run, and then those of the lines of its charts. */
+export function valuesOf(signals: readonly SignalFigure[], swept: SweptRun): number[] {
+  return [...signals.map(({ signal }) => swept.signals?.[signal] ?? NaN), ...swept.figures];
 }
 
 let pool: WorkerPool | null = null;

@@ -69,12 +69,11 @@ export function Splitter({ table: { frame }, layout: { left, top, cellW, cellH }
 
 export function Verdict({ verdict }: Pick<BoardFrame, 'verdict'>) {
   const { says, tone } = useLab(
-    useShallow(({ opened, faces, told, step }) =>
+    useShallow(({ opened, faces, step }) =>
       sayClients(
         (opened?.nodes ?? NONE).flatMap(({ id, isSource }) => (isSource ? (faces[id] ?? []) : [])),
         {
           hasLeader: Object.values(faces).some(({ leads, life }) => leads && life !== 'down'),
-          isOver: told?.rule === 'well',
           isStepping: step !== null,
         },
       ),
@@ -83,9 +82,7 @@ export function Verdict({ verdict }: Pick<BoardFrame, 'verdict'>) {
   return (
     <p className={styles.verdict}>
       <b data-tone={verdict?.tone}>{verdict?.text}</b>
-      {verdict?.tone !== 'bad' && (
-        <span data-tone={tone}>{says === 'get answers' ? 'Clients get answers' : `Clients: ${says}`}</span>
-      )}
+      {verdict?.tone !== 'bad' && <span data-tone={tone}>Clients: {says}</span>}
     </p>
   );
 }

@@ -1,9 +1,10 @@
 /** The figures of the run on screen and of the pinned one, side by side. */
-import type { Opened, RunSummary } from '../../../protocol/messages';
+import type { Opened, RunSummary, Signals } from '../../../protocol/messages';
 import { figureOf, figuresOf, type Figure } from '../../../run/sweep/figures';
 import type { Spread } from '../../../run/sweep/statistics';
+import type { SignalFigure } from '../../../scenario/signal-figures';
 import type { ChartSpec } from '../../../scenario/types';
-import { shownUnit } from '../../charts/units';
+import { unitOfFigure } from '../../charts/units';
 import { formatReading } from '../../charts/ticks';
 
 /** The direction in which a figure improves. */
@@ -12,7 +13,7 @@ type Better = Opened['metrics'][number]['better'];
 /** One figure of both runs. */
 export interface Row {
   figure: Figure;
-  /** The index among the figures of the lab's charts. */
+  /** The index among all figures. */
   index: number;
   unit: string;
   /** The factor for displayed values: shares are shown as percentages. */
@@ -23,28 +24,30 @@ export interface Row {
   there: number;
 }
 
-/** A row for each figure of the charts. */
+/** A run up to its playhead. */
+export interface Measured extends RunSummary {
+  signals?: Signals;
+}
+
+/** A row for each signal, and for each figure of the charts. */
 export function rowsOf(
+  signals: readonly SignalFigure[],
   charts: readonly ChartSpec[],
   metrics: readonly Opened['metrics'][number][],
-  here: RunSummary,
-  there: RunSummary | null,
+  here: Measured,
+  there: Measured | null,
 ): Row[] {
   const goods = new Map(metrics.map(({ name, better }) => [name, better]));
-  const units = new Map(charts.map((chart) => [chart.title, shownUnit(chart)]));
-  return figuresOf(charts).map((figure, index) => {
-    const { metric } = figure.series;
-    const unit = units.get(figure.chart) ?? figure.unit;
-    return {
-      figure,
-      index,
-      unit,
-      factor: unit === '%' ? 100 : 1,
-      better: goods.get(typeof metric === 'string' ? metric : (metric[0] ?? '')) ?? 'neither',
-      here: figureOf(figure, here),
-      there: there ? figureOf(figure, there) : NaN,
-    };
-  });
+  const betterOf = (figure: Figure): Better =>
+    'signal' in figure ? figure.better : (goods.get([figure.series.metric].flat()[0] ?? '') ?? 'neither');
+  return [...signals, ...figuresOf(charts)].map((figure, index) => ({
+    figure,
+    index,
+    ...unitOfFigure(figure, charts),
+    better: betterOf(figure),
+    here: figureOf(figure, here, here.signals),
+    there: there ? figureOf(figure, there, there.signals) : NaN,
+  }));
 }
 
 /** The change of a figure in words, and whether it is an improvement. */

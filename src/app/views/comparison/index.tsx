@@ -1,9 +1,10 @@
 import { useEffect, useId, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { RunSummary } from '../../../protocol/messages';
+import type { RunId } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { Switch } from '../../../ui/switch';
-import { rowsOf } from './differences';
+import { shownSignals } from '../../charts/live/signal-figures';
+import { rowsOf, type Measured } from './differences';
 import { knobDifferences } from './knob-differences';
 import { isOfThisRun, useManySeeds } from './many-seeds';
 import { openTwin, pin } from './open';
@@ -24,7 +25,9 @@ export function View() {
   const manySeeds = useManySeeds((state) => state.manySeeds);
   const current = useLab((state) => manySeeds !== null && isOfThisRun(manySeeds, state));
   const summaries = useSummaries(pinned);
-  const rows = summaries ? rowsOf(charts, metrics, summaries.here, summaries.there) : [];
+  const rows = summaries
+    ? rowsOf(shownSignals().figures, charts, metrics, summaries.here, summaries.there)
+    : [];
   return (
     <section className={styles.view} aria-label="Comparison">
       {pinned ? <Pinned /> : <NotPinned />}
@@ -126,9 +129,17 @@ function DivergenceLine() {
 
 const EVERY_MS = 700;
 
+async function measured(run?: RunId): Promise<Measured | null> {
+  const [summary, signals] = await Promise.all([
+    controller.look('summary', {}, run),
+    controller.look('signals', { scope: shownSignals().scope, per: 'run' }, run),
+  ]);
+  return summary && { ...summary, signals: signals?.[0] };
+}
+
 /** The figures of both runs for the same time. They are updated while the run continues and after each jump. */
-function useSummaries(pinned: boolean): { here: RunSummary; there: RunSummary | null } | null {
-  const [summaries, setSummaries] = useState<{ here: RunSummary; there: RunSummary | null } | null>(null);
+function useSummaries(pinned: boolean): { here: Measured; there: Measured | null } | null {
+  const [summaries, setSummaries] = useState<{ here: Measured; there: Measured | null } | null>(null);
   const running = useLab((state) => state.life === 'running');
   const events = useLab((state) => (state.life === 'running' ? -1 : state.position.events));
   const run = useLab((state) => state.baseline?.run);
@@ -137,10 +148,7 @@ function useSummaries(pinned: boolean): { here: RunSummary; there: RunSummary | 
     let ended = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const look = async (): Promise<void> => {
-      const [here, there] = await Promise.all([
-        controller.look('summary', {}),
-        run === undefined ? null : controller.look('summary', {}, run),
-      ]);
+      const [here, there] = await Promise.all([measured(), run === undefined ? null : measured(run)]);
       if (ended) return;
       if (here) setSummaries({ here, there });
       // The pinned run may not have reached the time of the current run yet.

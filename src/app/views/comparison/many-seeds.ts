@@ -3,15 +3,15 @@ import { create } from 'zustand';
 import type { ChartData, ChartStretch, Opened, SweptRun } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { spreadOf, type Spread } from '../../../run/sweep/statistics';
-import type { ChartSpec } from '../../../scenario/types';
 import { askForSteps, likelySteps } from '../../charts/model/ranges';
 import type { SpreadBand } from '../../charts/model/lab-chart';
+import { shownSignals } from '../../charts/live/signal-figures';
 import { useChartView, useSpreads } from '../../charts/live/view';
-import { makeManyRuns, stopManyRuns, type Job } from '../../state/run/many-runs';
+import { makeManyRuns, stopManyRuns, valuesOf, type Job } from '../../state/run/many-runs';
 import { NONE, useLab, type LabState } from '../../state/run/store';
 import { planOf } from './plan';
 
-/** The results of many seeds. Figures are in the order of `figuresOf` the lab's charts. */
+/** The results of many seeds. Figures are in the order of `rowsOf`. */
 export interface ManySeeds {
   /** The run from which the results come. They do not apply to any other run. */
   of: Opened | null;
@@ -44,16 +44,17 @@ export async function runManySeeds(seeds: number): Promise<void> {
   const { spec, log, opened, headUs, baseline, lab } = state;
   if (!spec || !log || !lab) return;
   const charts = lab.charts;
+  const { scope, figures } = shownSignals();
   const steps = likelySteps(useChartView.getState().zoom);
   const runs = { here: new Samples(seeds), there: new Samples(seeds) };
   const most = seeds * (baseline ? 2 : 1);
   let done = 0;
   const job = (samples: Samples, of: typeof spec, wanted: readonly ChartStretch[]): Job => ({
-    plan: planOf(of, [], [1, seeds], headUs),
+    plan: { ...planOf(of, [], [1, seeds], headUs), scope },
     charts,
     lines: wanted,
     take: (swept, place) => {
-      samples.note(swept, place);
+      samples.note({ ...swept, figures: valuesOf(figures, swept) }, place);
       useManySeeds.setState({ progress: { done: ++done, most } });
     },
   });
@@ -67,7 +68,7 @@ export async function runManySeeds(seeds: number): Promise<void> {
     ...(baseline ? [job(runs.there, baseline.spec, NONE)] : []),
   ]);
   const inputs = currentBranch(log).inputs;
-  if (made) useSpreads.setState({ of: opened, inputs, steps: await runs.here.bands(charts, steps) });
+  if (made) useSpreads.setState({ of: opened, inputs, steps: await runs.here.bands(steps) });
   useManySeeds.setState({
     progress: null,
     manySeeds: made
@@ -122,14 +123,11 @@ class Samples {
   }
 
   /** The bands of all charts by step. The page stays responsive, because each turn handles only one chart. */
-  async bands(
-    charts: readonly ChartSpec[],
-    steps: readonly number[],
-  ): Promise<Map<number, Record<string, SpreadBand[]>>> {
+  async bands(steps: readonly number[]): Promise<Map<number, Record<string, SpreadBand[]>>> {
     const bands = new Map<number, Record<string, SpreadBand[]>>();
     for (const [step, stepUs] of steps.entries()) {
       const ofStep: Record<string, SpreadBand[]> = {};
-      for (const [chart, { id }] of charts.entries()) {
+      for (const [chart, { id }] of (this.made[0]?.lines[step] ?? []).entries()) {
         ofStep[id] = bandsOf(this.made.flatMap(({ lines }) => lines[step]?.[chart] ?? []));
         await new Promise((later) => setTimeout(later));
       }

@@ -22,10 +22,10 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
   const [first = ''] = ids;
   const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
   const { says, tone } = useLab(
-    useShallow(({ faces, told, step }) =>
+    useShallow(({ faces, step }) =>
       sayClients(
         ids.flatMap((id) => faces[id] ?? []),
-        { hasLeader, isOver: told?.rule === 'well', isStepping: step !== null },
+        { hasLeader, isStepping: step !== null },
       ),
     ),
   );
@@ -73,7 +73,7 @@ function Fate({ id, hasLeader }: { id: string; hasLeader: boolean }) {
     useShallow(({ faces, step }) =>
       sayClients(
         [id].flatMap((one) => faces[one] ?? []),
-        { hasLeader, isOver: false, isStepping: step !== null },
+        { hasLeader, isStepping: step !== null },
       ),
     ),
   );

@@ -93,8 +93,8 @@ export const ringStill: ViewStill = (sight, width) => {
   const [radius, word, sides] = [nodeR + 6, epochWord(sight), splitOf(sight)];
   const hasLeader = servers.some(({ up, face }) => up && face.leads);
   const clients = sayClients(
-    sight.faces.filter(({ tally }) => tally),
-    { hasLeader, isOver: false, isStepping: false },
+    sight.faces.filter(({ signals }) => signals),
+    { hasLeader, isStepping: false },
   );
   const told = sight
     .pictures<Clash>('clash', null)

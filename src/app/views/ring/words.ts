@@ -1,6 +1,7 @@
 /** The words on and beside a ring. Pure. */
 import type { ShownFace } from '../../../protocol/messages';
 import { formatNumber } from '../../../ui/format';
+import { errorWords, signalsOfAll, throughputWords } from '../../diagram/canvas/client-words';
 
 /** The effect of a fault on a node that is up. */
 export function faultOn(face: ShownFace | undefined): string {
@@ -11,21 +12,21 @@ export function faultOn(face: ShownFace | undefined): string {
 }
 
 /**
- * The clients in two words: those that wait while nobody leads or for too long, else their failures.
- * @param isOver the system is well again, so failures of the last seconds are no news
+ * The clients in two words: those that wait while nobody leads or for too long, else their error rate or throughput.
  * @param isStepping every open request counts as waiting
  */
 export function sayClients(
   faces: readonly ShownFace[],
-  { hasLeader, isOver, isStepping }: Record<'hasLeader' | 'isOver' | 'isStepping', boolean>,
+  { hasLeader, isStepping }: Record<'hasLeader' | 'isStepping', boolean>,
 ): { says: string; tone: 'calm' | 'warn' | 'bad' } {
   const sum = (of: (face: ShownFace) => number | undefined): number =>
     faces.reduce((all, face) => all + (of(face) ?? 0), 0);
   const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
-  const waiting = hasLeader && !isStepping ? sum(({ tally }) => tally?.overdue) : open;
-  const failed = sum(({ tally }) => tally?.givenUp);
+  const signals = signalsOfAll(faces);
+  const waiting = hasLeader && !isStepping ? (signals?.pending ?? 0) : open;
   if (waiting > 0)
     return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };
-  if (failed > 0 && !isOver) return { says: `${formatNumber(failed)} failed`, tone: 'bad' };
-  return { says: hasLeader ? 'get answers' : 'no leader', tone: 'calm' };
+  if (!signals) return { says: '', tone: 'calm' };
+  if (signals.errors > 0) return { says: errorWords(signals), tone: 'bad' };
+  return { says: hasLeader ? throughputWords(signals) : 'no leader', tone: 'calm' };
 }

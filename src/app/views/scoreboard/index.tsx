@@ -37,7 +37,7 @@ export function View() {
 
 function sayNetwork(stores: readonly StoreScore[]): string {
   return stores.some((store) => store.split || wasSplit(store))
-    ? 'All splits so far (cards: last 10 s)'
+    ? 'All splits so far'
     : 'Split the network to fill this table';
 }
 

@@ -3,7 +3,7 @@ import { Download } from 'lucide-react';
 import { fileStem } from '../../../scenario/file-names';
 import { Button } from '../../../ui/button';
 import { csvText } from '../../charts/csv';
-import { shownUnit } from '../../charts/units';
+import { unitOfFigure } from '../../charts/units';
 import { pointsOf, sweepRows, useSweep, type Sweep } from './sweeps';
 import { saveBlob } from '../../../ui/save-file';
 import { useLab } from '../../state/run/store';
@@ -33,14 +33,11 @@ function Result({ sweep }: { sweep: Sweep }) {
   const charts = useLab((state) => state.lab?.charts);
   const one = sweep.figures[figure] ?? sweep.figures[0];
   if (!one) return <p className={styles.note}>This lab has no figures to sweep.</p>;
-  const chart = charts?.find(({ title }) => title === one.chart);
-  const unit = chart ? shownUnit(chart) : one.unit;
   const shown: Shown = {
     sweep,
     points: pointsOf(sweep, figure),
     title: `${one.chart}: ${one.label}`,
-    unit,
-    factor: unit === '%' ? 100 : 1,
+    ...unitOfFigure(one, charts ?? []),
   };
   return (
     <>

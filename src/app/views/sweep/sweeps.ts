@@ -11,8 +11,9 @@ import { pointCount, runAt, runCount, seedCount, variedAt } from '../../../run/s
 import { parseAxis, type Axis } from '../../../scenario/axis';
 import { typedValue } from '../../../scenario/typed';
 import { knobSpec } from '../../state/run/knob-spec';
+import { shownSignals } from '../../charts/live/signal-figures';
 import { controller } from '../../state/run/controller';
-import { makeManyRuns, stopManyRuns } from '../../state/run/many-runs';
+import { makeManyRuns, stopManyRuns, valuesOf } from '../../state/run/many-runs';
 import { notify, useLab } from '../../state/run/store';
 import { planOf } from '../comparison/plan';
 
@@ -99,9 +100,17 @@ export async function startSweep(wish: Wish): Promise<void> {
   const { spec, log, lab, labId } = useLab.getState();
   if (!spec || !log || !lab) return;
   const own = { ...spec, log };
-  const plan = planOf(own, wish.axes, [1, wish.seeds], Math.round(wish.untilSec * US_PER_S));
+  const { scope, figures: signals } = shownSignals();
+  const plan = { ...planOf(own, wish.axes, [1, wish.seeds], Math.round(wish.untilSec * US_PER_S)), scope };
   const made: (readonly number[] | null)[] = Array.from({ length: runCount(plan) }, () => null);
-  const sweep: Sweep = { labId, spec: own, plan, figures: figuresOf(lab.charts), made: [], done: 0 };
+  const sweep: Sweep = {
+    labId,
+    spec: own,
+    plan,
+    figures: [...signals, ...figuresOf(lab.charts)],
+    made: [],
+    done: 0,
+  };
   let done = 0;
   let shownAtMs = -Infinity;
   const show = (): void => {
@@ -115,8 +124,8 @@ export async function startSweep(wish: Wish): Promise<void> {
       plan,
       charts: lab.charts,
       lines: [],
-      take: ({ figures }, place) => {
-        made[place] = figures;
+      take: (swept, place) => {
+        made[place] = valuesOf(signals, swept);
         done++;
         if (performance.now() - shownAtMs > SHOWN_EVERY_MS) show();
       },

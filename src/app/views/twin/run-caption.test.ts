@@ -6,6 +6,8 @@ import { Session } from '../../../run/session';
 import { figureOf, figuresOf } from '../../../run/sweep/figures';
 import { Sweeper } from '../../../run/sweep/sweep';
 import { summarise } from '../../../run/metrics/view';
+import { wholeRunSignals } from '../../../run/metrics/whole-run';
+import { signalFiguresOf } from '../../../scenario/signal-figures';
 import type { ChartSpec, Lab } from '../../../scenario/types';
 import { HostWorker } from '../../state/run/testing/host-worker';
 
@@ -31,6 +33,8 @@ const charts: ChartSpec[] = [
     ],
   },
 ];
+const signalFigures = signalFiguresOf({ requests: true, cache: false });
+const figures = [...signalFigures, ...figuresOf(charts)];
 const lab = {
   scenario: chain,
   opensAtSec: 0,
@@ -210,26 +214,39 @@ describe('many seeds', () => {
     if (!manySeeds) throw new Error('There is no result.');
     const runs = (knobs: Record<string, number>) => {
       const plan = { lab: '', scenario: chain, invariants: [], knobs, axes: [], seeds: [1, 4] as const };
-      const sweeper = new Sweeper(builtIn, { ...plan, inputs: [], inputWords: [], untilUs: AT_US });
-      return [0, 1, 2, 3].map((run) => sweeper.run(run).summary);
+      const sweeper = new Sweeper(builtIn, {
+        ...plan,
+        inputs: [],
+        inputWords: [],
+        untilUs: AT_US,
+        scope: {},
+      });
+      return [0, 1, 2, 3].map((run) => sweeper.run(run));
     };
     const [here, there] = [runs({ 'back.workers': 1 }), runs({})];
-    for (const [i, figure] of figuresOf(charts).entries()) {
-      const [own, other] = [here, there].map((of) => of.map((one) => figureOf(figure, one)));
+    for (const [i, figure] of figures.entries()) {
+      const [own, other] = [here, there].map((of) =>
+        of.map((one) => figureOf(figure, one.summary, one.signals)),
+      );
       const mean = (numbers: number[]) => numbers.reduce((sum, x) => sum + x, 0) / numbers.length;
       expect(manySeeds.here[i]?.mean).toBeCloseTo(mean(own), 9);
       expect(manySeeds.there[i]?.mean).toBeCloseTo(mean(other), 9);
       expect(manySeeds.change[i]?.mean).toBeCloseTo(mean(own) - mean(other), 9);
     }
     expect(isOfThisRun(manySeeds, state())).toBe(true);
-    expect([...useSpreads.getState().steps.keys()]).toEqual([500_000, 1_000_000]);
-    const [mean] = spreadsOf('response', { fromUs: 0, toUs: 20_000_000 });
+    expect([...useSpreads.getState().steps.keys()]).toEqual([1_000_000]);
+    const [mean] = spreadsOf('response', 1_000_000);
     expect(mean.label).toBe('mean');
     expect(mean.points.every(([, low, high]) => low <= high)).toBe(true);
+    const [[p99], [ok]] = ['latency', 'throughput'].map((id) => spreadsOf(id, 1_000_000));
+    expect([p99.label, ok.label]).toEqual(['p99', 'ok']);
+    expect(ok.points.map(([sec, low, high]) => [sec, low > 0 && low <= high])).toEqual(
+      [0.5, 1.5, 2.5, 3.5].map((sec) => [sec, true]),
+    );
     // In another run, none of these results apply.
     await startWith({ 'back.workers': 2 }, ['back.workers']);
     expect(isOfThisRun(manySeeds, state())).toBe(false);
-    expect(spreadsOf('response', { fromUs: 0, toUs: 20_000_000 })).toEqual([]);
+    expect(spreadsOf('response', 1_000_000)).toEqual([]);
     end();
   });
 
@@ -284,13 +301,19 @@ describe('a sweep', () => {
     expect(rows[0]).toEqual([
       'back.workers',
       'seed',
+      'Latency: p50 (ms)',
+      'Latency: p99 (ms)',
+      'Throughput: succeeded (req/s)',
+      'Throughput: offered (req/s)',
+      'Error rate: errors',
       'Response time: mean (ms)',
       'Response time: p95 (ms)',
       'Rates: ok (/s)',
       'Rates: errors (/s)',
     ]);
     expect(rows[4]?.slice(0, 2)).toEqual(['3', '2']);
-    expect(rows[4]?.[2]).toBe(String(figureOf(figure, summarise(session, '', []))));
+    expect(rows[4]?.[3]).toBe(String(wholeRunSignals(session, {}).p99Ms));
+    expect(rows[4]?.[7]).toBe(String(figureOf(figure, summarise(session, '', []))));
     await openPoint(sweep, 1);
     expect(state().spec).toMatchObject({ knobs: { 'back.workers': 3 }, seed: 1 });
     await undo();
@@ -366,7 +389,7 @@ describe('differences', () => {
     const summary = {
       metrics: { responseTimeMs: { count: 1, mean: 7, p50: 7, p95: 8, p99: 8, min: 7, max: 8 } },
     };
-    const rows = rowsOf(charts, metrics, summary as never, null);
+    const rows = rowsOf([], charts, metrics, summary as never, null);
     expect(rows.map(({ better, here }) => [better, here])).toEqual([
       ['less', 7],
       ['less', 8],

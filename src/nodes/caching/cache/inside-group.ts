@@ -49,7 +49,11 @@ export function group(seen: Watched): Lent {
     : { text: 'refills', look: 'asks' };
   return {
     setting: 'the cache',
-    said: { value: `${Math.round(100 * hits)} %`, says: 'hits', stress: isCold ? 'hurts' : 'calm' },
+    said: {
+      value: `${Math.round(100 * hits)} %`,
+      says: `hits in ${seen.steadySec} s`,
+      stress: isCold ? 'hurts' : 'calm',
+    },
     instruments: [{ is: 'slots', slots: members.map((one) => slotOf(one, isStuck)), more: 0, caption }],
     arrows: caller
       ? [

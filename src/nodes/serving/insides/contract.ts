@@ -29,6 +29,8 @@ export interface Watched<P = unknown> {
   nowUs: number;
   /** The simulated time that passes in a real second at the lab's pace. Windows and samples are measured in it. */
   secondUs: number;
+  /** The simulated seconds over which `rate` and `mean` are read. */
+  steadySec: number;
   /** The time of the last input up to now, or null. It is the same in a break and its cure, so it can choose a case. */
   troubleUs: number | null;
   names: Names;

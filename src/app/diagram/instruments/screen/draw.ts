@@ -1,4 +1,6 @@
 /** Screen: the phone of one person, with a few items and one verdict. Without room it is a strip. */
+import type { ClientSignals, ShownFace } from '../../../../protocol/messages';
+import { errorWords, throughputWords } from '../../canvas/client-words';
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';
@@ -87,9 +89,16 @@ function draw(screen: Screen, size: Size): Mark[] {
   ];
 }
 
+/** The signals of all clients of the card, of whom the phone shows one. */
+function signalsLine(signals: ClientSignals, x: number, y: number, room: number): Mark[] {
+  const [rate, errors, isBad] = [throughputWords(signals), errorWords(signals), signals.errors > 0];
+  const wordings = [`all: ${rate}, ${errors}`, `${rate}, ${errors}`, `all: ${isBad ? errors : rate}`];
+  return fitted(wordings, { x, y }, room, { size: 12, align: 'middle', ink: isBad ? 'bad' : 'ink' });
+}
+
 /** The card is the frame, and its lower edge says whose phone it is. */
-function asPhone(screen: Screen, { width, height }: Size, name: string): Mark[] {
-  const y = height - 34;
+function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }: ShownFace): Mark[] {
+  const y = height - (signals ? 40 : 34);
   const edge = line(
     [
       [PAD, y],
@@ -102,7 +111,11 @@ function asPhone(screen: Screen, { width, height }: Size, name: string): Mark[] 
   return [
     ...glass(screen, { x: 0, y: 0, width, height: y }),
     edge,
-    ...fitted(wordings, { x: width / 2, y: y + 16 }, width - 20, { size: 12, align: 'middle' }),
+    ...fitted(wordings, { x: width / 2, y: y + (signals ? 11 : 16) }, width - 20, {
+      size: 12,
+      align: 'middle',
+    }),
+    ...(signals ? signalsLine(signals, width / 2, y + 26, width - 24) : []),
   ];
 }
 

@@ -1,0 +1,29 @@
+import { signalFiguresOf, type SignalFigure } from '../../../scenario/signal-figures';
+import { scopeOf, type SignalScope } from '../../../scenario/signals';
+import { beatOn, beatsFor } from '../../state/beats/store';
+import { useShownCards } from '../../state/open-views';
+import { NONE, useLab } from '../../state/run/store';
+import { hasRequests } from '../model/ask';
+import { subjectOf } from '../model/subject';
+
+/** The signals that the run on screen has, and whose requests its charts count. */
+export interface ShownSignals {
+  scope: SignalScope;
+  figures: readonly SignalFigure[];
+}
+
+export function shownSignals(): ShownSignals {
+  const state = useLab.getState();
+  const { lab, opened } = state;
+  if (!lab || !opened) return { scope: {}, figures: NONE };
+  const { figure } = subjectOf(lab, beatsFor(state), beatOn(state));
+  const isCache = ({ id, glyph }: (typeof opened.nodes)[number]): boolean =>
+    glyph === 'cache' && opened.metrics.some(({ name }) => name === `${id}.lookups`);
+  return {
+    scope: scopeOf(lab, useShownCards.getState().cards, figure?.metric),
+    figures: signalFiguresOf({
+      requests: hasRequests(opened),
+      cache: lab.hits?.metric !== undefined || opened.nodes.some(isCache),
+    }),
+  };
+}

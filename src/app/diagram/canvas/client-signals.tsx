@@ -1,0 +1,16 @@
+import type { ClientSignals as Signals } from '../../../protocol/messages';
+import { formatRate } from '../../../ui/format';
+import styles from './client-signals.module.css';
+import { errorWords } from './client-words';
+
+/** The throughput and the error rate of clients, as the chart has them. */
+export function ClientSignals({ signals }: { signals: Signals }) {
+  return (
+    <p className={styles.signals}>
+      <span>
+        <b>{formatRate(signals.throughput)}</b> req/s
+      </span>{' '}
+      <span className={signals.errors > 0 ? styles.errors : undefined}>{errorWords(signals)}</span>
+    </p>
+  );
+}

@@ -1,0 +1,54 @@
+/** The cards of a run show the signals of its charts, however the run has got to its playhead. */
+import { describe, expect, it } from 'vitest';
+import { US_PER_S } from '../kernel/time';
+import { freePlays, labsForLaws } from '../labs/testing/free-play';
+import { sessionOf } from '../labs/testing/runs';
+import type { ShownFace } from '../run/cards/faces';
+import { signalsNow } from '../run/metrics/signals';
+import { errorRateOf, gridAt, type StepGrid } from '../scenario/signals';
+import { ShownRun } from './shown-run';
+
+const END_US = 5_350_000;
+const SHORT: StepGrid = { windowUs: 200_000, originUs: 1_100_000, untilUs: 10 * US_PER_S };
+
+/** The faces that a page has once the run stands at the end. */
+function facesOf(run: ShownRun): Record<string, ShownFace> {
+  const faces: Record<string, ShownFace> = {};
+  run.follow({ type: 'follow', run: run.id, us: END_US, speed: 0 });
+  do if (run.slice()) for (const face of run.frame().faces) faces[face.id] = face;
+  while (run.behind);
+  return faces;
+}
+
+describe.each(await labsForLaws())('$id', ({ lab }) => {
+  const plays = freePlays(lab, [1, 4], 2).map((inputs, i) => ({ inputs, step: i === 0 ? null : SHORT }));
+
+  it.each(plays)(
+    'has the same cards in two identical runs, equal to the charts: $inputs',
+    ({ inputs, step }) => {
+      const { spec } = sessionOf(lab, { inputs });
+      // On a slow machine a run that catches up sends frames on its way.
+      const [fast, slow] = [0, 10].map((tickMs) => {
+        let nowMs = 0;
+        const run = new ShownRun(
+          1,
+          spec,
+          () => (nowMs += tickMs),
+          new Map(),
+          () => undefined,
+        );
+        run.setStepGrid(step);
+        return { run, faces: facesOf(run) };
+      });
+      expect(slow.faces).toEqual(fast.faces);
+
+      const clients = Object.values(slow.faces).flatMap(({ signals }) => signals ?? []);
+      const throughput = clients.reduce((sum, one) => sum + one.throughput, 0);
+      const errors = clients.reduce((sum, one) => sum + one.errors, 0);
+      expect(signalsNow(fast.run.session, {}, gridAt(step, END_US))).toMatchObject({
+        throughput,
+        errorRate: errorRateOf({ throughput, errors }),
+      });
+    },
+  );
+});
