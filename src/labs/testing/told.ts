@@ -2,7 +2,7 @@
 import { askedBetween } from '../../kernel/asked';
 import { US_PER_S } from '../../kernel/time';
 import { showFace } from '../../run/cards/faces';
-import { RECENT_US } from '../../run/narration/losses';
+import { chartedErrors } from '../../run/narration/testing/figures';
 import { countOf } from '../../run/metrics/metrics-of';
 import type { Session } from '../../run/session';
 import { textOf } from '../../run/narration/parts';
@@ -45,18 +45,21 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
     if (!link || !('asked' in link)) return [];
     const count = Number(words.replace(/\D/g, ''));
     const sums = clients.map(({ index }) => askedBetween(metrics, ...link.asked, index));
-    const givenUp = sum(sums.map((one) => one.givenUp));
     if (/ waits? for an answer/.test(text))
       return count <= sum(sums.map((one) => one.asked - one.answered)) ? [] : ['fewer requests wait'];
-    if (count !== givenUp) return [`${givenUp} requests have failed`];
+    const ids = clients.map(({ id }) => id);
+    const charted = session.branch.inputs.map(({ atUs }) => chartedErrors(session, ids, atUs));
+    if (!charted.includes(count)) return [`${charted.join(' or ')} requests have failed`];
     // Before the deed, other clients may have lost requests by an older fault.
     const fromUs = Math.max(link.asked[0], deedUs);
     const own = sum(clients.map(({ index }) => askedBetween(metrics, fromUs, Infinity, index).givenUp));
     if (failedSince(session, fromUs) > own) return ['other clients are hit too'];
-    // *So far* says that these are all the recent failures.
-    const recent = failedSince(session, Math.max(0, session.playheadUs - RECENT_US));
-    const isSoFar = /(failed|answer|error|refused( by \S+)?|dropped|lost) so far/.test(text.split(words)[1]);
-    return isSoFar && count !== recent ? [`${recent} requests have failed recently`] : [];
+    // *So far* and *in all* say that this is the number of the lesson chart.
+    const onChart = Math.max(...charted);
+    const isSoFar = /(failed|answer|error|refused( by \S+)?|dropped|lost) (so far|in all)/.test(
+      text.split(words)[1],
+    );
+    return isSoFar && count !== onChart ? [`the chart shows ${onChart} failed requests`] : [];
   });
 }
 

@@ -1,6 +1,7 @@
 /** The rules of the line about requests that wait or have failed. */
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
+import { firstInputUs } from '../metrics/lesson';
 import { endedBy, keptPromise, newLeader } from './answers';
 import { alsoWords, deedNoun } from './deed-words';
 import { explanation } from './explanation';
@@ -9,13 +10,13 @@ import { harmOf, newestBreak } from './harm';
 import { link, node, nodes, say } from './parts';
 import { countWords, shareWords } from './quantities';
 import { refuser } from './refuser';
-import { failsAnyway, sourcesOf, type Fate } from './requests';
+import { errorsSince, failsAnyway, sourcesOf, type Fate } from './requests';
 import { retryLoad } from './retries';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
 /** Failures of this last period are recent. */
-export const RECENT_US = 10 * US_PER_S;
+const RECENT_US = 10 * US_PER_S;
 /** Without a reason it is the end of losses only when there were none for so long. */
 const ENDED_US = 5 * US_PER_S;
 /** A new leader may need so long for its first answers. */
@@ -48,10 +49,12 @@ export function lossWords({ look, fate }: Facts): ToldPart[] {
   return say`${requests(fate, since.givenUp)}${whose(from)} ${words}${by ? say` by ${node(by.id)}` : ''}`;
 }
 
-/** The line says when it counts more than the recent failures, or fewer. */
+/** The lesson chart counts from the first input. The line says when it counts from a later one. */
 export function soFar(facts: Facts): string {
   const { look, fate } = facts;
-  if (failedBefore(facts)) return 'since then';
+  const sources = fate.from.length > 0 ? fate.from : sourcesOf(look);
+  const onChart = errorsSince(look, look.metrics, sources, Math.min(look.atUs, firstInputUs(look.session)));
+  if (failedBefore(facts) || onChart > fate.since.givenUp) return 'since then';
   const shown = look.asked(fate.since.fromUs, Math.max(0, look.nowUs - RECENT_US));
   return shown.givenUp > 0 ? 'in all' : 'so far';
 }

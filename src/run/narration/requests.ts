@@ -6,6 +6,9 @@ import { windowsBetween } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';
+import { totalsSince } from '../metrics/exact-count';
+import { sourcesOf as countersOf } from '../metrics/scope';
+import { countIn, endCounters, ERROR_REASONS } from '../metrics/signals';
 import type { Look } from './look';
 
 /** Requests that were asked in one window. */
@@ -44,7 +47,7 @@ const MOST_NAMED = 3;
 export interface Fate {
   /** The clients that it is about; empty when it is about all. */
   from: readonly SimNode[];
-  /** Since the deed, with those that were under way when it was done. */
+  /** Since the deed, with those that were under way when it was done. `givenUp` is the count of the lesson chart. */
   since: Stretch;
   /** Some have waited for so long that they will hardly get an answer. */
   isStuck: boolean;
@@ -96,6 +99,24 @@ function startOf(columns: readonly Column[], us: number): number {
   return columns.find(({ fromUs, toUs }) => fromUs <= us && us < toUs)?.fromUs ?? us;
 }
 
+/**
+ * The errors of some clients that ended since a time, as the charts count them.
+ * @param metrics those of the run, or of one that was the same until that time
+ */
+export function errorsSince(
+  { session, nowUs }: Look,
+  metrics: Metrics,
+  sources: readonly SimNode[],
+  sinceUs: number,
+): number {
+  const victims = sources.map(({ id }) => id);
+  const counters = endCounters(countersOf(session.model, { victims }), ERROR_REASONS);
+  const inWindows = (of: Metrics): number =>
+    countIn(windowsBetween(of, sinceUs, Infinity, nowUs + 1), counters);
+  const own = totalsSince(session, counters, sinceUs).at(-1)?.total ?? 0;
+  return own + inWindows(metrics) - inWindows(session.sim.world.metrics);
+}
+
 function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[]): Fate {
   const { atUs, nowUs, dueUs, patienceUs, deed } = look;
   const columns = sources.flatMap((source) => columnsOf(look, look.metrics, source));
@@ -109,10 +130,12 @@ function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[
   const answers = (fromUs: number, toUs = nowUs): number =>
     sources.reduce((sum, { id }) => sum + look.count(`${id}.requests.completed`, fromUs, toUs), 0);
   const usualPerSec = (answers(look.usualFromUs, atUs) * US_PER_S) / Math.max(1, atUs - look.usualFromUs);
+  // Requests that were under way can be lost by the deed, unless requests were lost before it anyway.
+  const since = stretch(look, columns, wasCalm ? underWayUs : atUs, Infinity);
+  if (since.givenUp > 0) since.givenUp = errorsSince(look, look.metrics, sources, atUs);
   return {
     from,
-    // Requests that were under way can be lost by the deed, unless requests were lost before it anyway.
-    since: stretch(look, columns, wasCalm ? underWayUs : atUs, Infinity),
+    since,
     isStuck: longAgo.without > longAgo.givenUp,
     share: lately.due < FEWEST_JUDGED ? null : lately.without / lately.due,
     wasCalm,
@@ -165,5 +188,5 @@ export function lostByDeed(look: Look, { since, from }: Fate, without: Metrics):
   const sources = from.length > 0 ? from : sourcesOf(look);
   const columns = sources.flatMap((source) => columnsOf(look, without, source));
   const there = stretch(look, columns, since.fromUs, since.toUs);
-  return there.asked === since.asked ? since.givenUp - there.givenUp : null;
+  return there.asked === since.asked ? since.givenUp - errorsSince(look, without, sources, look.atUs) : null;
 }

@@ -22,7 +22,12 @@ describe('the line', () => {
     expect(lineOf(balancing, 5, '10s crash s2')).toBeNull();
   });
 
-  it('counts losses by the time of asking, and says until when there were some', () => {
+  it('says the newest value of a setting that was changed twice', () => {
+    const inputs = ['2s set clients.ratePerSec 60', '3s set clients.ratePerSec 50'];
+    expect(lineOf(balancing, 4, ...inputs)).toContain('is 50 /s now');
+  });
+
+  it('counts losses, and says until when there were some', () => {
     const told = tell(runFor(balancing, 17, { inputs: ['10s crash s2'] }));
     expect(told).toMatchObject({ rule: 'until', aboutInput: 'i1' });
     expect(told?.parts).toEqual([
@@ -40,7 +45,7 @@ describe('the line', () => {
   it('says how many requests were lost by the deed, where others are lost anyway', () => {
     const line = lineOf(balancing, 23, '5s slow s1 5', '20s crash s2');
     expect(line).toBe(
-      's2 crashed. 34 requests failed since then, 14 of them because of this fault. s1 is still slow.',
+      's2 crashed. 46 requests failed since then, 18 of them because of this fault. s1 is still slow.',
     );
   });
 

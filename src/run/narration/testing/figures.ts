@@ -1,7 +1,10 @@
-/** Reads each number of a line, and works it out again from the metrics. It shares no code with the line. */
+/** Reads each number of a line, and works it out again from the metrics. It shares only the charts' count of errors with the line. */
 import { askedBetween } from '../../../kernel/asked';
 import { meanOf } from '../../../kernel/histogram';
 import { US_PER_S } from '../../../kernel/time';
+import { totalsSince } from '../../metrics/exact-count';
+import { sourcesOf } from '../../metrics/scope';
+import { endCounters, ERROR_REASONS } from '../../metrics/signals';
 import { histogramOf } from '../../metrics/metrics-of';
 import { viewOf } from '../../metrics/view';
 import type { Session } from '../../session';
@@ -36,13 +39,36 @@ const isTime = (words: string, ms: number): boolean =>
     ? Math.abs(parseFloat(words) - ms) <= 0.5
     : Math.abs(1000 * parseFloat(words) - ms) <= 50;
 
+const namedIn = (text: string): string[] | undefined =>
+  /requests? from ((?:[\w-]+(?:, | and )?)+)/.exec(text)?.[1].split(/, | and /);
+
+/** Where a chart of the failed requests of some clients ends, if it counts from a time. */
+export function chartedErrors(
+  session: Session,
+  victims: readonly string[] | undefined,
+  sinceUs: number,
+): number {
+  const counters = endCounters(sourcesOf(session.model, { victims }), ERROR_REASONS);
+  return totalsSince(session, counters, sinceUs).at(-1)?.total ?? 0;
+}
+
+/** That count for the clients that the line is about, from each input on. */
+const errorsIn = ({ session, text }: Heard, run = session): number[] =>
+  session.branch.inputs.map(({ atUs }) => chartedErrors(run, namedIn(text), atUs));
+
+/** The errors that the newest fault has added to each of those counts. */
+function addedErrors(heard: Heard): number[] {
+  const without = errorsIn(heard, heard.without());
+  return errorsIn(heard).map((count, i) => count - without[i]);
+}
+
 /** The requests of the clients that the line is about, by the time at which they were asked. */
 export function askedIn(
   { session, text }: Pick<Heard, 'session' | 'text'>,
   fromSec: number,
   toSec = Infinity,
 ) {
-  const named = /requests? from ((?:[\w-]+(?:, | and )?)+)/.exec(text)?.[1].split(/, | and /);
+  const named = namedIn(text);
   const [fromUs, toUs] = [fromSec, toSec].map((sec) => Math.round(sec * US_PER_S));
   const sums = session.model.nodes.flatMap(({ id, kind }, index) =>
     kind.isSource && (named?.includes(id) ?? true)
@@ -104,7 +130,7 @@ const CLAIMS: readonly Claim[] = [
   [`take (${NUMBER}) ?ms longer`, (heard, n) => wasGiven(heard, 1000 * numberOf(n))],
   [
     `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|got no answer|got an error|(?:was|were) (?:refused|dropped|lost))`,
-    (heard, n) => numberOf(n) === askedIn(heard, heard.fromSec).givenUp,
+    (heard, n) => errorsIn(heard).includes(numberOf(n)),
   ],
   [
     `(${NUMBER}) requests? (?:from [^.:]+? )?waits? for an answer`,
@@ -120,19 +146,8 @@ const CLAIMS: readonly Claim[] = [
         .map((to) => askedIn({ ...heard, text: '' }, 0, to))
         .some(({ asked, answered, givenUp }) => asked - answered - givenUp === numberOf(n)),
   ],
-  [
-    `(${NUMBER}) of them because of`,
-    (heard, n) =>
-      numberOf(n) ===
-      askedIn(heard, heard.fromSec).givenUp -
-        askedIn({ ...heard, session: heard.without() }, heard.fromSec).givenUp,
-  ],
-  [
-    'as many as without',
-    (heard) =>
-      askedIn(heard, heard.fromSec).givenUp ===
-      askedIn({ ...heard, session: heard.without() }, heard.fromSec).givenUp,
-  ],
+  [`(${NUMBER}) of them because of`, (heard, n) => addedErrors(heard).includes(numberOf(n))],
+  ['as many as without', (heard) => addedErrors(heard).includes(0)],
   [
     `(${NUMBER}) requests? (?:was|were) in it`,
     (heard, n) =>
