@@ -158,6 +158,7 @@ export function rowOf(input: RowInput): Row {
   return {
     frame,
     signals,
+    other: read?.other,
     atUs,
     first,
     more: [...inFlight, ...nodeSignals(input, frame), ...ofNode, ...own],
