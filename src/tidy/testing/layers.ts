@@ -171,6 +171,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/beats',
     'scenario/main-knobs',
     'scenario/signal-figures',
+    'scenario/signals',
     // A part that somebody opens, and a lab around it.
     'scenario/file',
     'scenario/backup-mark',

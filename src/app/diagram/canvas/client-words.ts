@@ -28,6 +28,12 @@ export function errorWords(signals: ClientSignals): string {
   return signals.errors > 0 ? `${formatRatio(errorRateOf(signals))} errors` : 'no errors';
 }
 
+/** Both signals, and for less room the one that matters more. */
+export function signalWordings(signals: ClientSignals): [string, string] {
+  const [throughput, errors] = [throughputWords(signals), errorWords(signals)];
+  return [`${throughput}, ${errors}`, signals.errors > 0 ? errors : throughput];
+}
+
 export function windowWords({ windowUs }: ClientSignals): string {
   return `last ${windowUs / 1e6} s`;
 }

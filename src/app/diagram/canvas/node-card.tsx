@@ -30,6 +30,7 @@ import {
   type CardRoom,
 } from './card-words';
 import { ClientSignals } from './client-signals';
+import { signalWordings } from './client-words';
 import styles from './node-card.module.css';
 import { useCardFace, useSide } from './side';
 import { placeTag } from './tag-place';
@@ -242,9 +243,20 @@ function State({ face, room, fault }: PartProps & { fault: string }) {
   const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
   // Of `primary · term 2` the first part is better than nothing.
   const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, face, words));
-  if (isSmall && isUsual) return null;
+  if (isSmall && isUsual) return room.level === 'name' && <SignalsLine face={face} room={room} />;
   if (!shown) return face.life === 'down' && <span className="visually-hidden">{text}</span>;
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
+}
+
+/** Clients on a card without room for a large number. */
+function SignalsLine({ face, room }: PartProps) {
+  const { signals } = face;
+  const words = signals && signalWordings(signals).find((one) => fitsState(room, face, one));
+  return (
+    words && (
+      <span className={classes(styles.state, signals.errors > 0 ? styles.bad : styles.muted)}>{words}</span>
+    )
+  );
 }
 
 function Body({ face, room }: PartProps) {

@@ -150,7 +150,12 @@ export function drawInside(ask: CardAsk): Mark[] {
   const drawn = boxesFor(instruments, room).flatMap(({ x, y, ...size }, i) => {
     const data = instruments[i];
     if (!data) return [];
-    const place = { ...size, nowUs: insides.nowUs, alike: all.filter(({ is }) => is === data.is) };
+    const place = {
+      ...size,
+      nowUs: insides.nowUs,
+      alike: all.filter(({ is }) => is === data.is),
+      signals: face.signals,
+    };
     return group(`${data.is} ${i}`, { x, y }, drawerOf(data)?.draw(data, place) ?? []);
   });
   return [...head, ...drawn, ...foot];

@@ -8,6 +8,8 @@ export interface Place<I extends Instrument> extends Size {
   nowUs: number;
   /** The instruments of this kind in all opened cards, itself included, for columns and scales that they share. */
   alike: readonly I[];
+  /** Those of the card, if it stands for clients. */
+  signals?: ShownFace['signals'];
 }
 
 export interface Drawer<I extends Instrument> {

@@ -4,7 +4,7 @@ import { errorRateOf } from '../../../scenario/signals';
 import { afterNumber, formatRate, formatRatio } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { readingOf } from '../canvas/card-words';
-import { errorWords, throughputWords } from '../canvas/client-words';
+import { errorWords, signalWordings, throughputWords } from '../canvas/client-words';
 import type { Point } from '../canvas/geometry';
 import { text, type Ink, type Mark, type Text, type Type } from '../instruments/marks';
 import { broken, fitted } from '../instruments/type';
@@ -87,7 +87,10 @@ function stacked(card: Closed): Mark[] {
   const figure = level === 'name' ? undefined : first;
   const isTold =
     type.isBold === true || card.face.leads !== undefined || wordings[0]?.startsWith('×') === true;
-  const counts = !isTold && !figure && card.face.signals && first ? [`${first.value} ${first.unit}`] : [];
+  const counts =
+    !isTold && !figure && card.face.signals && card.face.life === 'up'
+      ? signalWordings(card.face.signals)
+      : [];
   const small = { ...type, align: 'middle', ...(!isTold && { ink: first?.ink, isBold: true }) } as const;
   const state = fitted(isTold ? wordings : counts, at, room, small);
   const unit = unitsOf(card, figure).find((one) => widthOf(one, SMALL) <= room) ?? figure?.unit ?? '';

@@ -22,7 +22,7 @@ function head({ params, rate }: Clients): Pick<Inside, 'setting' | 'said'> {
   const ended = ENDS.reduce((sum, how) => sum + rate(`requests.${how}`), 0);
   const setting = params.timeoutMs > 0 ? `wait ${lasting(params.timeoutMs * US_PER_MS)} for an answer` : '';
   if (!params.retry || !(ended > 0))
-    return { setting, said: { value: Math.round(rate('requests.arrived')), says: 'requests/s' } };
+    return { setting, said: { value: Math.round(rate('requests.arrived')), says: 'offered/s' } };
   const tries = Math.round(10 * (1 + rate('retries') / ended)) / 10;
   const says = `${tries === 1 ? 'try' : 'tries'} per request`;
   return { setting, said: { value: tries, says, stress: tries >= MANY_TRIES ? 'warns' : 'calm' } };

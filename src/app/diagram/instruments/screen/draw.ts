@@ -1,9 +1,9 @@
 /** Screen: the phone of one person, with a few items and one verdict. Without room it is a strip. */
 import type { ClientSignals, ShownFace } from '../../../../protocol/messages';
-import { errorWords, throughputWords } from '../../canvas/client-words';
+import { signalWordings } from '../../canvas/client-words';
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
-import type { Drawer, Named } from '../drawers';
+import type { Drawer, Named, Place } from '../drawers';
 import { around, box, group, line, text, type Mark, type Type } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
 import { fitted, paragraph } from '../type';
@@ -13,7 +13,7 @@ type Screen = Named<'screen'>;
 
 const GAP = 7;
 const PAD = 13;
-const PHONE = { width: 240, least: 220, caption: 24 };
+const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
 const VERDICTS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
 const isHarm = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
@@ -78,22 +78,27 @@ function strip({ title, status, items, verdict }: Screen, { width, height }: Siz
   ];
 }
 
-function draw(screen: Screen, size: Size): Mark[] {
+function draw(screen: Screen, { signals, ...size }: Place<Screen>): Mark[] {
   if (size.height < PHONE.least) return strip(screen, size);
   const width = Math.min(PHONE.width, size.width);
-  const frame = { x: (size.width - width) / 2, y: 0, width, height: size.height - PHONE.caption };
+  const bottom = size.height - (signals ? PHONE.line : 0);
+  const frame = { x: (size.width - width) / 2, y: 0, width, height: bottom - PHONE.caption };
   return [
     box(frame, 26, { fill: 'ground', stroke: 'link', thick: 2 }),
     ...glass(screen, frame),
-    ...fitted([screen.who], { x: size.width / 2, y: size.height - 9 }, size.width, { align: 'middle' }),
+    ...fitted([screen.who], { x: size.width / 2, y: bottom - 9 }, size.width, { align: 'middle' }),
+    ...(signals ? signalsLine(signals, size.width / 2, size.height - 8, size.width) : []),
   ];
 }
 
 /** The signals of all clients of the card, of whom the phone shows one. */
 function signalsLine(signals: ClientSignals, x: number, y: number, room: number): Mark[] {
-  const [rate, errors, isBad] = [throughputWords(signals), errorWords(signals), signals.errors > 0];
-  const wordings = [`all: ${rate}, ${errors}`, `${rate}, ${errors}`, `all: ${isBad ? errors : rate}`];
-  return fitted(wordings, { x, y }, room, { size: 12, align: 'middle', ink: isBad ? 'bad' : 'ink' });
+  const wordings = signalWordings(signals).flatMap((words) => [`all: ${words}`, words]);
+  return fitted(wordings, { x, y }, room, {
+    size: 12,
+    align: 'middle',
+    ink: signals.errors > 0 ? 'bad' : 'ink',
+  });
 }
 
 /** The card is the frame, and its lower edge says whose phone it is. */
