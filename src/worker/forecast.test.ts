@@ -32,7 +32,7 @@ function askAt(lab: Lab, us: number): RowAsk {
     range: { fromUs: 0, toUs: Math.ceil(us / US_PER_S) * US_PER_S + AHEAD_US },
     grid: PLAIN_GRID,
     scope: scopeOf(lab),
-    lesson: { figure: undefined },
+    lesson: { figure: null },
     specs: lab.charts,
   };
 }

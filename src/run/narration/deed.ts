@@ -42,7 +42,8 @@ export function newestDeed({ model, branch, marks, playheadUs }: Session): Deed 
     .filter((clip) => clip.lasts && clip.input.action !== 'set' && !over.includes(clip))
     .map(({ input }) => input)
     .reverse();
-  if (healedUs < begun.input.atUs)
+  // A new value of a setting ends the clip of the value before, which undoes nothing.
+  if (healedUs < begun.input.atUs || (begun.input.action === 'set' && healedUs === begun.input.atUs))
     return {
       input: begun.input,
       beganUs: begun.input.atUs,

@@ -75,8 +75,9 @@ function coursesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Co
       ];
 }
 
-function subtitleOf({ stat }: Counted, { member }: LessonData, sinceUs: number): string {
-  if (stat === 'last') return member ? 'now, at the fullest server' : 'now';
+function subtitleOf({ stat }: Counted, { member }: LessonData, sinceUs: number, { forecast }: Frame): string {
+  const when = forecast === undefined ? 'now' : 'forecast';
+  if (stat === 'last') return member ? `${when}, at the fullest server` : when;
   return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
 }
 
@@ -148,7 +149,7 @@ export function lessonChart(input: LessonInput): Chart {
   return {
     id: 'lesson',
     title: title.charAt(0).toUpperCase() + title.slice(1),
-    subtitle: subtitleOf(figure, data, fromUs),
+    subtitle: subtitleOf(figure, data, fromUs, frame),
     help: 'What this lab is about. A total counts from the first fault or change.',
     isLesson: true,
     readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),

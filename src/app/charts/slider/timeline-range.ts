@@ -1,6 +1,8 @@
 /** The range of the timeline. */
 import { create } from 'zustand';
+import { useForecast } from '../../state/run/forecast';
 import { useLab, type LabState } from '../../state/run/store';
+import { forecastRange } from '../model/ranges';
 import { rangeOf } from './range';
 
 const LEAST_FOCUS_US = 1_000_000;
@@ -11,17 +13,19 @@ export const useTimelineFocus = create<{
 }>(() => ({ focus: null }));
 
 // `timelineRange` is a selector of the lab's store, and a paused run sends no frame that would make it look again.
-useTimelineFocus.subscribe(() => {
-  useLab.setState({});
-});
+for (const store of [useTimelineFocus, useForecast])
+  store.subscribe(() => {
+    useLab.setState({});
+  });
 
-/** The range from 0 to after the longest branch and after every clip of the current one. */
+/** The range from 0 to after the longest branch, every clip of the current one, and a forecast. */
 export function timelineRange({ headUs, log, clips }: Pick<LabState, 'headUs' | 'log' | 'clips'>): number {
   const heads = (log?.branches ?? []).map((branch) => branch.headUs);
   const ends = clips.map(({ input, endsAtUs }) => endsAtUs ?? input.atUs);
   const { focus } = useTimelineFocus.getState();
   if (focus) return rangeOf(Math.max(headUs, ...heads), Math.max(LEAST_FOCUS_US, focus.untilUs * 1.04));
-  return rangeOf(Math.max(headUs, ...heads, ...ends));
+  const forecastUs = useForecast.getState().held ? forecastRange(useLab.getState().position.us).toUs : 0;
+  return rangeOf(Math.max(headUs, forecastUs, ...heads, ...ends));
 }
 
 /** The maximum number of branches that are drawn below the line. The list contains all of them. */

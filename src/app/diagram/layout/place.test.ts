@@ -19,6 +19,7 @@ const ROOMS: Readonly<Record<string, Room>> = {
   '1440×900': { width: 1216, height: 504, isPhone: false, corner },
   '1440×900 beside a tool': { width: 1040, height: 504, isPhone: false, corner },
   '1280×720': { width: 1152, height: 380, isPhone: false, corner },
+  '1280×720 with settings': { width: 1152, height: 380, isPhone: false, corner: { ...corner, width: 1216 } },
   '1280×720 beside a tool': { width: 880, height: 380, isPhone: false, corner },
   phone: { width: 343, height: 320, isPhone: true },
 };
