@@ -7,6 +7,8 @@ import { US_PER_S } from '../kernel/time';
 import { nodeOf } from '../kernel/world';
 import type { RaftNodeState } from '../nodes/raft/raft-server/index';
 import { chartData } from '../run/metrics/charts';
+import { signalsNow } from '../run/metrics/signals';
+import { PLAIN_GRID, scopeOf } from '../scenario/signals';
 import { labEntries, loadLab } from './index';
 import { openLab } from './testing/open-lab';
 import { runFor, sessionOf } from './testing/runs';
@@ -47,9 +49,6 @@ it.each([
   ['multi-level-cache', 'cdn'],
 ])('%s shows on a chart that reads go without an answer while %s is down', async (id, node) => {
   const { lab } = await openLab(id);
-  const { model, sim, playheadUs } = runFor(lab, 12, { inputs: [`2s crash ${node}`] });
-  const lines = lab.charts.flatMap(
-    (chart) => chartData(model, sim.world.metrics, chart, 0, playheadUs, US_PER_S).lines,
-  );
-  expect(lines.find(({ label }) => label === 'no answer')?.points.at(-1)).toBeGreaterThan(0);
+  const session = runFor(lab, 12, { inputs: [`2s crash ${node}`] });
+  expect(signalsNow(session, scopeOf(lab, lab.opening?.cards), PLAIN_GRID).errors).toBeGreaterThan(0);
 });
