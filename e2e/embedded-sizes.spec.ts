@@ -82,6 +82,9 @@ for (const id of testedLabs.filter(checksLayoutOf)) {
         })
         .toEqual([])
         .catch(() => all.push(`${width}: ${found.slice(0, 6).join(' | ')}`));
+      // The frames of a fixed height are too low for charts, and only a wide one has the whole row.
+      const charts = expect.poll(() => frame.locator('[data-chart]').count(), `charts at ${width}`);
+      await (width >= 1100 ? charts.toBeGreaterThan(1) : charts.toBe(height === undefined ? 1 : 0));
       if (process.env.EMBED_SHOTS)
         await page
           .locator('iframe')

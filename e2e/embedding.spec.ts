@@ -71,7 +71,7 @@ test('Share gives the code of a frame, and the page around it steers the run', a
   await show((await codeOf(own)).frame);
   await expect(page).toHaveTitle('ready');
   const frame = page.frameLocator('iframe');
-  await expect(frame.getByRole('heading')).toContainText('s2 crashed.');
+  await expect(frame.getByRole('heading', { level: 1 })).toContainText('s2 crashed.');
   await expect(frame.getByRole('link', { name: 'Open in Faultline' })).toHaveAttribute(
     'href',
     /#\/load-balancing\/m\//,
@@ -86,7 +86,7 @@ test('Share gives the code of a frame, and the page around it steers the run', a
     expect(await send(page, wrong)).toMatchObject({ faultline: 'error' });
 
   await send(page, { faultline: 'input', does: 'crash s1' });
-  await expect(frame.getByRole('heading')).toContainText('s1 crashed.');
+  await expect(frame.getByRole('heading', { level: 1 })).toContainText('s1 crashed.');
   expect(await send(page, { faultline: 'input', does: 'crash s99' })).toMatchObject({
     says: 'The input "crash s99" is not valid: There is no node called s99.',
   });
@@ -101,7 +101,7 @@ test('Share gives the code of a frame, and the page around it steers the run', a
     seconds: retries.stops[2]?.atSec,
   });
   await send(page, { faultline: 'input', does: 'crash api' });
-  await expect(frame.getByRole('heading')).toContainText('api crashed.');
+  await expect(frame.getByRole('heading', { level: 1 })).toContainText('api crashed.');
 });
 
 test('a link in a narrow post crashes whoever leads, also before its frame is ready', async ({

@@ -26,6 +26,25 @@ test('one stretch gives the same GIF, whatever the window and the playhead', asy
     return tracks.selectedTrack?.frameCount;
   }, gif.toString('base64'));
   expect(pictures).toBe(9);
+  // The crash is a line in the colour of faults, which the charts have only from its time on.
+  const [before, after] = await page.evaluate(async (bytes) => {
+    const data = Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0));
+    const decoder = new ImageDecoder({ data, type: 'image/gif' });
+    const pen = new OffscreenCanvas(960, 540).getContext('2d');
+    const counts: number[] = [];
+    if (!pen) return counts;
+    for (const frameIndex of [0, 8]) {
+      pen.drawImage((await decoder.decode({ frameIndex })).image, 0, 0);
+      const { data: rgba } = pen.getImageData(0, 400, 960, 140);
+      // Of the colours of a chart, only that one has far less green than both red and blue.
+      const isFault = (_: number, i: number) =>
+        i % 4 === 0 && Math.min(rgba[i], rgba[i + 2]) > rgba[i + 1] + 25;
+      counts.push(rgba.filter(isFault).length);
+    }
+    return counts;
+  }, gif.toString('base64'));
+  expect(before).toBe(0);
+  expect(after).toBeGreaterThan(100);
   expect(await seconds(page)).toBe(8);
   await page.setViewportSize({ width: 1000, height: 800 });
   await openAt(page, 'load-balancing', 12, [6_000_000, 'crash', 's2']);

@@ -99,6 +99,7 @@ for (const id of testedLabs.filter(checksLayoutOf)) {
         await page.waitForTimeout(250);
         flaws = await page.evaluate(flawsOf, wanted);
       }
+      if (!stop) await expect(stage(page).locator('[data-chart]:visible'), name).toHaveCount(2);
       found.push(...flaws.map((flaw) => `${id}, ${name}: ${flaw}`));
       await shoot?.(`${id}-${name.replace(' ', '-')}`);
     };
