@@ -51,7 +51,7 @@ let applying: Promise<void> | null = null;
 
 function heldOf({ setting: { spec, value: from, problem, inputFor }, value }: Draft): Held | null {
   const act = inputFor?.(value);
-  // A guide shows no charts and may be asking for a prediction. A replay shows another moment than the run's.
+  // A guide has no row of charts and may be asking for a prediction. A replay shows another moment than the run's.
   if (!act || isLed(useGuide.getState()) || controller.comeBack) return null;
   const [before, after] = [valueText(spec, from), valueText(spec, value)];
   if (value === from || problem(value) !== null) {
