@@ -31,7 +31,7 @@ async function expectSameByLink(sender: Page): Promise<void> {
     await page.goto(link);
     await expect(async () => {
       const seen = await sightOf(sender);
-      expect(seen.chart).toMatch(/\d s/);
+      expect(seen.charts[0]).toMatch(/\d s\s+(now|[\d.]+ s)/);
       expect(await sightOf(page)).toEqual(seen);
     }).toPass({ intervals: [250], timeout: 60_000 });
   }
@@ -40,7 +40,7 @@ async function expectSameByLink(sender: Page): Promise<void> {
 }
 
 test.describe('a link shows what its sender saw, whichever piece comes first', () => {
-  test.beforeEach(async ({ page, context }) => {
+  test.beforeEach(async ({ context }) => {
     // The tools of time take room from the cards, so both pages show them.
     await context.addInitScript(() => {
       const prefs = JSON.stringify({ state: { timeTools: true }, version: 0 });

@@ -1,7 +1,7 @@
 /** An own system is a lab of its own: it is kept, and it travels as a link. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { command, drop, expect, goTo, node, openAt, openTool, test } from './support';
+import { command, drop, expect, goTo, node, openAt, test } from './support';
 
 const manual = readFileSync(new URL('../docs/systems.md', import.meta.url), 'utf8');
 const shop = /```json\n(.*?)```/s.exec(manual)?.[1] ?? '';

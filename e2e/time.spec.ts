@@ -13,7 +13,6 @@ import {
   node,
   openAt,
   openLabs,
-  openTool,
   placeOf,
   press,
   seconds,

@@ -16,10 +16,27 @@ describe('fault bands', () => {
     const one = clip('a', 1, 1, 'do');
     const action = { ...one, input: { ...one.input, args: ['forceTimeout'] } };
     const actions = [{ name: 'forceTimeout', title: 'Start an election', help: '' }];
-    const titled = titledClips([action, clip('b', 2, 3)], [{ id: 's2', actions }]);
+    const titled = titledClips([action, clip('b', 2, 3)], {
+      nodes: [{ id: 's2', group: '', kind: '', actions }],
+      params: {},
+    });
     expect(titled.map(({ words }) => words)).toEqual(['s2: Start an election', 's2 crash']);
-    expect(titledClips([action], [{ id: 's1', actions }])).toEqual([action]);
+    expect(
+      titledClips([action], { nodes: [{ id: 's1', group: '', kind: '', actions }], params: {} }),
+    ).toEqual([action]);
   });
+});
+
+it('a changed setting has its title, and its value as the control shows it', () => {
+  const one = clip('a', 1, null, 'set', 'servers.probes');
+  const probes = { type: 'switch', title: 'Health checks', help: '', default: true } as const;
+  const titles = {
+    nodes: [{ id: 's1', group: 'servers', kind: 'service', actions: [] }],
+    params: { service: { probes } },
+  };
+  expect(titledClips([{ ...one, input: { ...one.input, args: [false] } }], titles)[0].words).toBe(
+    'servers: Health checks off',
+  );
 });
 
 it('a restart gets no band: it is the end of another one', () => {

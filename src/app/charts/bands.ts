@@ -1,6 +1,7 @@
 /** Which inputs the charts mark, and their names. */
 import type { Clip } from '../../protocol/messages';
-import type { OpenedNode } from '../../protocol/opened';
+import type { Opened, OpenedNode } from '../../protocol/opened';
+import { valueText } from '../../ui/value-text';
 import { isMoment } from './slider/range';
 
 /** The clips that get a band: without those that only ended another one, as its own end shows it. */
@@ -11,17 +12,23 @@ export function bandsFor(clips: readonly Clip[]): readonly Clip[] {
   );
 }
 
-/** The clips, in which an action of a node has the title of its button in place of its name. */
-export function titledClips(
-  clips: readonly Clip[],
-  nodes: readonly Pick<OpenedNode, 'id' | 'actions'>[] = [],
-): Clip[] {
-  return clips.map((clip) => {
-    const { action, target, args } = clip.input;
-    const actions = nodes.find(({ id }) => action === 'do' && id === target)?.actions;
-    const title = actions?.find(({ name }) => name === args[0])?.title;
-    return title ? { ...clip, words: `${target}: ${title}` } : clip;
-  });
+type Titles = Pick<Opened, 'params'> & {
+  nodes: readonly Pick<OpenedNode, 'id' | 'group' | 'kind' | 'actions'>[];
+};
+
+/** The words of a clip, with the title of an action's button or of a setting in place of its name. */
+export function titleOf({ input: { action, target, args }, words }: Clip, { nodes, params }: Titles): string {
+  const [name, param = ''] = action === 'set' ? target.split('.') : [target];
+  const node = nodes.find(({ id, group }) => id === name || group === name);
+  const spec = node && params[node.kind]?.[param];
+  const [value] = args;
+  if (spec && value !== undefined) return `${name ?? ''}: ${spec.title} ${valueText(spec, value)}`;
+  const title = action === 'do' ? node?.actions.find((one) => one.name === value)?.title : undefined;
+  return title ? `${target}: ${title}` : words;
+}
+
+export function titledClips(clips: readonly Clip[], titles: Titles): Clip[] {
+  return clips.map((clip) => ({ ...clip, words: titleOf(clip, titles) }));
 }
 
 /** Only the clips that have a name, by the id of their input, each with that name. */

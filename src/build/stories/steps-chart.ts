@@ -52,9 +52,7 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
   };
   return rowOf({
     ...{ ...setting, range, marks, data: rowData(session, ask), other: other ?? undefined },
-    clips: isStop
-      ? namedClips(clips, marksOf(of.guide, branch.inputs, false))
-      : titledClips(clips, opened.nodes),
+    clips: isStop ? namedClips(clips, marksOf(of.guide, branch.inputs, false)) : titledClips(clips, opened),
     absent: new Set(faces.flatMap(({ id, life }) => (life === 'absent' ? id : []))),
   });
 }

@@ -1,6 +1,7 @@
 /** A copy of a run that has got one more input, or none. The run itself does not change. */
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
+import { logWithAct } from '../history/act';
 import { currentBranch } from '../history/log';
 import type { Act, Session } from '../session';
 import type { ReplayableRun } from './exact-count';
@@ -9,7 +10,7 @@ const SLICE_EVENTS = 500;
 
 export function beginForecast(session: Session, act: Act | null): ReplayableRun {
   const { model, playheadUs } = session;
-  const branch = act ? currentBranch(session.logWith(act).log) : session.branch;
+  const branch = act ? currentBranch(logWithAct(session, act).log) : session.branch;
   const sim = new Simulation(model, { without: ['hash'] });
   sim.restore(copyWorld(session.sim.world));
   sim.setInputs(branch.inputs);

@@ -111,6 +111,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'ui/colours',
     'ui/format',
     'ui/text-width',
+    'ui/value-text',
     'ui/theme/*',
     'types:ui',
   ],

@@ -85,7 +85,7 @@ export class RowReader {
       !held && this.last && this.last.frame.forecast === undefined && this.last.atUs <= data.atUs;
     const row = rowOf({
       ...{ ...setting, range, data, marks, other },
-      clips: script ? namedClips(clips, script.names) : titledClips(clips, setting.opened.nodes),
+      clips: script ? namedClips(clips, script.names) : titledClips(clips, setting.opened),
       absent: new Set(Object.values(faces).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
       forecast: held && forecast ? { words: held.words, data: forecast } : undefined,
       earlier: goesOn && stepAt(setting.subject, us) ? this.last?.first : undefined,

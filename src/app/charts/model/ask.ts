@@ -8,7 +8,7 @@ import type { Step, Subject } from './subject';
 /** What the charts depend on besides the data of the run. */
 export interface RowSetting {
   lab: Lab;
-  opened: Pick<Opened, 'nodes' | 'metrics'>;
+  opened: Pick<Opened, 'nodes' | 'metrics' | 'params'>;
   subject: Subject;
   /** The nodes and groups on screen, where those are not all. */
   shown: readonly string[] | null;

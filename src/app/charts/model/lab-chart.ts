@@ -122,7 +122,7 @@ export function labChart(input: LabChartInput): Chart {
     unit === 'ms' ? formatLatency(one) : formatReading(Number.isNaN(one) ? null : one, unit);
   const words = [
     unit === 'ms' || unit === '%' ? '' : unit,
-    lead?.node ? `at ${lead.node}` : all.length > 1 ? lead?.label : '',
+    lead?.node ? `at ${lead.node}` : all.length > 1 ? `(${lead?.label ?? ''})` : '',
   ];
   const wanted = (spec.top ?? 0) * (isShare(spec) ? 100 : 1);
   const fits = wanted > 0 && series.every(({ points }) => highest(points) <= wanted);

@@ -33,12 +33,14 @@ const LEAST_TOP = 4;
 function trackPoints(
   { now, everyUs }: StagedBeat,
   track: Track,
-  name: string,
   untilUs: number,
-  isCount: boolean,
+  isRecovery: boolean,
 ): Point[] {
-  return (track.numbers[name] ?? [])
-    .map((value, i) => ({ us: now.atUs + i * everyUs, value: isCount && Number.isNaN(value) ? 0 : value }))
+  const { total = [], figure = [] } = track.numbers;
+  // The figure of a recovery counts only the end of the step. Its curve is the count of as long a time before each point.
+  const back = isRecovery ? figure.length - 1 - figure.findIndex((value) => value >= 0) : Infinity;
+  return total
+    .map((value, i) => ({ us: now.atUs + i * everyUs, value: value - (total[i - back] ?? 0) }))
     .filter(({ us }) => us <= untilUs);
 }
 
@@ -48,7 +50,7 @@ function coursesInStep({ data, atUs }: LessonInput, step: Step, figure: Counted)
   const isCount = figure.stat === 'count';
   const earlier = isCount ? [] : pairsOf(data.points).filter(({ us }) => us < staged.now.atUs);
   const course = (track: Track, words: string, before: Point[]): Course => {
-    const points = [...before, ...trackPoints(staged, track, recovery ? 'figure' : 'total', atUs, isCount)];
+    const points = [...before, ...trackPoints(staged, track, atUs, recovery !== undefined)];
     return { points, value: points.at(-1)?.value ?? (isCount ? 0 : NaN), words };
   };
   if (!firstRun?.figure) return [course(staged.now, recovery ?? figure.says, earlier)];
@@ -75,7 +77,7 @@ function coursesInFreePlay({ data, other, atUs, frame }: LessonInput, figure: Co
       ];
 }
 
-function subtitleOf({ stat }: Counted, { member }: LessonData, sinceUs: number, { forecast }: Frame): string {
+function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonData, { forecast }: Frame): string {
   const when = forecast === undefined ? 'now' : 'forecast';
   if (stat === 'last') return member ? `${when}, at the fullest server` : when;
   return `${stat === 'count' ? 'total ' : ''}since ${formatTime(sinceUs)}`;
@@ -141,15 +143,10 @@ export function lessonChart(input: LessonInput): Chart {
   const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(own, number)];
   const top = topOf(series, frame.range, Math.max(LEAST_TOP, input.leastTop));
   const title = recovery ?? figure.title ?? figure.says;
-  const fromUs =
-    data.sinceUs +
-    (recovery && step
-      ? (step.staged.now.numbers.figure?.findIndex((one) => one >= 0) ?? 0) * step.staged.everyUs
-      : 0);
   return {
     id: 'lesson',
     title: title.charAt(0).toUpperCase() + title.slice(1),
-    subtitle: subtitleOf(figure, data, fromUs, frame),
+    subtitle: recovery ? 'now' : subtitleOf(figure, data, frame),
     help: 'What this lab is about. A total counts from the first fault or change.',
     isLesson: true,
     readings: readings.sort((a, b) => (b.value ?? 0) - (a.value ?? 0) || 0),

@@ -49,14 +49,17 @@ function faultsOf({ clips, subject, data }: RowInput): Fault[] {
       toUs: us,
       words: `${node} ${figure?.acts?.says ?? ''}`,
     }));
-  return bandsFor(clips)
-    .filter(({ input }) => input.atUs <= data.atUs + 1)
-    .map((clip, i) => ({
-      fromUs: clip.input.atUs,
-      toUs: isMoment(clip) ? clip.input.atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),
-      // A step has one name for all its inputs.
-      words: step?.fault ? (i === 0 ? step.fault : '') : clip.words,
-    }));
+  const past = bandsFor(clips).filter(({ input }) => input.atUs <= data.atUs + 1);
+  return past.map((clip, i) => {
+    const { atUs, action, target } = clip.input;
+    const isReplaced = action === 'set' && past.slice(i + 1).some(({ input }) => input.target === target);
+    return {
+      fromUs: atUs,
+      toUs: isMoment(clip) ? atUs : Math.min(data.atUs, clip.endsAtUs ?? Infinity),
+      // A step has one name for all its inputs, and a setting is named at its last change.
+      words: step?.fault ? (i === 0 ? step.fault : '') : isReplaced ? '' : clip.words,
+    };
+  });
 }
 
 function signalInput(

@@ -5,7 +5,7 @@ import { currentBranch } from '../../../run/history/log';
 import { classes } from '../../../ui/classes';
 import { widthOf } from '../../../ui/text-width';
 import { beatsFor } from '../../state/beats/store';
-import { valueText } from '../../state/run/knob-spec';
+import { valueText } from '../../../ui/value-text';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
 import { lessonSetting, trafficSetting, type MainSetting } from './main-choice';
 import styles from './main-settings.module.css';

@@ -14,7 +14,7 @@ import {
   TAP_MS,
   type Setting,
 } from '../../state/run/forecast';
-import { valueText } from '../../state/run/knob-spec';
+import { valueText } from '../../../ui/value-text';
 import { useHold, useShownValue } from './use-hold';
 
 interface ControlProps {

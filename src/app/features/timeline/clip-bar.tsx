@@ -28,8 +28,8 @@ export const ClipBar = memo(function ClipBar({
   rangeUs: number;
   /** Only the newest moment has room for its words. */
   isNewest: boolean;
-  /** In place of the input's own words. */
-  name?: string;
+  /** The words that it shows. Its label has those of the command line. */
+  name: string;
 }) {
   const moment = isMoment(clip);
   const { span, part, handlers } = useClipDrag(clip, headUs, rangeUs, !moment);
@@ -46,12 +46,12 @@ export const ClipBar = memo(function ClipBar({
       className={classes(
         moment ? styles.moment : styles.clip,
         !moment && endsAtUs === null && styles.open,
-        moment && atUs > rangeUs * 0.6 && styles.late,
         clip.input.muted && styles.muted,
         span !== null && styles.dragged,
       )}
       style={{
         ['--row' as string]: row % LANES,
+        ['--after' as string]: 1 - atUs / rangeUs,
         left: cssPercent(atUs, rangeUs),
         width: moment ? undefined : cssPercent(Math.max(0, shownEndUs - atUs), rangeUs),
       }}
@@ -89,9 +89,7 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
-      {(!moment || isNewest) && (
-        <span className={moment ? styles.name : styles.words}>{name ?? clip.words}</span>
-      )}
+      {(!moment || isNewest) && <span className={moment ? styles.name : styles.words}>{name}</span>}
       {span && <span className={styles.tag}>{spanWords(atUs, moment ? atUs : endsAtUs)}</span>}
     </button>
   );

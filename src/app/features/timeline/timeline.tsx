@@ -12,6 +12,7 @@ import branches from './branches.module.css';
 import { pasteClip } from './clip-actions';
 import { ClipBar, LANES } from './clip-bar';
 import { ClipMenu } from './clip-menu';
+import { titleOf } from '../../charts/bands';
 import { rowsOf } from '../../charts/slider/range';
 import { Scrubber } from './scrubber';
 import { TimelineNotes } from './timeline-notes';
@@ -27,6 +28,7 @@ export function Timeline() {
   const log = useLab((state) => state.log);
   const rangeUs = useLab(timelineRange);
   const clips = useTimelineClips();
+  const opened = useLab((state) => state.opened);
   const fault = useLab(faultOfStep);
   const bars = rowsOf(clips);
   const lanes = Math.min(LANES, 1 + Math.max(0, ...bars.map(({ row }) => row)));
@@ -55,7 +57,7 @@ export function Timeline() {
           headUs={clip.endsAtUs === null ? headUs : 0}
           rangeUs={rangeUs}
           isNewest={clip === clips.at(-1)}
-          name={clips.length === 1 ? fault : undefined}
+          name={(clips.length === 1 ? fault : undefined) ?? (opened ? titleOf(clip, opened) : clip.words)}
         />
       ))}
       <BookmarkFlags rangeUs={rangeUs} />

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { Act, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { isLed, useGuide } from '../guide';
 import { controller } from './controller';
-import { valueText } from './knob-spec';
+import { valueText } from '../../../ui/value-text';
 import { useLab } from './store';
 
 /** What a control shows and changes. */

@@ -138,14 +138,6 @@ export async function turnKnob(target: string, spec: ParamSpec, value: ParamValu
   else await controller.restart({ ...knobsNow(state), [target]: value });
 }
 
-/** A value as its control shows it: `120 req/s`, `×2`, `round robin`, `on`. */
-export function valueText(spec: ParamSpec, value: ParamValue): string {
-  if (spec.type === 'switch') return value ? 'on' : 'off';
-  if (spec.type === 'choice') return spec.options.find((option) => option.value === value)?.title ?? '';
-  if (spec.type !== 'number') return String(value);
-  return spec.unit === '×' ? `×${String(value)}` : `${String(value)} ${spec.unit}`.trim();
-}
-
 /** A main knob has no heading. Where the heading is the name of a part, the title takes it. */
 export function withPart(state: LabState, knob: LabKnob): LabKnob {
   const title = knobSpec(state, knob)?.title;
