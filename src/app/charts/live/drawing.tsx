@@ -1,5 +1,5 @@
 import { memo, useEffect, useMemo, useState } from 'react';
-import { controller } from '../../state/run/controller';
+import { useLab } from '../../state/run/store';
 import type { Chart, Frame } from '../model/chart';
 import { layoutChart, type Layout, type Look, type Patch } from '../model/layout';
 import { cssColour, labelPaint, patchPaint } from '../model/paint';
@@ -15,20 +15,25 @@ export interface Placed {
 /** While the run plays, each chart of a row is drawn this much later than the one before, so that no frame is long. */
 const TURN_MS = 45;
 const TURNS = 4;
+/** Until its range moves, only the window under way changes in a chart after the first. That is drawn less often. */
+const PENDING_MS = 450;
 
 export function usePlaced(chart: Chart, frame: Frame, look: Look | null, turn: number): Placed | null {
-  const [late, setLate] = useState({ chart, frame });
+  const [late, setLate] = useState({ chart, frame, atMs: 0 });
+  const isSameRange = late.frame.range.toUs === frame.range.toUs;
+  const dueMs = turn > 0 && isSameRange ? late.atMs + PENDING_MS : 0;
+  const isDrawn = late.chart === chart;
+  const isPlaying = useLab(({ life }) => life === 'running');
   useEffect(() => {
-    const timer = setTimeout(
-      () => {
-        setLate({ chart, frame });
-      },
-      controller.playing ? (turn % TURNS) * TURN_MS : 0,
-    );
+    if (isDrawn) return undefined;
+    const waitMs = isPlaying ? Math.max((turn % TURNS) * TURN_MS, dueMs - performance.now()) : 0;
+    const timer = setTimeout(() => {
+      setLate({ chart, frame, atMs: performance.now() });
+    }, waitMs);
     return () => {
       clearTimeout(timer);
     };
-  }, [chart, frame, turn]);
+  }, [chart, frame, turn, dueMs, isDrawn, isPlaying]);
   return useMemo(
     () => look && { ...late, look, layout: layoutChart(late.chart, late.frame, look) },
     [late, look],

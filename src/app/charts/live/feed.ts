@@ -23,7 +23,7 @@ export interface Script {
 }
 
 /** The least real time between two requests. Nobody reads a moving number faster. */
-const EVERY_MS = { playing: 200, paused: 30 };
+const EVERY_MS = { playing: 250, paused: 30 };
 
 function playheadNow(): { branch: string; us: number; events: number } {
   return controller.frames.latest?.position ?? useLab.getState().position;
