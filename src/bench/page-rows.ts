@@ -120,7 +120,7 @@ const FORECAST = { withinMs: 150, aheadUs: 20_000_000, settleMs: 1_500 };
 async function forecastMs(stage: Stage, lab: string): Promise<number | null> {
   const page = await openLab(stage, lab, FORECAST.settleMs);
   await page.locator('[data-chart] .recharts-surface').first().waitFor();
-  const slider = page.getByRole('slider', { name: 'Traffic', exact: true });
+  const slider = page.getByRole('slider', { name: /^Traffic/ });
   const box = (await slider.count()) > 0 ? await slider.boundingBox() : null;
   let ms = null;
   if (box) {

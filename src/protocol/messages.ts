@@ -321,7 +321,7 @@ export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/params';
 export type { Opened, OpenedNode } from './opened';
 export type * from './charts';
 export type { Plain } from '../kernel/plain';
-export type { ChartData, ChartLine } from '../run/metrics/charts';
+export type { ChartData } from '../run/metrics/charts';
 export type { Glance, NodeDetails, ShownFace } from '../run/cards/faces';
 export type { Divergence, DifferingEvents } from '../run/steering/divergence';
 export type { LogEdit } from '../run/steering/edits';

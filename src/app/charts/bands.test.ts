@@ -35,7 +35,7 @@ it('a changed setting has its title, and its value as the control shows it', () 
     params: { service: { probes } },
   };
   expect(titledClips([{ ...one, input: { ...one.input, args: [false] } }], titles)[0].words).toBe(
-    'servers: Health checks off',
+    'servers: Health checks → off',
   );
 });
 

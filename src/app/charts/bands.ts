@@ -22,7 +22,8 @@ export function titleOf({ input: { action, target, args }, words }: Clip, { node
   const node = nodes.find(({ id, group }) => id === name || group === name);
   const spec = node && params[node.kind]?.[param];
   const [value] = args;
-  if (spec && value !== undefined) return `${name ?? ''}: ${spec.title} ${valueText(spec, value)}`;
+  if (spec && value !== undefined) return `${name ?? ''}: ${spec.title} → ${valueText(spec, value)}`;
+  if (action === 'isolate') return `${target} cut off`;
   const title = action === 'do' ? node?.actions.find((one) => one.name === value)?.title : undefined;
   return title ? `${target}: ${title}` : words;
 }

@@ -32,6 +32,7 @@ export const beats: CureBeats = {
         'Items piled up at {writer} until it ran out of memory. {#total items} are lost, although they were accepted.',
     },
   },
+  chart: { title: 'Items lost at writer' },
   harm: { says: 'items lost', metric: 'writer.itemsLost', stat: 'count', toSec: 5 },
   cure: {
     button: 'Push back',

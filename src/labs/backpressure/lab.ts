@@ -96,6 +96,7 @@ export const lab: Lab = {
       knobs: { 'inner.bound': 32, 'inner.batch': 24 },
     },
   ],
+  successes: 'items accepted',
   charts: [
     {
       id: 'flow',

@@ -99,7 +99,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  victims: ['nodes'],
   mainKnobs: ['nodes.ttlMs', 'nodes.trustMs', 'nodes.renewMs', 'nodes.ignoresClock'],
   opening: {
     cards: ['store', 'nodes', 'storage'],

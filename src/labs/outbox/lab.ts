@@ -98,6 +98,7 @@ export const lab: Lab = {
       knobs: { 'relay.pollMs': 10_000, 'relay.batch': 100 },
     },
   ],
+  successes: 'orders accepted',
   charts: [
     {
       id: 'waiting',

@@ -120,6 +120,7 @@ export const lab: Lab = {
     'group.sessionTimeoutMs',
     'producers.ratePerSec',
   ],
+  successes: 'records written',
   waits: { title: 'until processed', of: ['results'] },
   opening: {
     cards: ['consumers'],

@@ -88,6 +88,7 @@ export const lab: Lab = {
       knobs: { 'screen.subscription': 'durable', 'phone.subscription': 'durable' },
     },
   ],
+  successes: 'messages published',
   charts: [
     {
       id: 'missed',

@@ -39,6 +39,7 @@ export const beats: CureBeats = {
       outcome: 'Nobody undoes the earlier steps. {#total orders} are stuck, with their money held.',
     },
   },
+  chart: { says: 'orders stuck for good' },
   harm: { says: 'orders stuck', metric: '*.abandoned', stat: 'count' },
   cure: {
     button: 'Undo the earlier steps',

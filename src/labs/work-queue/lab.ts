@@ -127,6 +127,7 @@ export const lab: Lab = {
       knobs: { 'queue.delivery': 'atMostOnce', 'consumers.prefetch': 20 },
     },
   ],
+  successes: 'jobs accepted',
   charts: [
     {
       id: 'where',

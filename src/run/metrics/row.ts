@@ -38,6 +38,8 @@ export interface RowData {
   atUs: number;
   signals: SignalData;
   lesson: LessonData | null;
+  /** The failed requests since the same time. */
+  failed: LessonData | null;
   acts: { node: string; us: number }[];
   charts: ChartData[];
   /** The time that a point of those charts covers. */
@@ -62,6 +64,7 @@ export function rowData(run: ReplayableRun, { range, grid, scope, lesson, specs,
     atUs: run.playheadUs,
     signals,
     lesson: lesson && lessonData(run, scope, lesson, range),
+    failed: lesson && lessonData(run, scope, { ...lesson, figure: null }, range),
     acts: lesson?.acts === undefined ? [] : firstCounts(run, lesson.acts, lesson.pressUs ?? 0),
     charts: specs.map((spec) =>
       chartData(run.model, metrics, spec, range.fromUs - 2 * stepUs, endUs, stepUs),

@@ -9,8 +9,9 @@ import { describeChart, describeFaults } from '../model/readout';
 import type { Row } from '../model/row';
 import { ChartMenu } from './chart-menu';
 import styles from './charts.module.css';
-import { Drawing, usePlaced } from './drawing';
+import { Drawing } from './drawing';
 import { Surface } from './surface';
+import { usePlaced } from './use-placed';
 
 interface ChartCardProps {
   row: Row;

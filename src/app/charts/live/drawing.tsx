@@ -1,44 +1,8 @@
-import { memo, useEffect, useMemo, useState } from 'react';
-import { useLab } from '../../state/run/store';
-import type { Chart, Frame } from '../model/chart';
-import { layoutChart, type Layout, type Look, type Patch } from '../model/layout';
+import { memo } from 'react';
+import type { Patch } from '../model/layout';
 import { cssColour, labelPaint, patchPaint } from '../model/paint';
 import { Plot } from './lazy-plot';
-
-export interface Placed {
-  chart: Chart;
-  frame: Frame;
-  look: Look;
-  layout: Layout;
-}
-
-/** While the run plays, each chart of a row is drawn this much later than the one before, so that no frame is long. */
-const TURN_MS = 45;
-const TURNS = 4;
-/** Until its range moves, only the window under way changes in a chart after the first. That is drawn less often. */
-const PENDING_MS = 450;
-
-export function usePlaced(chart: Chart, frame: Frame, look: Look | null, turn: number): Placed | null {
-  const [late, setLate] = useState({ chart, frame, atMs: 0 });
-  const isSameRange = late.frame.range.toUs === frame.range.toUs;
-  const dueMs = turn > 0 && isSameRange ? late.atMs + PENDING_MS : 0;
-  const isDrawn = late.chart === chart;
-  const isPlaying = useLab(({ life }) => life === 'running');
-  useEffect(() => {
-    if (isDrawn) return undefined;
-    const waitMs = isPlaying ? Math.max((turn % TURNS) * TURN_MS, dueMs - performance.now()) : 0;
-    const timer = setTimeout(() => {
-      setLate({ chart, frame, atMs: performance.now() });
-    }, waitMs);
-    return () => {
-      clearTimeout(timer);
-    };
-  }, [chart, frame, turn, dueMs, isDrawn, isPlaying]);
-  return useMemo(
-    () => look && { ...late, look, layout: layoutChart(late.chart, late.frame, look) },
-    [late, look],
-  );
-}
+import type { Placed } from './use-placed';
 
 function patches(all: readonly Patch[]) {
   return all.map((patch, i) => <rect key={i} {...patchPaint(patch, cssColour)} />);

@@ -72,22 +72,22 @@ export class Labels {
   }
 
   /** Writes the label of each series above or below one of its anchors, where it covers the least. */
-  nameSeries(chart: Chart, range: Range, plot: Box): void {
+  nameSeries(chart: Chart, range: Range, plot: Box, lines: readonly Box[]): void {
     const at = ({ us }: Point, value: number) => ({
       x: plot.x + pixelOf(range, plot.width, us),
       y: plot.y + plot.height * (1 - Math.min(1, value / chart.top)),
     });
-    const drawn = chart.series.flatMap(({ points, fill }) =>
+    const drawn = chart.series.flatMap(({ points, fill, stroke = 1 }) =>
       points.flatMap((point, i): Box | [] => {
         const before = points[i - 1];
         if (!before || Number.isNaN(before.value + point.value)) return [];
         const [a, b] = [at(before, before.value), at(point, point.value)];
         const bottom = fill === 'solid' ? at(point, point.base ?? 0).y : Math.max(a.y, b.y);
         return {
-          x: a.x,
-          y: Math.min(a.y, b.y),
-          width: b.x - a.x + 1,
-          height: bottom - Math.min(a.y, b.y) + 1,
+          x: a.x - stroke / 2,
+          y: Math.min(a.y, b.y) - stroke / 2,
+          width: b.x - a.x + stroke,
+          height: bottom - Math.min(a.y, b.y) + stroke,
         };
       }),
     );
@@ -114,7 +114,7 @@ export class Labels {
           if (baseline < 0.8 * this.size || baseline > plot.y + plot.height - 2 || !this.isFree(one))
             return [];
           const box = this.boxOf(one);
-          const covers = drawn.some((other) => overlap(box, other));
+          const covers = [...drawn, ...lines].some((other) => overlap(box, other));
           return { one, cost: i + way * (COVERING_COST / 3) + (covers ? COVERING_COST : 0) };
         });
       });

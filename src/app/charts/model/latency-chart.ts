@@ -73,6 +73,12 @@ function p50Series({ data, atUs }: SignalInput): Series[] {
     : [{ id: 'p50', ink: 'ink2', points: steps(data.windows, read, atUs), stroke: 1, label }];
 }
 
+function p99Words({ data: { now }, lab }: SignalInput): string {
+  if (Number.isNaN(now.p99Ms)) return now.errors > 0 ? 'no p99: only errors' : 'no p99: none ended';
+  const { timedOut } = now.errorsBy;
+  return !lab.waits && timedOut > 0.01 * (timedOut + now.throughput) ? 'p99, with timeouts' : 'p99';
+}
+
 export function latencyChart(input: SignalInput): Chart {
   const { data, frame, present, lab, other } = input;
   const { now } = data;
@@ -85,27 +91,23 @@ export function latencyChart(input: SignalInput): Chart {
     0,
     MOST_SERIES,
   );
-  const isWaiting = !present && isStuck(input, now);
+  // A wait is a level, so its number is that of the playhead.
+  const { waitingMs } = data.windows.findLast(({ fromUs }) => fromUs === now.toUs) ?? now;
+  const isWaiting = !present && isStuck(input, now) && isStuck(input, { ...now, waitingMs });
   const reading: Reading = isWaiting
-    ? { number: format(now.waitingMs), words: 'longest wait', ink: 'warn' }
+    ? { number: format(waitingMs), words: 'longest wait', ink: 'warn' }
     : {
         number: format(now.p99Ms),
-        words: Number.isNaN(now.p99Ms)
-          ? now.errors > 0
-            ? 'only errors'
-            : 'none ended'
-          : present
-            ? ''
-            : 'now',
+        words: p99Words(input),
         ink: plainInk(input, differsByHalf(now.p99Ms, data.baseline.p99Ms)),
         before: present && format(present.p99Ms),
       };
-  const p99 = !isWaiting ? 'p99' : Number.isNaN(now.p99Ms) ? 'no response' : `p99 ${format(now.p99Ms)}`;
+  const p99 = Number.isNaN(now.p99Ms) ? p99Words(input) : `p99 ${format(now.p99Ms)}`;
   const top = topOf(series, frame.range, Math.max(LEAST_TOP_MS, input.leastTop('latency')));
   return {
     id: 'latency',
     title: 'Latency',
-    subtitle: windowWords(input, lab.waits ? `${p99} ${lab.waits.title}` : p99, false),
+    subtitle: windowWords(input, isWaiting ? p99 : lab.waits?.title, false),
     help: 'p99 is the time within which 99 % of the requests ended, and p50 is the median. Successes, fallbacks and timeouts count; other errors do not. “Waiting” is the age of the oldest request in flight.',
     readings: [reading],
     series,

@@ -29,7 +29,7 @@ export interface Layout {
 }
 
 /** The opacity of the ground's colour over what is not final. */
-const PALE = 0.5;
+const PALE = 0.6;
 const FAULT_ROWS = 3;
 
 function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: Look): Box {
@@ -141,6 +141,11 @@ export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
   const labels = new Labels(look.fontSize);
   axisLabels(chart, frame, plot, labels, look.fontSize);
   if (look.namesFaults) faultLabels(frame, plot, labels, look, chart.notes ? 1 : FAULT_ROWS);
-  labels.nameSeries(chart, range, plot);
+  labels.nameSeries(
+    chart,
+    range,
+    plot,
+    over.filter(({ opacity }) => opacity === undefined),
+  );
   return { plot, under: under.filter(({ width }) => width > 0), over, labels: labels.placed };
 }

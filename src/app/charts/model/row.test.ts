@@ -109,7 +109,7 @@ function expectOneFigureAName(row: Row, lab: Lab): void {
   const [latency] = chart('latency').readings;
   if (latency.ink !== 'warn') expect(latency.number).toBe(tooltip.p99);
   else {
-    expect(latency.number).toBe(formatLatency(now.waitingMs));
+    expect(latency.number).toBe(formatLatency(row.signals.windows.at(-1)?.waitingMs ?? NaN));
     if (!Number.isNaN(now.p99Ms)) expect(chart('latency').subtitle).toContain(`p99 ${tooltip.p99}`);
   }
 }

@@ -10,6 +10,7 @@ import { labChart } from './lab-chart';
 import { latencyChart } from './latency-chart';
 import { lessonChart } from './lesson-chart';
 import { rolesChart } from './roles-chart';
+import { highest, pairsOf } from './shapes';
 import { hitRatioChart, inFlightChart, throughputChart, type SignalInput } from './signal-charts';
 import { stepAt } from './subject';
 
@@ -89,17 +90,27 @@ function signalInput(
 
 function lessonOf(input: RowInput, frame: Frame): Chart[] {
   const { subject, forecast, other, opened, marks, earlier } = input;
-  const { lesson, atUs } = forecast?.data ?? input.data;
+  const { lesson, failed, atUs } = forecast?.data ?? input.data;
   if (!lesson) return [];
   // A forecast records no changes of roles.
   if (subject.showsRoles && !forecast)
     return [rolesChart({ nodes: opened.nodes, marks, frame, sinceUs: lesson.sinceUs })];
-  const compared =
-    other?.data.lesson && !other.isFirstRun && !forecast
-      ? { name: other.name, data: other.data.lesson }
-      : undefined;
-  const leastTop = earlier?.find(({ isLesson }) => isLesson)?.top ?? 0;
-  return [lessonChart({ subject, data: lesson, frame, atUs, other: compared, leastTop })];
+  // A fault that the lab did not invite may leave its figure at zero while requests fail.
+  const isUntouched =
+    !subject.step && lesson.sinceUs > 0 && !(highest(pairsOf(lesson.points)) > 0 || lesson.value > 0);
+  const showsFailed = isUntouched && failed !== null && failed.value > 0;
+  const before =
+    other?.isFirstRun === false && !forecast ? other.data[showsFailed ? 'failed' : 'lesson'] : null;
+  return [
+    lessonChart({
+      subject: showsFailed ? { ...subject, figure: null } : subject,
+      data: showsFailed ? failed : lesson,
+      frame,
+      atUs,
+      other: other && before ? { name: other.name, data: before } : undefined,
+      leastTop: earlier?.find(({ isLesson }) => isLesson)?.top ?? 0,
+    }),
+  ];
 }
 
 function declaredCharts(input: RowInput, frame: Frame): { own: Chart[]; ofNode: Chart[] } {

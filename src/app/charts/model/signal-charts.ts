@@ -54,7 +54,8 @@ export function windowWords(
   isMean: boolean,
 ): string {
   const { now, windows } = data;
-  const last = `last ${formatTime(now.toUs - now.fromUs)}`;
+  const { fromUs, toUs } = present ?? now;
+  const last = `${fromUs / 1e6}–${formatTime(toUs)}`;
   const drawnSec = secondsOf(windows[0] ?? now);
   const merged = drawnSec > secondsOf(now) ? `drawn per ${drawnSec} s` : undefined;
   const ahead = forecastWindows(data, present, atUs);
@@ -134,7 +135,8 @@ function offeredSeries({ data, atUs }: SignalInput): Series[] {
   const anchors = anchorsOf(data.windows, read);
   if (anchors.length === 0) return [];
   const peak = Math.max(...anchors.map(({ value }) => value));
-  const text = peak > 2 * data.now.offered ? `offered, peak ${formatRate(peak)}` : 'offered';
+  const isPeak = peak > 2 * data.now.offered && data.windows.every(({ offered }) => offered <= peak);
+  const text = isPeak ? `offered, peak ${formatRate(peak)}` : 'offered';
   const points = steps(data.windows, read);
   return [{ id: 'offered', ink: 'ink2', points, fill: 'tint', stroke: 1.25, label: { text, anchors } }];
 }
@@ -161,7 +163,7 @@ export function throughputChart(input: SignalInput): Chart {
   const readings: Reading[] = [
     {
       number: formatRate(throughput),
-      words: present || errors > 0 ? 'req/s' : 'req/s now',
+      words: present || errors > 0 ? 'req/s' : throughput > 0 ? 'req/s, no errors' : 'req/s, none ended',
       ink: plainInk(input, errors > 0 || exceeds(count, usual) || exceeds(usual, count)),
       before: present && formatRate(present.throughput),
     },
@@ -209,7 +211,7 @@ export function hitRatioChart(input: SignalInput): Chart {
     readings: [
       {
         number: formatRatio(ratio),
-        words: Number.isNaN(ratio) ? 'no lookups' : present ? '' : 'now',
+        words: Number.isNaN(ratio) ? 'no lookups' : '',
         ink: plainInk(input, Math.abs(ratio - data.baseline.hitRatio) > OTHER_RATIO),
         before: present && formatRatio(present.hitRatio),
       },

@@ -1,4 +1,5 @@
 /** Draws what is in an opened card: its head, and its instruments side by side. Pure. */
+import { formatRate } from '../../../ui/format';
 import type { Inside, Instrument, Said, ShownFace, ShownInsides } from '../../../protocol/messages';
 import { readingOf, stateOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';
@@ -45,6 +46,11 @@ function headOf({ face, fault, insides, width }: CardAsk): Head {
   const { noun = '', setting = '', chip = '', said }: Partial<Inside> = insides.cards[face.id] ?? {};
   const [state, tone] = stateOf(face, fault);
   const { value, unit } = face.headline;
+  // A client's own rate has another window than the signals, and would contradict them.
+  const headline =
+    face.signals && unit === '/s'
+      ? { value: formatRate(face.signals.throughput), says: 'req/s' }
+      : { value: readingOf(value, unit), says: unit };
   const isFaulty = face.life === 'down' || tone === 'chosen';
   return {
     id: noun !== '' && width >= 260 ? `${noun} ${face.id}` : face.id,
@@ -55,7 +61,7 @@ function headOf({ face, fault, insides, width }: CardAsk): Head {
         ? { size: 12, ink: face.leads ? 'on-acc' : 'ink' }
         : {},
     ...(!isFaulty && chip && { chip: face.leads ? 'acc' : 'line2' }),
-    said: face.life === 'down' ? null : (said ?? { value: readingOf(value, unit), says: unit }),
+    said: face.life === 'down' ? null : (said ?? headline),
   };
 }
 

@@ -57,7 +57,7 @@ describe('the settings of the first screen', () => {
     const traffic = trafficSetting(await stateOf('raft'));
     const [usualMs, shorterMs] = [1, 2].map((factor) => Number(traffic?.inputFor?.(factor)?.args[0]));
     expect(traffic).toMatchObject({ target: 'clients.thinkTimeMs', value: 1 });
-    expect(shorterMs).toBe(Number(usualMs) / 2);
+    expect(shorterMs).toBe(usualMs / 2);
   });
 
   it('have no Traffic without clients', async () => {

@@ -93,7 +93,10 @@ export function trafficSetting(state: LabState): MainSetting | null {
   for (const { group } of [...counted, ...sources]) {
     const members = sources.filter((source) => source.group === group).length;
     const setting = rateOf(state, group, members) ?? factorOf(state, group);
-    if (setting) return setting;
+    if (!setting) continue;
+    // The charts then count more than this slider sends.
+    const hasOthers = (counted.length > 0 ? counted : sources).some((source) => source.group !== group);
+    return hasOthers ? { ...setting, spec: { ...setting.spec, title: `Traffic of ${group}` } } : setting;
   }
   return null;
 }
