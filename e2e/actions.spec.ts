@@ -19,10 +19,10 @@ import {
 } from './support';
 
 /** The words are on the timeline, and on the charts as a band or a line. */
-async function marks(page: Page, words: string): Promise<void> {
+async function marks(page: Page, words: string, title = words): Promise<void> {
   await expect(clip(page, words)).toBeAttached();
   await expect(chart(page, 'lesson').getByRole('slider')).toHaveAccessibleDescription(
-    new RegExp(words.replace(/[|+()]/g, '\\$&')),
+    new RegExp(title.replace(/[|+()]/g, '\\$&')),
   );
 }
 
@@ -163,6 +163,6 @@ test('by the buttons below the canvas, by keys, by the palette, and by a knob', 
 
   await openTool(page, 'Knobs');
   await choose(page, 'Strategy', 'least connections');
-  await marks(page, 'lb.strategy = leastConnections');
+  await marks(page, 'lb.strategy = leastConnections', 'lb: Strategy → least connections');
   await expect(node(page, 'lb')).toContainText('least');
 });

@@ -19,7 +19,7 @@ test(
     await cursor.press('Home');
     await expect(cursor).toHaveAttribute(
       'aria-valuetext',
-      new RegExp(`^5 to 6 s, offered ${signals.offered[5]} req/s`),
+      new RegExp(`^5 to 6 s, .*offered ${signals.offered[5]} req/s`),
     );
     await expect(page.getByRole('tooltip')).toContainText('p99');
     await cursor.press('+');

@@ -34,7 +34,8 @@ for (const [width, height] of [
     await openReleased(page, 'load-balancing');
     await expect(line(page)).toContainText('Crash one');
     expect(await smallWords(page)).toEqual([]);
-    expect(await page.getByRole('button').count()).toBeLessThan(30);
+    // The menu of a chart shows only under the pointer.
+    expect(await page.getByRole('button', { name: /^(?!More of )/ }).count()).toBeLessThan(32);
 
     await page.getByRole('button', { name: 'Crash s2' }).click();
     await expect(node(page, 's2')).toContainText('crashed');

@@ -91,13 +91,14 @@ function FirstChart({ row, lab }: { row: Row; lab: Lab }) {
   return (
     chart && (
       <div className={styles.row}>
-        <ChartCard row={row} lab={lab} chart={chart} index={0} isLow />
-        <p
-          className={styles.figures}
-          title={others.map(({ title, subtitle }) => `${title}: ${subtitle}`).join('\n')}
-        >
-          {figures}
-        </p>
+        <ChartCard row={row} lab={lab} chart={chart} index={0} isLow>
+          <p
+            className={styles.figures}
+            title={others.map(({ title, subtitle }) => `${title}: ${subtitle}`).join('\n')}
+          >
+            {figures}
+          </p>
+        </ChartCard>
       </div>
     )
   );

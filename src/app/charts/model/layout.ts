@@ -127,6 +127,8 @@ export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
       : [
           {
             ...across(paleFromUs, range.toUs),
+            // A series may reach into the margin.
+            width: look.width - xOf(paleFromUs),
             y: plot.y + 1,
             height: plot.height - 1,
             ink: look.ground,

@@ -6,7 +6,7 @@ import { afterNumber, formatNumber } from '../../../ui/format';
 import { written } from '../../state/beats/line';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
-import { dots, pairsOf, topOf, valueAt } from './shapes';
+import { dots, highest, pairsOf, topOf, valueAt } from './shapes';
 import { stepAt, type Step, type Subject } from './subject';
 
 export interface LessonInput {
@@ -85,14 +85,14 @@ function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonData, { foreca
 
 function inksOf(
   step: Step | null,
-  value: number,
+  { value, points }: Course,
   isCaused: boolean,
   atUs: number,
 ): { curve: Ink; number: Ink } {
   if (step?.tone === 'fixed' && value === 0 && atUs < step.staged.toldUs)
     return { curve: 'acc', number: 'ink' };
   if (step?.tone === 'fixed')
-    return value === 0 ? { curve: 'ok', number: 'ok' } : { curve: 'bad', number: 'ink' };
+    return { curve: highest(points) > 0 ? 'bad' : 'ok', number: value === 0 ? 'ok' : 'ink' };
   if (!isCaused) return { curve: 'acc', number: 'ink' };
   const curve = step?.tone === 'cost' ? 'warn' : 'bad';
   return { curve, number: value > 0 ? curve : 'ink' };
@@ -111,7 +111,7 @@ export function lessonChart(input: LessonInput): Chart {
   const recovery = step && atUs >= step.staged.toldUs ? step.recovery : undefined;
   const { curve, number } = inksOf(
     step ?? subject.step,
-    own.value,
+    own,
     data.sinceUs > 0 && data.sinceUs <= atUs + 1,
     atUs,
   );
@@ -141,7 +141,7 @@ export function lessonChart(input: LessonInput): Chart {
     { id: 'own end', ink: curve, points: end(own), stroke: 8 },
   ];
   const readings = [...(other ? [readingOf(other, 'ink2')] : []), readingOf(own, number)];
-  const top = topOf(series, frame.range, Math.max(LEAST_TOP, input.leastTop));
+  const top = topOf(series, frame.range, Math.max(LEAST_TOP, recovery ? 0 : input.leastTop));
   const title = recovery ?? figure.title ?? figure.says;
   return {
     id: 'lesson',
