@@ -183,10 +183,11 @@ test('a beat plays to its sentence, and is the same after PageUp and after an un
   await expect(caption(page)).toContainText('Round robin does not look at load.');
   const told = await runOf(page);
 
-  await node(page, 's1').click({ position: { x: 20, y: 14 } });
+  // The controls lie over the upper right corner, where s1 is.
+  await node(page, 's2').click({ position: { x: 20, y: 14 } });
   await button(page, 'Crash').click();
   await isAt(page, 2, 'astray');
-  await expect(caption(page)).toContainText('s1 crashed.');
+  await expect(caption(page)).toContainText('s2 crashed.');
   await page.keyboard.press('Home');
   await isAt(page, 2);
   expect(await runOf(page)).toEqual(told);

@@ -39,7 +39,9 @@ function plotOf(chart: Chart, { width, height, fontSize, namesFaults }: Look): B
   ];
   // A least width keeps the plot still while its scale changes.
   const x =
-    Math.ceil(Math.max(2.6 * fontSize, ...names.map((name) => widthOf(name, { size: fontSize })))) + 6;
+    Math.ceil(
+      Math.max(2.6 * fontSize, ...names.map((name) => widthOf(name, { size: fontSize }) + fontSize / 4)),
+    ) + 6;
   const y = namesFaults ? fontSize + 5 : Math.ceil(fontSize / 2) + 1;
   return { x, y, width: Math.max(1, width - x - 5), height: Math.max(1, height - y - fontSize - 6) };
 }
@@ -92,6 +94,10 @@ function faultLabels(
       if (labels.putIfFree({ text, x, y, anchor: 'start', ink: 'you', isBold: true, hasHalo: true })) break;
     }
   }
+}
+
+function isSeen({ width, height }: Box): boolean {
+  return width > 0 && height > 0;
 }
 
 export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
@@ -149,5 +155,5 @@ export function layoutChart(chart: Chart, frame: Frame, look: Look): Layout {
     plot,
     over.filter(({ opacity }) => opacity === undefined),
   );
-  return { plot, under: under.filter(({ width }) => width > 0), over, labels: labels.placed };
+  return { plot, under: under.filter(isSeen), over: over.filter(isSeen), labels: labels.placed };
 }

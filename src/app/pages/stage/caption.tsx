@@ -29,7 +29,7 @@ export function Caption() {
   const { guide, index, phase, right } = useGuide();
   const isMoving = useTalk((talk) => talk.isMoving);
   const newPart = useTalk(newPartOf);
-  const part = newPart !== '' && <b>{newPart}</b>;
+  const part = newPart !== '' && <b className={styles.part}>{newPart}</b>;
   const told = useHeldLine(({ held }) => held?.told);
   const isSecret = useGuide(awaitsGuess) && told?.rule === 'promise';
   const title = useLab(({ lab }) => lab?.scenario.title);
