@@ -190,7 +190,12 @@ describe('wrong input throws a UsageError', () => {
     ['must be an object; it is null.', 'run', 'raft', null],
     ['There is no lab called', 'run', 'raft@7cfecfcb@1'],
     ['two arguments at most', 'run', 'raft', {}, {}],
-    ['run has no option input; it has seed, until, set, inputs, promises.', 'run', 'raft', { input: [] }],
+    [
+      'run has no option input; it has seed, until, set, inputs, promises, signals.',
+      'run',
+      'raft',
+      { input: [] },
+    ],
     ['seed must be a number; it is "7".', 'run', 'raft', { seed: '7' }],
     ['until must be a text such as "30s"; it is 20.', 'run', 'raft', { until: 20 }],
     ['inputs[0] must be a text', 'run', 'raft', { inputs: new Array(1) }],

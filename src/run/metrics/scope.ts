@@ -33,20 +33,20 @@ export function sourcesOf(model: Model, scope: SignalScope): Sources {
 
 function findSources(model: Model, scope: SignalScope): Sources {
   const isClient = (index: number): boolean => model.nodes[index].kind.isSource === true;
+  const clients = [...model.nodes.keys()].filter(isClient);
   const shown = scope.shown?.filter((name) => indicesOf(model, [name]).some(isClient));
   const names = scope.node === undefined ? (scope.victims ?? shown ?? []) : [scope.node];
   const named = indicesOf(model, names);
-  const nodes = named.length > 0 ? named : [...model.nodes.keys()];
+  const nodes = named.length > 0 ? named : clients;
   const isServer = scope.node !== undefined && !nodes.every(isClient);
-  const hasOthers = [...model.nodes.keys()].some((index) => isClient(index) && !nodes.includes(index));
+  const hasOthers = clients.some((index) => !nodes.includes(index));
   const histogram = isServer ? model.catalog.places.get(`${scope.node ?? ''}.responseTimeMs`) : undefined;
   const waits = indicesOf(model, scope.waits?.of ?? []);
   const kinds = scope.victims ? [LATENCY_OF.request] : [LATENCY_OF.request, LATENCY_OF.aside];
   return {
     nodes,
     names: hasOthers ? names : [],
-    requests:
-      named.length > 0 ? named.map((index) => model.nodeMetrics[index].requests) : [model.runRequests],
+    requests: nodes.map((index) => model.nodeMetrics[index].requests),
     isServer,
     latencies:
       waits.length > 0

@@ -87,7 +87,9 @@ function expectSignals(session: Session, lab: Lab, seen: ReturnType<typeof watch
   const { groups, nodes } = session.model;
   const isAmong = (names: readonly string[], node: number) =>
     names.some((name) => groups.get(name)?.includes(node));
-  const counted = seen.requests.filter(({ node }) => !lab.victims || isAmong(lab.victims, node));
+  const counted = seen.requests.filter(({ node }) =>
+    lab.victims ? isAmong(lab.victims, node) : nodes[node].kind.isSource,
+  );
   for (const signals of signalsIn(session, scopeOf(lab), spans)) {
     const { fromUs, toUs } = signals;
     const isInside = (us: number) => us >= fromUs && us < toUs;
@@ -154,7 +156,8 @@ describe.each(await labsForLaws())('the signals of $id', ({ lab }) => {
         ({ node, status, endedUs }) =>
           ERROR_REASONS.some((reason) => reason === status) &&
           endedUs >= firstUs &&
-          (lab.victims?.some((name) => session.model.groups.get(name)?.includes(node)) ?? true),
+          (lab.victims?.some((name) => session.model.groups.get(name)?.includes(node)) ??
+            session.model.nodes[node].kind.isSource),
       );
       expect(lessonData(session, scopeOf(lab), { figure: null }, range).value).toBe(failed.length);
     },
