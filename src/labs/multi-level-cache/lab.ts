@@ -146,11 +146,8 @@ export const lab: Lab = {
     { target: 'apps.agesAnew', title: 'Apps restart the age', section: 'Break a rule' },
     { target: 'disk.serviceTimeMs', range: [1, 2000], section: 'Disk', title: 'Read time' },
   ],
-  // A read is counted where it ends: at a level, or at the disk, which may reject it. The clients count it later, when its answer is back.
-  hits: {
-    of: 'all levels',
-    over: '{browser.hits,cdn.hits,proxy.hits,app*.hits,shared*.hits,buffer.hits,disk.reads,disk.requests.rejected}',
-  },
+  // Every read passes the browser, also while its cache is off. So one that fails further down is a miss.
+  hits: { of: 'all levels', over: 'browser.lookups' },
   charts: [
     {
       id: 'answered',

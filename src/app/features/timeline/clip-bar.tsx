@@ -11,6 +11,8 @@ import { useClipDrag } from './use-clip-drag';
 
 /** The most rows of clips. If more clips overlap in time, some cover others. */
 export const LANES = 3;
+/** A clip that takes less than this share of the timeline has no room for its words. */
+const SHORT = 0.12;
 
 /** A clip of the timeline. The user can move it, change its length, and use its keys and its menu. */
 export const ClipBar = memo(function ClipBar({
@@ -26,7 +28,7 @@ export const ClipBar = memo(function ClipBar({
   /** The provisional end of an open clip. */
   headUs: number;
   rangeUs: number;
-  /** Only the newest moment has room for its words. */
+  /** Only the newest clip has room for words beside it. */
   isNewest: boolean;
   /** The words that it shows. Its label has those of the command line. */
   name: string;
@@ -39,6 +41,7 @@ export const ClipBar = memo(function ClipBar({
   const atUs = span?.atUs ?? clip.input.atUs;
   const endsAtUs = span ? (span.untilUs ?? (clip.closedEarly ? clip.endsAtUs : null)) : clip.endsAtUs;
   const shownEndUs = endsAtUs === null ? Math.max(headUs, atUs) : Math.min(endsAtUs, rangeUs);
+  const isNamedBeside = moment || (isNewest && endsAtUs !== null && endsAtUs - atUs < SHORT * rangeUs);
   const words = wordsOf(clip, atUs, moment ? atUs : endsAtUs);
   return (
     <button
@@ -51,7 +54,7 @@ export const ClipBar = memo(function ClipBar({
       )}
       style={{
         ['--row' as string]: row % LANES,
-        ['--after' as string]: 1 - atUs / rangeUs,
+        ['--after' as string]: 1 - (moment ? atUs : shownEndUs) / rangeUs,
         left: cssPercent(atUs, rangeUs),
         width: moment ? undefined : cssPercent(Math.max(0, shownEndUs - atUs), rangeUs),
       }}
@@ -89,7 +92,7 @@ export const ClipBar = memo(function ClipBar({
         openClipMenu(clip.input.id, event.clientX, event.clientY);
       }}
     >
-      {(!moment || isNewest) && <span className={moment ? styles.name : styles.words}>{name}</span>}
+      {(!moment || isNewest) && <span className={isNamedBeside ? styles.name : styles.words}>{name}</span>}
       {span && <span className={styles.tag}>{spanWords(atUs, moment ? atUs : endsAtUs)}</span>}
     </button>
   );
