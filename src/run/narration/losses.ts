@@ -59,7 +59,7 @@ export function soFar(facts: Facts): string {
   return shown.givenUp > 0 ? 'in all' : 'so far';
 }
 
-/** Some recent failures are from before the deed. */
+/** Some recent failures are from before the action. */
 export function failedBefore({ look, fate: { since } }: Facts): boolean {
   const fromUs = Math.max(0, look.nowUs - RECENT_US);
   return look.asked(fromUs, since.fromUs).givenUp > 0;

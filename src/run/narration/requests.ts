@@ -47,7 +47,7 @@ const MOST_NAMED = 3;
 export interface Fate {
   /** The clients that it is about; empty when it is about all. */
   from: readonly SimNode[];
-  /** Since the deed, with those that were under way when it was done. `givenUp` is the count of the lesson chart. */
+  /** Since the action, with those that were in flight then. `givenUp` is the count of the lesson chart. */
   since: Stretch;
   /** Some have waited for so long that they will hardly get an answer. */
   isStuck: boolean;
@@ -130,7 +130,7 @@ function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[
   const answers = (fromUs: number, toUs = nowUs): number =>
     sources.reduce((sum, { id }) => sum + look.count(`${id}.requests.completed`, fromUs, toUs), 0);
   const usualPerSec = (answers(look.usualFromUs, atUs) * US_PER_S) / Math.max(1, atUs - look.usualFromUs);
-  // Requests that were under way can be lost by the deed, unless requests were lost before it anyway.
+  // The action can fail requests that were in flight, unless requests were lost before it anyway.
   const since = stretch(look, columns, wasCalm ? underWayUs : atUs, Infinity);
   if (since.givenUp > 0) since.givenUp = errorsSince(look, look.metrics, sources, atUs);
   return {
