@@ -52,14 +52,17 @@ export function chartedErrors(
   return totalsSince(session, counters, sinceUs).at(-1)?.total ?? 0;
 }
 
-/** That count for the clients that the line is about, from each input on. */
-const errorsIn = ({ session, text }: Heard, run = session): number[] =>
-  session.branch.inputs.map(({ atUs }) => chartedErrors(run, namedIn(text), atUs));
+/** That count for the clients that the line is about, from the input that it is about. */
+function errorsIn({ session, text, fromSec }: Heard, run = session): number {
+  const times = session.branch.inputs
+    .map(({ atUs }) => atUs)
+    .filter((us) => us >= Math.round(fromSec * US_PER_S));
+  return chartedErrors(run, namedIn(text), Math.min(...times));
+}
 
-/** The errors that the newest fault has added to each of those counts. */
-function addedErrors(heard: Heard): number[] {
-  const without = errorsIn(heard, heard.without());
-  return errorsIn(heard).map((count, i) => count - without[i]);
+/** The errors that the newest fault has added to that count. */
+function addedErrors(heard: Heard): number {
+  return errorsIn(heard) - errorsIn(heard, heard.without());
 }
 
 /** The requests of the clients that the line is about, by the time at which they were asked. */
@@ -130,7 +133,7 @@ const CLAIMS: readonly Claim[] = [
   [`take (${NUMBER}) ?ms longer`, (heard, n) => wasGiven(heard, 1000 * numberOf(n))],
   [
     `(${NUMBER}) requests? (?:from [^.:]+? )?(?:failed|got no answer|got an error|(?:was|were) (?:refused|dropped|lost))`,
-    (heard, n) => errorsIn(heard).includes(numberOf(n)),
+    (heard, n) => errorsIn(heard) === numberOf(n),
   ],
   [
     `(${NUMBER}) requests? (?:from [^.:]+? )?waits? for an answer`,
@@ -146,8 +149,8 @@ const CLAIMS: readonly Claim[] = [
         .map((to) => askedIn({ ...heard, text: '' }, 0, to))
         .some(({ asked, answered, givenUp }) => asked - answered - givenUp === numberOf(n)),
   ],
-  [`(${NUMBER}) of them because of`, (heard, n) => addedErrors(heard).includes(numberOf(n))],
-  ['as many as without', (heard) => addedErrors(heard).includes(0)],
+  [`(${NUMBER}) of them because of`, (heard, n) => addedErrors(heard) === numberOf(n)],
+  ['as many as without', (heard) => addedErrors(heard) === 0],
   [
     `(${NUMBER}) requests? (?:was|were) in it`,
     (heard, n) =>
