@@ -49,7 +49,9 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
       return count <= sum(sums.map((one) => one.asked - one.answered)) ? [] : ['fewer requests wait'];
     const ids = clients.map(({ id }) => id);
     const charted = session.branch.inputs.map(({ atUs }) => chartedErrors(session, ids, atUs));
-    if (!charted.includes(count)) return [`${charted.join(' or ')} requests have failed`];
+    const times = session.branch.inputs.map(({ atUs }) => atUs).filter((us) => us >= link.asked[0]);
+    const failed = chartedErrors(session, ids, Math.min(...times));
+    if (count !== failed) return [`${failed} requests have failed`];
     // Before the deed, other clients may have lost requests by an older fault.
     const fromUs = Math.max(link.asked[0], deedUs);
     const own = sum(clients.map(({ index }) => askedBetween(metrics, fromUs, Infinity, index).givenUp));
