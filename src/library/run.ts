@@ -30,7 +30,8 @@ export function runSubject(
   const plan = readPlan(host, found, options, [seed, seed]);
   const isAsRecorded = recorded && ![options.seed, options.until, options.set, options.input].some(Boolean);
   const events = isAsRecorded ? recorded.moment.events || Infinity : Infinity;
-  const { summary, refusals, told } = toldRun(host.catalogue, plan, events);
+  const scope = found.scope ?? {};
+  const { summary, refusals, told } = toldRun(host.catalogue, plan, events, scope);
   // An input without an effect is part of the run, as in the page.
   for (const sentence of refusals) host.note(sentence);
   const reached = { us: summary.untilUs, events: summary.events, hash: summary.traceHash };
@@ -39,7 +40,7 @@ export function runSubject(
   const isOwn = found.charts === null || Boolean(recorded?.moment.scenario);
   const hasFailures = DERIVED.errorsPerSec.plus.some((name) => name in summary.metrics);
   const failing = isOwn && hasFailures ? failingIn(host.catalogue, plan) : null;
-  const signals = options.signals === true ? signalSeries(host.catalogue, plan, found.scope ?? {}) : null;
+  const signals = options.signals === true ? signalSeries(host.catalogue, plan, scope) : null;
   return {
     plan,
     result: { ...summary, told, ...(failing !== null && { failing }), ...(signals && { signals }) },

@@ -8,6 +8,7 @@ import { tell, Without } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/catalogue';
+import type { SignalScope } from '../scenario/signals';
 
 /** The line goes back once, to the newest fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;
@@ -24,6 +25,7 @@ export function toldRun(
   catalogue: Catalogue,
   plan: SweepPlan,
   events: number,
+  scope: SignalScope,
 ): Swept & { told: string | null } {
   // Without an input there is nothing to tell, so the run stores no past.
   if (plan.inputs.length === 0) return { ...new Sweeper(catalogue, plan).run(0, events), told: null };
@@ -31,7 +33,7 @@ export function toldRun(
   const session = lightSession(catalogue, plan);
   if (events === Infinity) advanceLightly(session, untilUs);
   else advanceWithin(session, untilUs, events);
-  const told = tell(session, new Without(Infinity));
+  const told = tell(session, new Without(Infinity), { scope, step: null });
   const { model, sim, spec } = session;
   return {
     summary: summarise({ model, sim, spec, playheadUs: untilUs }, plan.lab, plan.inputWords),

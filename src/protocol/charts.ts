@@ -3,7 +3,7 @@ import type { BeatAsk, StagedBeat } from '../run/beats/stage';
 import type { RowAsk, RowData } from '../run/metrics/row';
 import type { Signals } from '../run/metrics/signals';
 import type { Act, RunSpec } from '../run/session';
-import type { SignalScope, StepGrid } from '../scenario/signals';
+import type { ChartContext, SignalScope } from '../scenario/signals';
 
 export type { BeatAsk, StagedBeat, Track } from '../run/beats/stage';
 export type { ClientSignals } from '../run/cards/faces';
@@ -22,8 +22,8 @@ export interface RowRequests {
   row: { ask: RowAsk; answer: RowData };
   /** The row of a copy of the run that gets an input now, or none. Ask again until `atUs` is the end of the range. */
   forecast: { ask: { act: Act | null; row: RowAsk }; answer: RowData };
-  /** Tells the cards which windows the charts have; null outside a guided step. */
-  stepGrid: { ask: { grid: StepGrid | null }; answer: null };
+  /** Tells cards and narration what the charts count. */
+  chartContext: { ask: { context: ChartContext }; answer: null };
   /** The signals of the run so far: as one window after the warm-up, or in all of its whole windows. */
   signals: { ask: { scope: SignalScope; per: 'run' | 'window' }; answer: Signals[] };
   /** Plays both runs of a beat to their end, unseen. */

@@ -25,6 +25,15 @@ export interface StepGrid extends Grid {
 
 export const PLAIN_GRID: Grid = { windowUs: US_PER_S, originUs: 0 };
 
+/** Whose requests the charts on screen count, and in which windows. Cards and narration quote the same numbers. */
+export interface ChartContext {
+  scope: SignalScope;
+  /** Null outside a guided step. */
+  step: StepGrid | null;
+}
+
+export const ALL_CLIENTS: ChartContext = { scope: {}, step: null };
+
 export function gridAt(step: StepGrid | null | undefined, us: number): Grid {
   return step && us <= step.untilUs ? { windowUs: step.windowUs, originUs: step.originUs } : PLAIN_GRID;
 }
@@ -37,6 +46,11 @@ export function windowStart({ windowUs, originUs }: Grid, us: number): number {
 /** The share of errors among the requests that ended, from 0 to 1. */
 export function errorRateOf({ throughput, errors }: { throughput: number; errors: number }): number {
   return errors > 0 ? errors / (throughput + errors) : 0;
+}
+
+/** Tells whether a node counts what a hit ratio needs. */
+export function hasHitRatio(id: string, hasMetric: (name: string) => boolean): boolean {
+  return hasMetric(`${id}.hits`) && hasMetric(`${id}.lookups`);
 }
 
 const FAILURES = /^(.+)\.requests\.\{failed,rejected,timedOut,dropped\}$/;

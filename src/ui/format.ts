@@ -77,21 +77,3 @@ export function afterNumber(reading: string, words: string): string {
     word.replace(/ies$/, 'y').replace(/(?<=ch|sh|ss)es$|s$/, ''),
   );
 }
-
-/** A rate of requests, as every chart and card writes it. */
-export function formatRate(perSec: number): string {
-  return perSec < 10 ? String(Number(perSec.toPrecision(2))) : Math.round(perSec).toLocaleString('en-US');
-}
-
-/** A latency, as every chart and card writes it; a dash where there is none. */
-export function formatLatency(ms: number): string {
-  if (Number.isNaN(ms)) return '–';
-  return ms < 999.5 ? `${formatRate(ms)} ms` : `${formatRate(ms / 1000)} s`;
-}
-
-/** An error rate or a hit ratio. It is written as 0 % or 100 % only when it is that. */
-export function formatRatio(share: number): string {
-  if (Number.isNaN(share)) return '–';
-  if (share <= 0 || share >= 1 || (share >= 0.01 && share <= 0.99)) return formatPercent(share);
-  return formatPercent(Math.min(0.999, Math.max(0.001, share)), 1);
-}

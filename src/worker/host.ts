@@ -207,8 +207,8 @@ export class Host {
       case 'row':
       case 'glances':
         return glance(session, message);
-      case 'stepGrid':
-        run.setStepGrid(message.grid);
+      case 'chartContext':
+        run.setChartContext(message.context);
         return null;
       case 'signals':
         return message.per === 'run'

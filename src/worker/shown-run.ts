@@ -7,7 +7,7 @@ import { clipsOf, type Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
 import { builtIn } from '../scenario/parts';
-import type { StepGrid } from '../scenario/signals';
+import { ALL_CLIENTS, type ChartContext } from '../scenario/signals';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
 import { PARTS } from './parts';
@@ -33,6 +33,7 @@ const END_OF_PROGRAMS_US = 60_000_000;
 export class ShownRun {
   readonly id: RunId;
   readonly session: Session;
+  charts: ChartContext = ALL_CLIENTS;
   private readonly endUs: number;
   private targetUs: number;
   private tickedAtMs = 0;
@@ -47,7 +48,6 @@ export class ShownRun {
   private facesAtMs = -Infinity;
   private countsAtMs = -Infinity;
   private readonly clientSignals: ShownFace['signals'][] = [];
-  private stepGrid: StepGrid | null = null;
   private sentFaces = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
@@ -143,9 +143,8 @@ export class ShownRun {
     this.show();
   }
 
-  /** The cards read the same windows as the charts. */
-  setStepGrid(grid: StepGrid | null): void {
-    this.stepGrid = grid;
+  setChartContext(context: ChartContext): void {
+    this.charts = context;
     this.hurry();
     this.show();
   }
@@ -308,13 +307,13 @@ export class ShownRun {
   /** The line about the newest deed, when that is news. The run does not wait for the words. */
   private told(nowMs: number): Frame['told'] {
     const { session } = this;
-    if (this.teller) return this.teller.news(session);
+    if (this.teller) return this.teller.news(session, this.charts);
     const hasDeed = session.branch.inputs.some(({ atUs }) => atUs <= session.playheadUs + 1);
     if (!hasDeed || nowMs - this.wordsAskedForMs < WORDS_AGAIN_MS) return undefined;
     const load = PARTS.telling.load();
     if (load === null) {
       this.teller = new PARTS.telling.code.Teller();
-      return this.teller.news(session);
+      return this.teller.news(session, this.charts);
     }
     this.wordsAskedForMs = nowMs;
     void load.then(
@@ -332,7 +331,7 @@ export class ShownRun {
     const { sim, playheadUs } = this.session;
     const changed: ShownFace[] = [];
     for (const node of sim.world.nodes) {
-      const face = showFace(sim, node, playheadUs, this.stepGrid);
+      const face = showFace(sim, node, playheadUs, this.charts.step);
       if (counts) this.clientSignals[node.index] = face.signals;
       else if (face.signals) face.signals = this.clientSignals[node.index];
       const text = JSON.stringify(face);

@@ -37,7 +37,7 @@ describe.each(await labsForLaws())('$id', ({ lab }) => {
           new Map(),
           () => undefined,
         );
-        run.setStepGrid(step);
+        run.setChartContext({ scope: {}, step });
         return { run, faces: facesOf(run) };
       });
       expect(slow.faces).toEqual(fast.faces);

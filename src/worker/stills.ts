@@ -20,6 +20,6 @@ export async function stillFor(
   // On the page the run without the deed may lag behind. Here it must not.
   const without = withouts.get(session) ?? new Without(Infinity);
   withouts.set(session, without);
-  const told = tell(session, without);
+  const told = tell(session, without, run.charts);
   return opened ? { told, insides: await insidesOf(session, opened, say) } : { told };
 }

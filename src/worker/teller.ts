@@ -2,6 +2,7 @@
 import type { Told } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { tell, Without } from '../run/narration/index';
+import type { ChartContext } from '../scenario/signals';
 
 export class Teller {
   private readonly without = new Without();
@@ -14,9 +15,9 @@ export class Teller {
   }
 
   /** The line, when it is not what the page has; null for none. */
-  news(session: Session): Told | null | undefined {
+  news(session: Session, charts: ChartContext): Told | null | undefined {
     this.without.isBehind = false;
-    const told = tell(session, this.without);
+    const told = tell(session, this.without, charts);
     const text = JSON.stringify(told);
     if (text === this.sent) return undefined;
     this.sent = text;

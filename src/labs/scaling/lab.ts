@@ -172,6 +172,7 @@ export const lab: Lab = {
       knobs: JOB_ALONE,
     },
   ],
+  successes: 'lb and big together',
   charts: [
     {
       id: 'response-time',

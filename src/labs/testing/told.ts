@@ -44,9 +44,11 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
   return parts.flatMap(({ text: words, link }) => {
     if (!link || !('asked' in link)) return [];
     const count = Number(words.replace(/\D/g, ''));
-    const sums = clients.map(({ index }) => askedBetween(metrics, ...link.asked, index));
-    if (/ waits? for an answer/.test(text))
-      return count <= sum(sums.map((one) => one.asked - one.answered)) ? [] : ['fewer requests wait'];
+    const sums = clients.map(({ index }) => askedBetween(metrics, 0, Infinity, index));
+    if (/ in flight(, the oldest)? for /.test(text)) {
+      const open = sum(sums.map((one) => one.asked - one.answered - one.givenUp));
+      return count === open ? [] : [`${open} requests are in flight`];
+    }
     const ids = clients.map(({ id }) => id);
     const charted = session.branch.inputs.map(({ atUs }) => chartedErrors(session, ids, atUs));
     const times = session.branch.inputs.map(({ atUs }) => atUs).filter((us) => us >= link.asked[0]);

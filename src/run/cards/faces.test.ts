@@ -61,7 +61,7 @@ describe('a face', () => {
     ]);
   });
 
-  it('counts the requests of clients that wait overdue, before any has failed', () => {
+  it('shows the requests in flight and the age of the oldest, before any has failed', () => {
     const log = logOf(at(2_000, 'crash', 'front'));
     const session = openSession(chain, { log, knobs: { 'clients.timeoutMs': 10_000 } });
     const signalsAt = (sec: number) => {
@@ -70,9 +70,10 @@ describe('a face', () => {
     };
     const early = signalsAt(4);
     const late = signalsAt(6);
-    expect(early?.pending).toBe(0);
+    expect(early?.waitingMs).toBeLessThan(2_500);
+    expect(late?.waitingMs).toBeGreaterThan(3_800);
     expect(late).toMatchObject({ throughput: 0, errors: 0 });
-    expect(late?.pending).toBeGreaterThan(60);
+    expect(late?.inFlight).toBeGreaterThan(60);
   });
 
   it('has nothing to read at the start', () => {

@@ -1,5 +1,4 @@
 /** The display of a node on the canvas and in the inspector, with readings filled in from the metrics. */
-import { askedBetween } from '../../kernel/asked';
 import type { AnyNodeKind, Face, MachineView, Reading, Shown, Tone } from '../../kernel/contract';
 import { findingIn } from '../../kernel/invariant';
 import type { ParamValues } from '../../kernel/params';
@@ -18,14 +17,9 @@ import { signalsNow, type Signals } from '../metrics/signals';
 /** The period over which the readings of a face are computed. It is long enough for steady numbers. */
 const READING_US = 2_500_000;
 
-/** A request without a response counts as pending after this time. */
-const PENDING_US = 2_500_000;
-
 /** The signals of a client in the window that the charts call "now". Those of several clients add up. */
-export interface ClientSignals extends Pick<Signals, 'throughput' | 'errors'> {
+export interface ClientSignals extends Pick<Signals, 'throughput' | 'errors' | 'inFlight' | 'waitingMs'> {
   windowUs: number;
-  /** Requests that have been in flight for unusually long. */
-  pending: number;
 }
 
 /** A face with every reading replaced by its number; NaN means there is nothing to read. */
@@ -105,7 +99,7 @@ export function showFace(
     })),
     slots: face.slots ?? null,
     note: face.note ?? '',
-    ...(kind.isSource && { signals: clientSignals(sim, node, playheadUs, now()) }),
+    ...(kind.isSource && { signals: clientSignals(now()) }),
     ...(kind.isSource &&
       !kind.data?.onlyWrites?.(node.params) &&
       isOldServed(sim, node) && { getsOld: true }),
@@ -120,14 +114,8 @@ function isOldServed(sim: Simulation, reader: SimNode): boolean {
   return old.some((node) => reached.includes(node));
 }
 
-function clientSignals(sim: Simulation, node: SimNode, playheadUs: number, now: Signals): ClientSignals {
-  const due = askedBetween(sim.world.metrics, 0, Math.max(0, playheadUs - PENDING_US), node.index);
-  return {
-    throughput: now.throughput,
-    errors: now.errors,
-    windowUs: now.toUs - now.fromUs,
-    pending: due.asked - due.answered - due.givenUp,
-  };
+function clientSignals({ throughput, errors, inFlight, waitingMs, fromUs, toUs }: Signals): ClientSignals {
+  return { throughput, errors, inFlight, waitingMs, windowUs: toUs - fromUs };
 }
 
 function isHitRatio(value: number | string | Reading): boolean {

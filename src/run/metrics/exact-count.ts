@@ -6,9 +6,9 @@ import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
 import { checkpointAtTime } from '../history/checkpoints';
 import type { Session } from '../session';
-import { countIn, storedWindows, type MeasuredRun } from './signals';
+import { countIn, storedWindows } from './signals';
 
-export type ReplayableRun = MeasuredRun & Pick<Session, 'kept' | 'branch'>;
+export type ReplayableRun = Pick<Session, 'model' | 'sim' | 'playheadUs' | 'kept' | 'branch'>;
 
 /** The running total of some counters from a time on, at the end of each window. The last is that at the playhead. */
 export function totalsSince(

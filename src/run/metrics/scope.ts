@@ -1,7 +1,7 @@
 /** The counters and histograms that the signals of a scope read. */
 import { LATENCY_OF, latencyPlace } from '../../kernel/latencies';
 import type { Model } from '../../kernel/model';
-import type { SignalScope } from '../../scenario/signals';
+import { hasHitRatio, type SignalScope } from '../../scenario/signals';
 import { metricsMatching, placeOf } from './metrics-of';
 
 export interface Sources {
@@ -66,7 +66,7 @@ function cacheCounters(model: Model, { hits, node }: SignalScope): Pick<Sources,
   const caches = model.nodes.filter(
     ({ id, kind }) =>
       (node === undefined ? kind.glyph === 'cache' : id === node) &&
-      ['hits', 'lookups'].every((counter) => model.catalog.places.has(`${id}.${counter}`)),
+      hasHitRatio(id, (name) => model.catalog.places.has(name)),
   );
   const indices = (pattern: string | undefined, counter: string): number[] => {
     const own = pattern === undefined ? [] : metricsMatching(model, pattern);

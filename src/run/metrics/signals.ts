@@ -9,6 +9,7 @@ import { requestOffset, type FastWindow } from '../../kernel/metrics';
 import { histogramBetween, openWindow } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import type { World } from '../../kernel/world';
 import { COUNTED_US, errorRateOf, windowStart, type Grid, type SignalScope } from '../../scenario/signals';
 import type { Session } from '../session';
 import { sourcesOf, type Sources } from './scope';
@@ -44,7 +45,9 @@ export interface Signals extends Span {
   waitingMs: number;
 }
 
-export type MeasuredRun = Pick<Session, 'model' | 'sim' | 'playheadUs'>;
+export interface MeasuredRun extends Pick<Session, 'model' | 'playheadUs'> {
+  sim: { readonly world: Readonly<World> };
+}
 
 /** The windows of the metrics that end after a time, and the open one. */
 export function storedWindows({ sim, playheadUs }: MeasuredRun, fromUs: number): FastWindow[] {
@@ -71,11 +74,7 @@ export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly 
   const sources = sourcesOf(run.model, scope);
   const stored = storedWindows(run, spans.at(0)?.fromUs ?? Infinity);
   const ends = endCounters(sources, ['completed', 'cancelled', ...ERROR_REASONS]);
-  let inFlight = 0;
-  for (const index of sources.nodes) {
-    const { openLogical, openRequests } = run.sim.world.nodes[index];
-    inFlight += sources.isServer ? openRequests + openLogical : openLogical;
-  }
+  let inFlight = inFlightNow(run, sources);
   // Backwards from the playhead, because only the present number of requests in flight is stored.
   const signals: Signals[] = [];
   let end = stored.length;
@@ -87,13 +86,22 @@ export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly 
     let first = end;
     while (first > 0 && stored[first - 1].fromUs >= span.fromUs) first--;
     // Only an event closes a window, so the last one may have begun before the span.
-    const sinceUs = Math.min(
-      ...sources.nodes.map((index) => valueAt(stored[end - 1]?.oldestUs ?? [], index) || Infinity),
-    );
-    const waitingMs = Math.max(0, Math.min(span.toUs, run.playheadUs) - sinceUs) / US_PER_MS;
+    const waitingMs = waitingMsAt(stored[end - 1], sources, Math.min(span.toUs, run.playheadUs));
     signals.push({ ...measureWindow(run, sources, span, stored.slice(first, end)), inFlight, waitingMs });
   }
   return signals.reverse();
+}
+
+function inFlightNow({ sim }: MeasuredRun, { nodes, isServer }: Sources): number {
+  return nodes.reduce((sum, index) => {
+    const { openLogical, openRequests } = sim.world.nodes[index];
+    return sum + openLogical + (isServer ? openRequests : 0);
+  }, 0);
+}
+
+function waitingMsAt(window: FastWindow | undefined, { nodes }: Sources, us: number): number {
+  const sinceUs = Math.min(...nodes.map((index) => valueAt(window?.oldestUs ?? [], index) || Infinity));
+  return Math.max(0, us - sinceUs) / US_PER_MS;
 }
 
 function measureWindow(
@@ -140,10 +148,20 @@ function serverLatencies({ sim }: MeasuredRun, sources: Sources, fromUs: number,
   return index === null ? createHistogram() : histogramBetween(sim.world.metrics, index, fromUs, toUs);
 }
 
-/** The last whole window before the playhead; the first window while that is under way. */
+/**
+ * The last whole window before the playhead; the first window while that is under way. `inFlight` and `waitingMs` are
+ * levels, so they are those of the playhead, like the queues on the cards.
+ */
 export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Signals {
   const fromUs = Math.max(0, windowStart(grid, run.playheadUs) - grid.windowUs);
-  return signalsIn(run, scope, [{ fromUs, toUs: fromUs + grid.windowUs }])[0];
+  const span = { fromUs, toUs: fromUs + grid.windowUs };
+  const [sources, stored] = [sourcesOf(run.model, scope), storedWindows(run, fromUs)];
+  const windows = stored.filter((window) => window.fromUs >= span.fromUs && window.fromUs < span.toUs);
+  return {
+    ...measureWindow(run, sources, span, windows),
+    inFlight: inFlightNow(run, sources),
+    waitingMs: waitingMsAt(stored.at(-1), sources, run.playheadUs),
+  };
 }
 
 /** Lengths of merged windows, in multiples of a second. */

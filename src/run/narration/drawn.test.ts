@@ -59,7 +59,7 @@ const replicas = [
 
 it('says that requests still fail long after a failover', () => {
   expect(lineOf(systemOf(clients, api('db', 100), replicas), 'crash pg1', 40)).toMatch(
-    /takes the writes, but \d+ % of requests still fail\.$/,
+    /takes the writes, but the error rate over the last 10 s is still [\d.]+ %\.$/,
   );
 });
 
@@ -125,7 +125,7 @@ describe('an outage that outlasts its fault', () => {
       '..20s',
     );
     expect(text).toMatch(
-      /still nobody is served: 100 requests wait for an answer\. Retries keep the load high/,
+      /still nobody is served: 100 requests are in flight, the oldest for \d+ s\. Retries keep the load high/,
     );
   });
 

@@ -35,7 +35,7 @@ export function factsOf(look: Look, without: () => Readonly<World> | null): Fact
   const there = (): Look | null => {
     if (known !== undefined) return known;
     const world = without();
-    return (known = world && new Look(look.session, look.deed, world));
+    return (known = world && new Look(look.session, look.deed, look.charts, world));
   };
   const other = isMixed && look.deed.healedUs === null ? there() : null;
   return {

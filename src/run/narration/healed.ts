@@ -6,11 +6,13 @@ import { alsoWords } from './deed-words';
 import type { Facts, Said } from './facts';
 import { harmOf, hasLoss, lossOf } from './harm';
 import type { Look } from './look';
-import { lossWords, requests, soFar, whose } from './losses';
+import { inFlightWords, lossWords, requests, soFar, whose } from './losses';
+import { olderHarm } from './older';
 import { node, say, textOf } from './parts';
-import { countWords, shareWords } from './quantities';
+import { countWords } from './quantities';
 import { retryLoad } from './retries';
 import { brokenPromise } from './rules';
+import { errorRateWords } from './signal-words';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
@@ -37,10 +39,8 @@ function stillNobody(facts: Facts): ToldPart[] {
   const { since, from } = fate;
   const who = from.length === 0 ? say`nobody` : say`no request${whose(from)}`;
   const size =
-    since.givenUp > 0
-      ? say`${requests(fate, since.givenUp)} failed ${soFar(facts)}`
-      : say`${requests(fate, since.without)} ${since.without === 1 ? 'waits' : 'wait'} for an answer`;
-  return say`but still ${who} is served: ${size}`;
+    since.givenUp > 0 ? say`${requests(fate, since.givenUp)} failed ${soFar(facts)}` : inFlightWords(facts);
+  return say`but still ${who} is served${size ? say`: ${size}` : ''}`;
 }
 
 /** Many of the newest requests get no good answer. */
@@ -52,8 +52,8 @@ function stillFailing(facts: Facts): ToldPart[] | null {
   if (share === null || share <= 0.08 || (!silent && look.dueUs - since.lastUs >= STILL_US)) return null;
   if (coming && look.deed.alsoOpen.length === 0) return null;
   if (share > 0.93 && silent) return stillNobody(facts);
-  const how = since.givenUp > 0 ? 'fail' : 'wait for an answer';
-  return say`but ${shareWords(share)} requests${whose(from)} still ${how}`;
+  const words = errorRateWords(look, from, 'is still') ?? inFlightWords(facts);
+  return say`but ${words ?? say`some requests${whose(from)} failed a moment ago`}`;
 }
 
 /** A node that went down by itself, such as for lack of memory. */
@@ -80,11 +80,13 @@ export function afterwards(facts: Facts): Said | null {
   const still = { rule: 'still', tone: 'warn', addition: open } as const;
   const failing = stillFailing(facts);
   if (failing)
-    return {
-      ...still,
-      parts: failing,
-      addition: open ?? retryLoad(look) ?? stillInForce(facts) ?? harmOf(look, true),
-    };
+    return (
+      olderHarm(facts) ?? {
+        ...still,
+        parts: failing,
+        addition: open ?? retryLoad(look) ?? stillInForce(facts) ?? harmOf(look, true),
+      }
+    );
   const rest =
     comingBack(look) ??
     harmOf(look, true) ??

@@ -2,6 +2,7 @@
  * The line that speaks: what followed from the newest deed of the user. It is a function of a session at its playhead, so
  * it is the same however the run came there.
  */
+import { ALL_CLIENTS, type ChartContext } from '../../scenario/signals';
 import type { Session } from '../session';
 import { asDrawn } from './as-drawn';
 import { newestDeed } from './deed';
@@ -23,10 +24,14 @@ export { Without };
  * The line at the playhead; null before the first deed, when the lab's invitation stands there.
  * @param without runs on beside the session, and tells what was not the deed's work
  */
-export function tell(session: Session, without = new Without()): Told | null {
+export function tell(
+  session: Session,
+  without = new Without(),
+  charts: ChartContext = ALL_CLIENTS,
+): Told | null {
   const deed = newestDeed(session);
   if (!deed) return null;
-  const facts = factsOf(new Look(session, deed), () => without.at(session, deed));
+  const facts = factsOf(new Look(session, deed, charts), () => without.at(session, deed));
   const drawn = (parts: ToldPart[]): ToldPart[] => asDrawn(session, deed, parts);
   const sentence = (parts: ToldPart[]): ToldPart[] => capital(drawn(parts));
   const weak = weakSpike(facts.look);
@@ -75,8 +80,9 @@ function lossFirst({ look }: Facts, said: Said): Said {
 }
 
 /** The lasting loss since the oldest fault that is still open. */
-function olderLoss({ session, deed }: Look): ToldPart[] | null {
+function olderLoss({ session, deed, charts }: Look): ToldPart[] | null {
   const input = deed.alsoOpen.at(-1);
-  const loss = input && lossOf(new Look(session, { ...deed, input, beganUs: input.atUs, alsoOpen: [] }));
+  const loss =
+    input && lossOf(new Look(session, { ...deed, input, beganUs: input.atUs, alsoOpen: [] }, charts));
   return loss ? say`${loss} since the first fault` : null;
 }

@@ -7,6 +7,7 @@ import type { Metrics } from '../../kernel/metrics';
 import { countBetween, gaugeMean, histogramBetween } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { SimNode, World } from '../../kernel/world';
+import type { ChartContext } from '../../scenario/signals';
 import type { Mark } from '../history/marks';
 import type { Session } from '../session';
 import type { Deed } from './deed';
@@ -25,6 +26,7 @@ export function takesAway(input: Input): boolean {
 export class Look {
   readonly session: Session;
   readonly deed: Deed;
+  readonly charts: ChartContext;
   readonly world: Readonly<World>;
   readonly metrics: Metrics;
   readonly nowUs: number;
@@ -39,10 +41,16 @@ export class Look {
   readonly marks: readonly Mark[];
 
   /** @param world that of another run at the same time, to look at its numbers */
-  constructor(session: Session, deed: Deed, world: Readonly<World> = session.sim.world) {
+  constructor(
+    session: Session,
+    deed: Deed,
+    charts: ChartContext,
+    world: Readonly<World> = session.sim.world,
+  ) {
     const { sim, playheadUs } = session;
     this.session = session;
     this.deed = deed;
+    this.charts = charts;
     this.world = world;
     this.metrics = world.metrics;
     this.nowUs = playheadUs;

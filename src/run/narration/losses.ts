@@ -1,6 +1,7 @@
 /** The rules of the line about requests that wait or have failed. */
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
+import { formatLatency } from '../../scenario/signal-format';
 import { firstInputUs } from '../metrics/lesson';
 import { endedBy, keptPromise, newLeader } from './answers';
 import { alsoWords, deedNoun } from './deed-words';
@@ -12,6 +13,7 @@ import { countWords, shareWords } from './quantities';
 import { refuser } from './refuser';
 import { errorsSince, failsAnyway, sourcesOf, type Fate } from './requests';
 import { retryLoad } from './retries';
+import { currentSignals, errorRateWords, longErrorRateWords } from './signal-words';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
@@ -91,7 +93,7 @@ function notEnough({ look, fate }: Facts): ToldPart[] | null {
   const { answered, givenUp } = look.asked(fromUs, look.dueUs);
   const share = givenUp / Math.max(1, answered + givenUp);
   return share > fate.usualShare + STILL_FAILING
-    ? say`${led.parts}, but ${Math.round(100 * share)} % of requests still fail`
+    ? say`${led.parts}, but ${longErrorRateWords(look, RECENT_US / US_PER_S)}`
     : null;
 }
 
@@ -100,12 +102,13 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
   if (from.length > 0 || share === null || share < 0.05 || since.without < 5) return null;
   const it = node(look.deed.input.target);
   if (through !== null && through > 0.93) return say`every request goes through ${it}`;
-  if (through !== null && share > through + 0.3)
-    return say`${shareWords(share)} fail now, though only ${shareWords(through)} needed ${it} before`;
+  const errorRate = errorRateWords(look, from);
+  if (errorRate && through !== null && Math.min(share, currentSignals(look, from).errorRate) > through + 0.3)
+    return say`${errorRate}, though only ${shareWords(through)} requests needed ${it} before`;
   if (through !== null && look.deed.input.action === 'slow') return say`${it} answers too late`;
   if (through !== null && share > through / 2 && !refuser(look))
     return say`they are those that need ${it}: about ${shareWords(through)}`;
-  return say`${shareWords(share)} requests fail now`;
+  return errorRate;
 }
 
 /** A killed process differs from a crash in this: nobody waits for a timeout. */
@@ -133,11 +136,18 @@ function storm({ look }: Facts): ToldPart[] | null {
 }
 
 export function waits(facts: Facts): Said | null {
-  const { since, from, isStuck } = facts.fate;
+  const { since, isStuck } = facts.fate;
   if (since.givenUp > 0 || since.without < (isStuck ? 1 : 3)) return null;
-  const wait = since.without === 1 ? 'waits' : 'wait';
-  const parts = say`${requests(facts.fate, since.without)}${whose(from)} ${wait} for an answer`;
-  return { rule: 'waits', tone: 'warn', parts, addition: cause(facts) };
+  const parts = inFlightWords(facts);
+  return parts && { rule: 'waits', tone: 'warn', parts, addition: cause(facts) };
+}
+
+/** `12 requests are in flight, the oldest for 2.3 s`; null when there is none. */
+export function inFlightWords({ look, fate }: Facts): ToldPart[] | null {
+  const { inFlight, waitingMs } = currentSignals(look, fate.from);
+  if (inFlight === 0) return null;
+  const rest = inFlight === 1 ? 'has been in flight' : 'are in flight, the oldest';
+  return say`${requests(fate, inFlight)}${whose(fate.from)} ${rest} for ${formatLatency(waitingMs)}`;
 }
 
 /** Of the newest requests that can be judged none is lost, and answers come. */

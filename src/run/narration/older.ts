@@ -25,7 +25,8 @@ export function olderHarm(facts: Facts): Said | null {
   const oldest = look.deed.alsoOpen.findLast((one) => !stopsSource(look, one));
   if (!oldest || sourcesOf(look).every(({ up }) => !up)) return null;
   const deed = { ...look.deed, input: oldest, beganUs: oldest.atUs, alsoOpen: [] };
-  const olderIn = ({ world }: Look): Facts => factsOf(new Look(look.session, deed, world), () => null);
+  const olderIn = ({ world }: Look): Facts =>
+    factsOf(new Look(look.session, deed, look.charts, world), () => null);
   const older = olderIn(look);
   const isAlone = isOnlyCause(older, look);
   const said = harmWords(older, isAlone ? say` because ${alsoWords([oldest])}` : []);

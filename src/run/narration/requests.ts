@@ -10,6 +10,7 @@ import { totalsSince } from '../metrics/exact-count';
 import { sourcesOf as countersOf } from '../metrics/scope';
 import { countIn, endCounters, ERROR_REASONS } from '../metrics/signals';
 import type { Look } from './look';
+import { chartedClients } from './signal-words';
 
 /** Requests that were asked in one window. */
 interface Column extends AskedSums {
@@ -164,11 +165,14 @@ export function failsAnyway({ wasCalm, usualShare, since }: Fate): boolean {
   return wasCalm && usualShare * since.due >= Math.max(NOTABLE.count, NOTABLE.share * since.givenUp);
 }
 
-/** Clients that are hit while others are not: only those are spoken of. */
+/** Of the clients that the charts count, if they are hit. Otherwise of those that are hit while others are not. */
 export function fateOfRequests(look: Look): Fate {
   const sources = sourcesOf(look);
   const whole = fateOf(look, sources, []);
   if (sources.length < 2 || whole.since.without === 0) return whole;
+  const charted = chartedClients(look);
+  const onCharts = charted.length > 0 && charted.length <= MOST_NAMED && fateOf(look, charted, charted);
+  if (onCharts && onCharts.since[whole.since.givenUp > 0 ? 'givenUp' : 'without'] > 0) return onCharts;
   const fates = sources.map((source) => fateOf(look, [source], [source]));
   // Clients that only wait so far do not fare well either.
   if (whole.silent && fates.every(({ since }) => since.without > 0)) return whole;

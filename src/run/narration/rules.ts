@@ -3,7 +3,7 @@ import { unaffectedBy } from '../../kernel/contract';
 import { meanOf, quantile } from '../../kernel/histogram';
 import { takesDown } from '../../kernel/input';
 import { findingIn } from '../../kernel/invariant';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { absenceWords } from './absence';
 import { alsoWords, deedNoun } from './deed-words';
@@ -18,6 +18,7 @@ import { olderHarm } from './older';
 import { link, say, withLinks } from './parts';
 import { countWords, lastedWords, timeWords } from './quantities';
 import { sourcesOf } from './requests';
+import { higherLatencyWords } from './signal-words';
 import { FEWEST_ANSWERS, slowness } from './slowness';
 import type { ToldPart } from './told';
 
@@ -259,17 +260,13 @@ function unnoticed({ look }: Facts): Said {
   const usual = look.responseTimes(look.usualFromUs, look.atUs);
   const [took, before] = [meanOf(now), meanOf(usual)];
   const said = { rule: 'none', tone: 'calm' } as const;
-  const words = timeWords(took * US_PER_MS);
   const [slowest, slowestBefore] = [quantile(now, 0.99), quantile(usual, 0.99)];
   const isAsBefore = Math.abs(took - before) < 0.1 * before;
   if (isAsBefore && slowest > 1.3 * slowestBefore)
     return { ...said, parts: say`no request fails, and most answers are as fast as before` };
   if (isAsBefore) return { ...said, parts: say`no request fails, and answers are as fast as before` };
   // A few answers may be fast or slow by chance.
-  if (took > before && Math.min(now.count, usual.count) >= FEWEST_ANSWERS)
-    return {
-      ...said,
-      parts: say`no request fails, but on average answers take ${words} instead of ${timeWords(before * US_PER_MS)}`,
-    };
-  return { ...said, parts: say`no request fails` };
+  const higher =
+    took > before && Math.min(now.count, usual.count) >= FEWEST_ANSWERS && higherLatencyWords(look);
+  return { ...said, parts: higher ? say`no request fails, but ${higher}` : say`no request fails` };
 }

@@ -1,9 +1,9 @@
 /** Answers that come later than before the deed. */
 import { meanOf, quantile } from '../../kernel/histogram';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/time';
 import type { Look } from './look';
 import { say } from './parts';
-import { timeWords } from './quantities';
+import { higherLatencyWords } from './signal-words';
 import type { ToldPart } from './told';
 
 /** Fewer answers give a median by chance. */
@@ -19,9 +19,10 @@ export function slowness(look: Look): ToldPart[] | null {
     .map((fromUs) => look.responseTimes(fromUs, look.nowUs))
     .find(({ count }) => count >= FEWEST_ANSWERS);
   if (!now || usual.count < FEWEST_ANSWERS) return null;
-  for (const [share, times, who] of [
-    [0.5, 1.5, 'answers take'],
-    [0.9, 2, 'one answer in ten takes at least'],
+  // One window of the charts has too few requests to decide this, so it only gives the numbers.
+  for (const [share, times] of [
+    [0.5, 1.5],
+    [0.9, 2],
   ] as const) {
     const [before, after] = [quantile(usual, share), quantile(now, share)];
     if (after < times * before || after < before + 20) continue;
@@ -29,7 +30,7 @@ export function slowness(look: Look): ToldPart[] | null {
     if (look.deed.healedUs !== null && after <= quantile(usual, 0.99)) continue;
     // Where fast and slow answers are mixed, the median jumps between them while the mean stays.
     if (share === 0.5 && meanOf(now) < 1.25 * meanOf(usual)) continue;
-    return say`${who} ${timeWords(after * US_PER_MS)} instead of ${timeWords(before * US_PER_MS)}`;
+    return higherLatencyWords(look) ?? say`some requests are slower than before`;
   }
   return null;
 }

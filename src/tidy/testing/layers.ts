@@ -172,6 +172,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/beats',
     'scenario/main-knobs',
     'scenario/signal-figures',
+    'scenario/signal-format',
     'scenario/signals',
     // A part that somebody opens, and a lab around it.
     'scenario/file',

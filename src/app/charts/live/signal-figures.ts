@@ -1,5 +1,5 @@
 import { signalFiguresOf, type SignalFigure } from '../../../scenario/signal-figures';
-import { scopeOf, type SignalScope } from '../../../scenario/signals';
+import { hasHitRatio, scopeOf, type SignalScope } from '../../../scenario/signals';
 import { beatOn, beatsFor } from '../../state/beats/store';
 import { useShownCards } from '../../state/open-views';
 import { NONE, useLab } from '../../state/run/store';
@@ -18,7 +18,7 @@ export function shownSignals(): ShownSignals {
   if (!lab || !opened) return { scope: {}, figures: NONE };
   const { figure } = subjectOf(lab, beatsFor(state), beatOn(state));
   const isCache = ({ id, glyph }: (typeof opened.nodes)[number]): boolean =>
-    glyph === 'cache' && opened.metrics.some(({ name }) => name === `${id}.lookups`);
+    glyph === 'cache' && hasHitRatio(id, (metric) => opened.metrics.some(({ name }) => name === metric));
   return {
     scope: scopeOf(lab, useShownCards.getState().cards, figure?.metric),
     figures: signalFiguresOf({

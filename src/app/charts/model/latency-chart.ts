@@ -1,7 +1,7 @@
 /** The chart of latency: p99 and p50, and the longest wait while requests are stuck. */
 import type { Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
-import { formatLatency, formatRate } from '../../../ui/format';
+import { formatLatency, formatRate } from '../../../scenario/signal-format';
 import type { Chart, Point, Reading, Series } from './chart';
 import { anchorsOf, dots, highest, pairsOf, steps, topOf } from './shapes';
 import {
@@ -32,9 +32,15 @@ function isStuck({ data, lab }: SignalInput, { waitingMs, p99Ms }: Signals): boo
   return !lab.waits && waitingMs > 1.2 * (p99Ms || 0) && waitingMs > 2 * (data.baseline.p50Ms || Infinity);
 }
 
+/** Also at the end of the last whole window, so that one slow request does not make the number flicker. */
+function isStuckNow(input: SignalInput): boolean {
+  const { now, windows } = input.data;
+  return isStuck(input, now) && isStuck(input, windows.findLast(({ toUs }) => toUs === now.toUs) ?? now);
+}
+
 function waitingSeries(input: SignalInput): Series[] {
   const { data, atUs } = input;
-  const whole = data.windows.filter((one) => one.toUs <= atUs || isStuck(input, data.now));
+  const whole = data.windows.filter((one) => one.toUs <= atUs || isStuckNow(input));
   const points = whole.flatMap((window, i): Point[] => {
     const [us, before] = [Math.min(window.toUs, atUs), whole[i - 1]];
     if (!isStuck(input, window)) return [{ us, value: NaN }];
@@ -91,11 +97,9 @@ export function latencyChart(input: SignalInput): Chart {
     0,
     MOST_SERIES,
   );
-  // A wait is a level, so its number is that of the playhead.
-  const { waitingMs } = data.windows.findLast(({ fromUs }) => fromUs === now.toUs) ?? now;
-  const isWaiting = !present && isStuck(input, now) && isStuck(input, { ...now, waitingMs });
+  const isWaiting = !present && isStuckNow(input);
   const reading: Reading = isWaiting
-    ? { number: format(waitingMs), words: 'longest wait', ink: 'warn' }
+    ? { number: format(now.waitingMs), words: 'longest wait', ink: 'warn' }
     : {
         number: format(now.p99Ms),
         words: p99Words(input),

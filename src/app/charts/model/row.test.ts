@@ -3,13 +3,18 @@ import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { loadBeats } from '../../../labs/beats';
 import { freePlays, labsForLaws } from '../../../labs/testing/free-play';
+import { loadLab } from '../../../labs/index';
 import { sessionOf } from '../../../labs/testing/runs';
 import { runsOf, stageBeat } from '../../../run/beats/stage';
 import { clipsOf } from '../../../run/history/log';
 import { rowData } from '../../../run/metrics/row';
+import { sourcesOf } from '../../../run/metrics/scope';
+import { tell, Without } from '../../../run/narration/index';
+import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
+import type { SignalScope } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
-import { formatLatency, formatRate, formatRatio } from '../../../ui/format';
+import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
 import { openedOf } from '../../../worker/opened';
 import { beatLine } from '../../state/beats/line';
 import { rowAsk } from './ask';
@@ -35,6 +40,7 @@ function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session)
   const other = firstRun && { name: 'first run', data: rowData(firstRun, ask), isFirstRun: true };
   return {
     data,
+    scope: ask.scope,
     row: rowOf({ ...setting, range, data, marks, absent, other, clips: clipsOf(branch.inputs, marks) }),
   };
 }
@@ -109,8 +115,40 @@ function expectOneFigureAName(row: Row, lab: Lab): void {
   const [latency] = chart('latency').readings;
   if (latency.ink !== 'warn') expect(latency.number).toBe(tooltip.p99);
   else {
-    expect(latency.number).toBe(formatLatency(row.signals.windows.at(-1)?.waitingMs ?? NaN));
+    expect(latency.number).toBe(formatLatency(now.waitingMs));
     if (!Number.isNaN(now.p99Ms)) expect(chart('latency').subtitle).toContain(`p99 ${tooltip.p99}`);
+  }
+}
+
+let quotes = 0;
+
+/** A signal in the narration is the number of its chart, unless the sentence names other clients. */
+function expectQuotedFromCharts({ first, more, signals }: Row, session: Session, scope: SignalScope): void {
+  const text = textOf(tell(session, new Without(Infinity), { scope, step: null })?.parts ?? []);
+  const readings = (id: string) => [...first, ...more].find((chart) => chart.id === id)?.readings ?? [];
+  const { nodes, names } = sourcesOf(session.model, scope);
+  const ids = nodes.map((index) => session.model.nodes[index].id).join('(?:, | and )');
+  const whose = (word: string) => (names.length > 0 ? ` ${word} ${ids}` : '');
+  const charted: [pattern: string, number: string | undefined][] = [
+    [`error rate${whose('of')} is (?:still )?([\\d.]+ %)`, readings('throughput').at(1)?.number],
+    [`p99 latency${whose('of')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p99Ms)],
+    [`p50 latency${whose('of')} is ([\\d.]+ m?s)`, formatLatency(signals.now.p50Ms)],
+    [`([\\d,]+) requests?${whose('from')} (?:are|has been) in flight`, readings('in-flight')[0].number],
+    [
+      `requests${whose('from')} are in flight, the oldest for ([\\d.]+ m?s)`,
+      formatLatency(signals.now.waitingMs),
+    ],
+  ];
+  if (first[0].title === 'Requests failed')
+    charted.push([
+      `([\\d,]+) requests?${whose('from')} [a-z ]+ (?:so far|in all)`,
+      first[0].readings[0].number,
+    ]);
+  for (const [pattern, number] of charted) {
+    const quoted = new RegExp(pattern).exec(text)?.[1];
+    if (quoted === undefined) continue;
+    expect(quoted, text).toBe(number);
+    quotes++;
   }
 }
 
@@ -121,7 +159,8 @@ describe.each(labs)('the charts of $id', ({ lab, beats }) => {
       const session = sessionOf(lab, { inputs, knobs: beats?.opening });
       for (const us of [4_000_000, 8_650_000]) {
         session.advance(us);
-        const { row } = rowAt(session, lab, subjectOf(lab, beats, null));
+        const { row, scope } = rowAt(session, lab, subjectOf(lab, beats, null));
+        expectQuotedFromCharts(row, session, scope);
         expectCalm(row);
         expectOneFigureAName(row, lab);
       }
@@ -159,5 +198,32 @@ describe.each(labs)('the charts of $id', ({ lab, beats }) => {
       if (us === staged.toldUs && !subject.step?.recovery)
         expect(data.lesson?.value).toBeCloseTo(own.value ?? NaN);
     }
+  });
+});
+
+it.skipIf(process.env.FAULTLINE_LABS)('has compared signals of the narration with the charts', () => {
+  expect(quotes).toBeGreaterThan(0);
+});
+
+describe('the narration and the lesson chart after one fault', () => {
+  async function after(id: string, fault: string) {
+    const [lab, beats] = [(await loadLab(id)) ?? expect.fail(id), await loadBeats(id)];
+    const session = sessionOf(lab, { inputs: [`5s ${fault}`], knobs: beats?.opening });
+    session.advance(10_500_000);
+    const { row, scope } = rowAt(session, lab, subjectOf(lab, beats, null));
+    expectQuotedFromCharts(row, session, scope);
+    const { parts } = tell(session, new Without(Infinity), { scope, step: null }) ?? expect.fail(fault);
+    return { lesson: row.first[0], text: textOf(parts) };
+  }
+
+  it('count only the victims, although other clients fail too', async () => {
+    const { lesson, text } = await after('api-gateway', 'crash gateway');
+    expect(text).toContain(`from users is served any more: ${lesson.readings[0].number} requests failed`);
+  });
+
+  it('count failed requests where the fault leaves the figure of the lab at zero', async () => {
+    const { lesson, text } = await after('cache-invalidation', 'isolate clients');
+    expect(lesson.title).toBe('Requests failed');
+    expect(text).toContain(`${lesson.readings[0].number} requests`);
   });
 });

@@ -2,7 +2,7 @@
 import type { SignalData, Signals } from '../../../protocol/messages';
 import type { LabSignals } from '../../../scenario/chart-spec';
 import type { Ink } from '../../../ui/colours';
-import { formatRate, formatRatio } from '../../../ui/format';
+import { formatRate, formatRatio } from '../../../scenario/signal-format';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Reading, Series } from './chart';
 import { anchorsOf, bars, steps, topOf } from './shapes';
@@ -232,7 +232,7 @@ export function inFlightChart(input: SignalInput): Chart {
   return {
     id: 'in-flight',
     title: 'In flight',
-    subtitle: `at ${formatTime(Math.min(atUs, data.now.toUs))}`,
+    subtitle: `at ${formatTime(atUs)}`,
     help: 'Requests that have begun and not ended.',
     readings: [{ number: formatRate(data.now.inFlight), words: 'requests', ink: 'ink', before }],
     series,

@@ -17,9 +17,9 @@ const server: ShownFace = {
   slots: { label: 'queue 3 of 12', tones: [], hidden: 0 },
   note: '',
 };
-const clients = (throughput: number, pending: number): ShownFace => ({
+const clients = (throughput: number, inFlight: number, waitingMs = 3_000): ShownFace => ({
   ...server,
-  signals: { throughput, errors: 0, windowUs: 1_000_000, pending },
+  signals: { throughput, errors: 0, windowUs: 1_000_000, inFlight, waitingMs },
 });
 
 it('writes percentages without decimals, and small rates with one', () => {
@@ -31,7 +31,9 @@ it('writes percentages without decimals, and small rates with one', () => {
 });
 
 it('tells of overdue requests when they are many', () => {
-  expect([clients(7, 20), clients(1, 2), clients(40, 4)].map(manyOverdue)).toEqual([20, 0, 0]);
+  expect([clients(7, 20), clients(1, 2), clients(40, 4), clients(7, 20, 400)].map(manyOverdue)).toEqual([
+    20, 0, 0, 0,
+  ]);
 });
 
 it('shows the role of clients that compete for one, unless they have a fault', () => {

@@ -1,11 +1,12 @@
 /** What a card says in the room that it has. Words that do not fit are left out whole, and its tip tells them. Pure. */
 import type { ShownFace, Tone } from '../../../protocol/messages';
-import { afterNumber, formatGlance, formatNumber, formatRatio } from '../../../ui/format';
+import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { nameWidth } from '../layout/sizes';
 import type { Card } from '../layout/types';
 import { downWord } from '../../state/down-words';
-import { windowWords } from './client-words';
+import { inFlightWhileStuck, windowWords } from './client-words';
 
 export type CardRoom = Pick<Card, 'id' | 'level' | 'width'>;
 
@@ -33,11 +34,10 @@ export function headlineWords({ headline: { value, unit } }: ShownFace): string 
   return `${number} ${afterNumber(number, unit)}`;
 }
 
-/** The number of overdue requests of clients, when they are many; else 0. */
+/** The requests that clients have in flight, when they are many and stuck; else 0. */
 export function manyOverdue({ signals }: ShownFace): number {
-  return signals && signals.pending >= Math.max(MANY.count, MANY.sec * signals.throughput)
-    ? signals.pending
-    : 0;
+  const count = inFlightWhileStuck(signals);
+  return count >= Math.max(MANY.count, MANY.sec * (signals?.throughput ?? 0)) ? count : 0;
 }
 
 /** A fault in words, else the mode of the node, else how busy it is. */
@@ -47,7 +47,7 @@ export function stateOf(face: ShownFace, fault: string): [text: string, tone: To
   if (face.isolated) return ['cut off', 'chosen'];
   if (face.slow > 1) return [`slow ×${formatNumber(face.slow)}`, 'chosen'];
   if (fault !== '') return [fault, 'chosen'];
-  if (manyOverdue(face) > 0) return [`${formatNumber(manyOverdue(face))} pending`, 'warn'];
+  if (manyOverdue(face) > 0) return [`${formatRate(manyOverdue(face))} in flight`, 'warn'];
   if (face.getsOld) return ['old answers', 'warn'];
   if (face.signals && face.leads === undefined) return [windowWords(face.signals), 'muted'];
   if (face.chip) return [face.chip.text, face.chip.tone];

@@ -1,5 +1,5 @@
 import type { ClientSignals as Signals } from '../../../protocol/messages';
-import { formatRate } from '../../../ui/format';
+import { formatRate } from '../../../scenario/signal-format';
 import styles from './client-signals.module.css';
 import { errorWords } from './client-words';
 

@@ -1,7 +1,7 @@
 /** The signals of clients in words, the same on every card. Pure. */
 import type { ClientSignals, ShownFace } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
-import { formatRate, formatRatio } from '../../../ui/format';
+import { formatRate, formatRatio } from '../../../scenario/signal-format';
 
 /** The signals of all clients among these nodes together; undefined when there is none. */
 export function signalsOfAll(faces: readonly ShownFace[]): ClientSignals | undefined {
@@ -9,15 +9,24 @@ export function signalsOfAll(faces: readonly ShownFace[]): ClientSignals | undef
   return (
     first &&
     others.reduce(
-      (sum, { throughput, errors, pending }) => ({
+      (sum, { throughput, errors, inFlight, waitingMs }) => ({
         windowUs: sum.windowUs,
         throughput: sum.throughput + throughput,
         errors: sum.errors + errors,
-        pending: sum.pending + pending,
+        inFlight: sum.inFlight + inFlight,
+        waitingMs: Math.max(sum.waitingMs, waitingMs),
       }),
       first,
     )
   );
+}
+
+/** Requests are stuck when the oldest one in flight has waited for so long. */
+const STUCK_MS = 2_500;
+
+/** The requests in flight while some are stuck; otherwise 0. */
+export function inFlightWhileStuck(signals: ClientSignals | undefined): number {
+  return signals && signals.waitingMs >= STUCK_MS ? signals.inFlight : 0;
 }
 
 export function throughputWords({ throughput }: ClientSignals): string {

@@ -1,5 +1,5 @@
 /** Draws what is in an opened card: its head, and its instruments side by side. Pure. */
-import { formatRate } from '../../../ui/format';
+import { formatRate } from '../../../scenario/signal-format';
 import type { Inside, Instrument, Said, ShownFace, ShownInsides } from '../../../protocol/messages';
 import { readingOf, stateOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';

@@ -1,7 +1,8 @@
 /** Draws a closed card with the words that the page gives it. Pure. */
 import type { Glyph, ShownFace } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
-import { afterNumber, formatRate, formatRatio } from '../../../ui/format';
+import { formatRate, formatRatio } from '../../../scenario/signal-format';
+import { afterNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
 import { readingOf } from '../canvas/card-words';
 import { errorWords, signalWordings, throughputWords } from '../canvas/client-words';

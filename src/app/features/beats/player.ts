@@ -9,7 +9,7 @@ import { remember } from '../../state/run/history';
 import type { RunStart } from '../../state/run/place';
 import { select, useLab, type RunPlace } from '../../state/run/store';
 import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, useBeats } from '../../state/beats/store';
-import { followStepGrid } from './step-grid';
+import { followChartContext } from './chart-context';
 
 const US_PER_S = 1_000_000;
 const RUNS_BACK_MS = 600;
@@ -17,7 +17,7 @@ const RUNS_BACK_MS = 600;
 const LATEST_SEC = 120;
 
 // Every step is opened here, on whatever page.
-followStepGrid();
+followChartContext();
 
 export async function playBeat(index: number): Promise<void> {
   const beats = beatsFor(useLab.getState());

@@ -1,6 +1,7 @@
 /** Moves the run of the film's frame from picture to picture. Nothing here depends on the real time. */
 import { create } from 'zustand';
 import type { Told } from '../../../protocol/messages';
+import { scopeOf } from '../../../scenario/signals';
 import { RowReader } from '../../charts/live/feed';
 import { Plot } from '../../charts/live/lazy-plot';
 import type { Row } from '../../charts/model/row';
@@ -56,7 +57,8 @@ export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
   imposeTheme(shot.theme);
   const at = { branch: spec.log.current, us: fromUs, events: Number.MAX_SAFE_INTEGER };
   if (!(await controller.open({ spec, at, playing: false }))) throw new Error('The run was not opened.');
-  await controller.ask('stepGrid', { grid: subject.step?.grid ?? null });
+  const scope = scopeOf(lab, shown.cards, subject.figure?.metric);
+  await controller.ask('chartContext', { context: { scope, step: subject.step?.grid ?? null } });
   await Promise.all([Plot.preload(), ...shown.open.map(async (id) => VIEWS[id]?.preload())]);
   const { opened, labId } = useLab.getState();
   useLab.setState({ lab, selection });

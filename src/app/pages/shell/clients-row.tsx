@@ -1,4 +1,4 @@
-import { formatRate } from '../../../ui/format';
+import { formatRate } from '../../../scenario/signal-format';
 import { errorWords, signalsOfAll, windowWords } from '../../diagram/canvas/client-words';
 import { NONE, useLab } from '../../state/run/store';
 import { useShownCards } from '../../state/open-views';

@@ -1,7 +1,12 @@
 /** The words on and beside a ring. Pure. */
 import type { ShownFace } from '../../../protocol/messages';
 import { formatNumber } from '../../../ui/format';
-import { errorWords, signalsOfAll, throughputWords } from '../../diagram/canvas/client-words';
+import {
+  errorWords,
+  inFlightWhileStuck,
+  signalsOfAll,
+  throughputWords,
+} from '../../diagram/canvas/client-words';
 
 /** The effect of a fault on a node that is up. */
 export function faultOn(face: ShownFace | undefined): string {
@@ -23,7 +28,7 @@ export function sayClients(
     faces.reduce((all, face) => all + (of(face) ?? 0), 0);
   const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
   const signals = signalsOfAll(faces);
-  const waiting = hasLeader && !isStepping ? (signals?.pending ?? 0) : open;
+  const waiting = hasLeader && !isStepping ? inFlightWhileStuck(signals) : open;
   if (waiting > 0)
     return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };
   if (!signals) return { says: '', tone: 'calm' };

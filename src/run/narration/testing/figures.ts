@@ -1,11 +1,11 @@
-/** Reads each number of a line, and works it out again from the metrics. It shares only the charts' count of errors with the line. */
+/** Reads each number of a line, and works it out again from the metrics. Totals of errors and latencies come from the signals. */
 import { askedBetween } from '../../../kernel/asked';
-import { meanOf } from '../../../kernel/histogram';
 import { US_PER_S } from '../../../kernel/time';
+import { formatLatency, formatRatio } from '../../../scenario/signal-format';
+import { PLAIN_GRID } from '../../../scenario/signals';
 import { totalsSince } from '../../metrics/exact-count';
 import { sourcesOf } from '../../metrics/scope';
-import { endCounters, ERROR_REASONS } from '../../metrics/signals';
-import { histogramOf } from '../../metrics/metrics-of';
+import { endCounters, ERROR_REASONS, signalsIn, signalsNow } from '../../metrics/signals';
 import { viewOf } from '../../metrics/view';
 import type { Session } from '../../session';
 
@@ -99,20 +99,10 @@ type Stretch = [fromSec: number, toSec: number];
 const before = (heard: Heard): Stretch[] => beginnings(heard).map((sec) => [Math.max(0, sec - 8), sec]);
 const lately = (heard: Heard, seconds: number, toSec = nowOf(heard)): Stretch[] =>
   edges(heard).map((sec) => [Math.max(sec, toSec - seconds), toSec]);
-/** The newest requests cannot be judged yet, so such a stretch ends up to 3 s ago. */
-const judged = (heard: Heard, seconds: number): Stretch[] =>
-  Array.from({ length: 31 }, (_, i) => lately(heard, seconds, nowOf(heard) - i / 10)).flat();
 
 function arrivals({ session }: Heard, name: string, stretch: Stretch): number {
   const nodes = session.model.nodes.filter(({ id, group }) => id === name || group === name);
   return sum(nodes.map(({ id }) => viewOf(session).rate(`${id}.requests.arrived`, ...stretch)));
-}
-
-function tookMs({ session }: Heard, who: string, [fromSec, toSec]: Stretch): number {
-  const { model, sim } = session;
-  return /average/.test(who)
-    ? meanOf(histogramOf(model, sim.world.metrics, 'responseTimeMs', fromSec * US_PER_S, toSec * US_PER_S))
-    : viewOf(session).quantile('responseTimeMs', who.includes('ten') ? 0.9 : 0.5, fromSec, toSec);
 }
 
 /** The names that the faults of the run hit. */
@@ -136,11 +126,12 @@ const CLAIMS: readonly Claim[] = [
     (heard, n) => errorsIn(heard) === numberOf(n),
   ],
   [
-    `(${NUMBER}) requests? (?:from [^.:]+? )?waits? for an answer`,
-    (heard, n) =>
-      judged(heard, 0)
-        .map(([, to]) => askedIn(heard, heard.fromSec, to))
-        .some(({ asked, answered }) => asked - answered === numberOf(n)),
+    `(${NUMBER}) requests? (?:from [^.:]+? )?(?:are in flight, the oldest|has been in flight) for ${TIME}`,
+    (heard, n, time) => {
+      const { asked, answered, givenUp } = askedIn(heard, 0);
+      const { waitingMs } = signalsNow(heard.session, { victims: namedIn(heard.text) }, PLAIN_GRID);
+      return asked - answered - givenUp === numberOf(n) && time === formatLatency(waitingMs);
+    },
   ],
   [
     `(${NUMBER}) requests? from the time of the fault`,
@@ -161,18 +152,20 @@ const CLAIMS: readonly Claim[] = [
       ),
   ],
   [
-    `${SHARE} (?:requests )?(?:from [^.:]+? )?(?:fail now|still fail|still wait)`,
-    (heard, words) =>
-      judged(heard, 1.5)
-        .map((one) => askedIn(heard, ...one))
-        .some(({ asked, answered }) => isShare(words, 1 - answered / asked)),
-  ],
-  [
-    `(${NUMBER}) % of requests still fail`,
-    (heard, n) =>
-      judged(heard, 10)
-        .map((one) => askedIn(heard, ...one))
-        .some(({ givenUp, answered }) => Math.round((100 * givenUp) / (givenUp + answered)) === numberOf(n)),
+    String.raw`error rate (?:of ([^.:]+?) )?(?:over the last (\d+) s )?is (?:still )?([\d.]+ %)`,
+    (heard, clients, seconds, rate) => {
+      const ids = clients ? clients.split(/, | and /).map((id) => `${id}.`) : [''];
+      const toSec = Math.floor(nowOf(heard));
+      const ended = (statuses: readonly string[]): number =>
+        sum(
+          ids.flatMap((id) =>
+            statuses.map((status) =>
+              viewOf(heard.session).count(`${id}requests.${status}`, toSec - Number(seconds || 1), toSec),
+            ),
+          ),
+        );
+      return rate === formatRatio(ended(ERROR_REASONS) / ended([...ERROR_REASONS, 'completed']));
+    },
   ],
   [
     `(?:though only|: about) ${SHARE}`,
@@ -184,10 +177,15 @@ const CLAIMS: readonly Claim[] = [
       ),
   ],
   [
-    `((?:on average )?answers take|one answer in ten takes at least) ${TIME} instead of ${TIME}`,
-    (heard, who, now, usual) =>
-      [2, 4, 5].flatMap((sec) => lately(heard, sec)).some((one) => isTime(now, tookMs(heard, who, one))) &&
-      before(heard).some((one) => isTime(usual, tookMs(heard, who, one))),
+    `(p50|p99) latency is ${TIME}, up from ${TIME}`,
+    (heard, percentile, now, usual) => {
+      const is = (words: string) => (one: Stretch) => {
+        const [fromUs, toUs] = one.map((sec) => Math.floor(sec) * US_PER_S);
+        const [{ p50Ms, p99Ms }] = signalsIn(heard.session, {}, [{ fromUs, toUs }]);
+        return words === formatLatency(percentile === 'p50' ? p50Ms : p99Ms);
+      };
+      return is(now)([nowOf(heard) - 1, nowOf(heard)]) && before(heard).some(is(usual));
+    },
   ],
   [
     `answers may take ${TIME}`,

@@ -87,13 +87,13 @@ function draw(screen: Screen, { signals, ...size }: Place<Screen>): Mark[] {
     box(frame, 26, { fill: 'ground', stroke: 'link', thick: 2 }),
     ...glass(screen, frame),
     ...fitted([screen.who], { x: size.width / 2, y: bottom - 9 }, size.width, { align: 'middle' }),
-    ...(signals ? signalsLine(signals, size.width / 2, size.height - 8, size.width) : []),
+    ...(signals ? signalsLine(signals, 'all', size.width / 2, size.height - 8, size.width) : []),
   ];
 }
 
 /** The signals of all clients of the card, of whom the phone shows one. */
-function signalsLine(signals: ClientSignals, x: number, y: number, room: number): Mark[] {
-  const wordings = signalWordings(signals).flatMap((words) => [`all: ${words}`, words]);
+function signalsLine(signals: ClientSignals, whose: string, x: number, y: number, room: number): Mark[] {
+  const wordings = signalWordings(signals).flatMap((words) => [`${whose}: ${words}`, words]);
   return fitted(wordings, { x, y }, room, {
     size: 12,
     align: 'middle',
@@ -120,7 +120,7 @@ function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }:
       size: 12,
       align: 'middle',
     }),
-    ...(signals ? signalsLine(signals, width / 2, y + 26, width - 24) : []),
+    ...(signals ? signalsLine(signals, name, width / 2, y + 26, width - 24) : []),
   ];
 }
 

@@ -1,0 +1,71 @@
+/** The signals that the narration quotes. They have the window and the rounding of the charts, and say where they do not. */
+import { US_PER_S } from '../../kernel/time';
+import type { SimNode } from '../../kernel/world';
+import { formatLatency, formatRatio } from '../../scenario/signal-format';
+import { gridAt, PLAIN_GRID, windowStart, type SignalScope } from '../../scenario/signals';
+import { sourcesOf } from '../metrics/scope';
+import { signalsIn, signalsNow, type MeasuredRun, type Signals } from '../metrics/signals';
+import type { Look } from './look';
+import { nodes, say } from './parts';
+import type { ToldPart } from './told';
+
+/** A percentile is quoted when it is so many times its baseline. */
+const HIGHER = 1.2;
+
+function runOf({ session: { model }, world, nowUs }: Look): MeasuredRun {
+  return { model, sim: { world }, playheadUs: nowUs };
+}
+
+/** The clients that the charts count, when there are others too; otherwise none. */
+export function chartedClients({ session, charts, world }: Look): SimNode[] {
+  const { names, nodes: indices } = sourcesOf(session.model, charts.scope);
+  return names.length > 0 ? indices.map((index) => world.nodes[index]) : [];
+}
+
+/** @param clients none stands for all */
+function scopeOf(look: Look, clients: readonly SimNode[]): SignalScope {
+  const charted = chartedClients(look);
+  const isCharted = charted.length === clients.length && charted.every((one) => clients.includes(one));
+  if (isCharted) return { ...look.charts.scope, waits: undefined };
+  return clients.length > 0 ? { victims: clients.map(({ id }) => id) } : {};
+}
+
+/** The signals of some clients, or else of all, in the window of the charts' large numbers. */
+export function currentSignals(look: Look, clients: readonly SimNode[]): Signals {
+  return signalsNow(runOf(look), scopeOf(look, clients), gridAt(look.charts.step, look.nowUs));
+}
+
+/** Names the clients of a signal, unless all count both here and in the charts. */
+function ofClients(look: Look, clients: readonly SimNode[]): ToldPart[] {
+  if (clients.length > 0) return say` of ${nodes(clients.map(({ id }) => id))}`;
+  return chartedClients(look).length > 0 ? say` of all clients` : [];
+}
+
+/** `the error rate is 74 %`; null when no request has failed in the window. */
+export function errorRateWords(look: Look, clients: readonly SimNode[], is = 'is'): ToldPart[] | null {
+  const { errorRate } = currentSignals(look, clients);
+  return errorRate > 0
+    ? say`the error rate${ofClients(look, clients)} ${is} ${formatRatio(errorRate)}`
+    : null;
+}
+
+/** The error rate of all clients over the last whole seconds. A small one needs many requests to show. */
+export function longErrorRateWords(look: Look, seconds: number): ToldPart[] {
+  const toUs = windowStart(PLAIN_GRID, look.nowUs);
+  const [{ errorRate }] = signalsIn(runOf(look), {}, [{ fromUs: toUs - seconds * US_PER_S, toUs }]);
+  return say`the error rate${ofClients(look, [])} over the last ${seconds} s is still ${formatRatio(errorRate)}`;
+}
+
+/** `p99 latency is 1.2 s, up from 80 ms`; null when neither percentile of the window is clearly higher than before. */
+export function higherLatencyWords(look: Look): ToldPart[] | null {
+  const clients = chartedClients(look);
+  const [fromUs, toUs] = [look.usualFromUs, look.atUs].map((us) => windowStart(PLAIN_GRID, us));
+  const [before] = signalsIn(runOf(look), scopeOf(look, clients), [{ fromUs, toUs }]);
+  const now = currentSignals(look, clients);
+  const key = (['p99Ms', 'p50Ms'] as const).find((one) => now[one] > HIGHER * before[one]);
+  if (!key) return null;
+  // In a lab with queues the chart shows the latency of jobs.
+  const latency = look.charts.scope.waits ? 'request latency' : 'latency';
+  const name = say`the ${key.slice(0, 3)} ${latency}${ofClients(look, clients)}`;
+  return say`${name} is ${formatLatency(now[key])}, up from ${formatLatency(before[key])}`;
+}
