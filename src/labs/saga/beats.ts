@@ -39,8 +39,8 @@ export const beats: CureBeats = {
       outcome: 'Nobody undoes the earlier steps. {#total orders} are stuck, with their money held.',
     },
   },
-  chart: { says: 'orders stuck for good' },
-  harm: { says: 'orders stuck', metric: '*.abandoned', stat: 'count' },
+  chart: { says: 'orders that got stuck' },
+  harm: { says: 'orders stuck', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
   cure: {
     button: 'Undo the earlier steps',
     knobs: { 'orchestrator.compensates': true, 'participants.compensates': true },
