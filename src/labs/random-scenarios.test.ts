@@ -10,7 +10,7 @@ import { Scout } from '../run/stepping/scout';
 import { ScenarioProblem } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import { labEntries, loadLab } from './index';
-import { randomCase } from './testing/random-scenarios';
+import { randomCase, type RandomCase } from './testing/random-scenarios';
 import { inputsOf } from './testing/runs';
 
 const CASES = process.env.FAULTLINE_LONG === undefined ? 600 : 20_000;
@@ -24,8 +24,7 @@ const TOLD = 150;
 const labs = (await Promise.all(labEntries.map(async ({ id }) => (await loadLab(id)) ?? []))).flat();
 
 /** Runs a case, draws its nodes and tells its steps as the page does. @returns false when the scenario was refused */
-function run(seed: number): boolean {
-  const { scenario, invariants, inputs } = randomCase(seed, labs);
+function run({ scenario, invariants, inputs }: RandomCase, seed: number): boolean {
   const spec = { scenario, invariants, knobs: {}, seed, log: createLog(inputsOf(inputs)) };
   let session;
   try {
@@ -52,7 +51,7 @@ it.each(Array.from({ length: CASES / EACH_TEST }, (_, i) => i * EACH_TEST))(
     let ran = 0;
     for (let seed = first; seed < first + EACH_TEST; seed++) {
       try {
-        if (run(seed)) ran++;
+        if (run(randomCase(seed, labs), seed)) ran++;
       } catch (error) {
         // A limit of the simulator is no error: its sentence says what to change.
         if (error instanceof RunStopped && error.cause instanceof TooMuch) continue;
@@ -63,3 +62,30 @@ it.each(Array.from({ length: CASES / EACH_TEST }, (_, i) => i * EACH_TEST))(
     expect(ran).toBeGreaterThan(0.7 * EACH_TEST);
   },
 );
+
+it.each([
+  [
+    'a planner asks a ledger for its load',
+    { a: ['shard-planner', { shards: 'b' }], b: ['account-ledger', {}] },
+  ],
+  [
+    'a client of accounts sends a command to a saga',
+    {
+      a: ['account-client', { to: 'b' }],
+      b: ['saga-orchestrator', { orders: 'b', payments: 'b', inventory: 'b', shipping: 'b' }],
+    },
+  ],
+  [
+    'an autoscaler without a group has nothing to remove',
+    { a: ['autoscaler', { queue: 'b', balancer: 'a' }], b: ['session-server', {}] },
+  ],
+] as const)('runs although %s', (title, parts) => {
+  const nodes = Object.entries(parts).map(([id, [kind, params]]) => ({
+    id,
+    kind,
+    params,
+    at: [0, 0] as const,
+  }));
+  const scenario = { version: 1 as const, title, seed: 1, pace: 1, nodes, links: [] };
+  expect(run({ scenario, invariants: [], inputs: [] }, 1)).toBe(true);
+});

@@ -78,6 +78,8 @@ export function sagaLetter(message: Sent<SagaMessages>): Letter | null {
   }
   if (message.type !== 'command' && message.type !== 'event') return null;
   const { saga, step, undo } = message.body;
+  // Clients of other systems send commands too.
+  if (!(step in ORDER_SAGA)) return null;
   const isEvent = message.type === 'event';
   return {
     title: isEvent ? 'Event' : undo ? 'Compensation' : 'Command',

@@ -43,7 +43,9 @@ export function serveBalance(
   { durable: { balances }, isReadOnly }: AccountLedgerState,
   message: Exclude<LedgerRequest, { type: 'charge' }>,
 ): void {
-  if (message.type === 'load') {
+  // An autoscaler or a planner asks for a server's load with a message of the same name and no body.
+  if ((message.body as unknown) === null) ctx.reply(message, 'rejected');
+  else if (message.type === 'load') {
     for (const [account, cents] of message.body.balances) balances.set(account, cents);
     ctx.reply(message, 'completed', null);
   } else if (message.type === 'adjust' && isReadOnly) ctx.reply(message, 'rejected');

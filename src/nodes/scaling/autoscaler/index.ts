@@ -198,7 +198,9 @@ function judge(ctx: ScalerContext, state: ScalerState): void {
   if (change >= 0 || isTight) return;
   // A balancer may have given up servers that run, such as those behind a cut link. The others must stay.
   if (unused.length === 0 && state.working <= min && staying.length <= max) return;
-  const [last] = [...staying, ...unused].slice(-1);
+  const last = [...staying, ...unused].at(-1);
+  // The balancer may report servers that are not in this autoscaler's group.
+  if (last === undefined) return;
   if (unused.length > 0) state.failed.add(last);
   retire(ctx, state, last);
 }
