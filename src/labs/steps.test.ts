@@ -1,6 +1,7 @@
 /** Laws of stepping, for every lab: its words, and that a step is a place in the run. */
 import { describe, expect, it } from 'vitest';
 import type { NextEvent } from '../kernel/events';
+import { COMES_BACK } from '../kernel/lifecycle';
 import type { Message, Named } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
@@ -37,7 +38,9 @@ function wordless({ model }: Session, next: NonNullable<NextEvent>): string[] {
   if (next.kind !== 'timer' && next.kind !== 'work') return [];
   const { kind, steps } = model.nodes[next.node].kind;
   const { name } = next.subject as Named;
-  return steps?.events?.[name] === undefined ? [`${kind} has no words for ${name}`] : [];
+  return name !== COMES_BACK && steps?.events?.[name] === undefined
+    ? [`${kind} has no words for ${name}`]
+    : [];
 }
 
 it.each(labs)('every event of $id is told without words of the engine', ({ lab }) => {

@@ -1,7 +1,6 @@
 /** What must hold for every kind, whether a run reaches it or not. */
 import { expect, it } from 'vitest';
 import type { AnyNodeKind, Context } from '../kernel/contract';
-import { COMES_BACK } from '../kernel/lifecycle';
 import { nodeKinds } from './index';
 
 /** A handler that is found may fail without a context, but with another error. */
@@ -17,7 +16,7 @@ function knows(handler: AnyNodeKind['onTimer'], name: string): boolean {
 it('each timer or work that a kind has words for has a handler', () => {
   const lacking = [...nodeKinds.values()].flatMap(({ kind, steps, onTimer, onWork }) =>
     Object.keys(steps?.events ?? {})
-      .filter((name) => name !== COMES_BACK && !knows(onTimer, name) && !knows(onWork, name))
+      .filter((name) => !knows(onTimer, name) && !knows(onWork, name))
       .map((name) => `${kind}: ${name}`),
   );
   expect(lacking).toEqual([]);

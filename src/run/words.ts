@@ -4,6 +4,7 @@ import type { CallTimer } from '../kernel/events';
 import type { ModeChange, Tone } from '../kernel/contract';
 import type { Edge } from '../kernel/faults';
 import type { LifeEntry } from '../kernel/lifecycle';
+import { COMES_BACK } from '../kernel/lifecycle';
 import type { LossReason, LostMessage, Message, Named } from '../kernel/message';
 import type { Model } from '../kernel/model';
 import type { Note, TraceEntry } from '../kernel/trace';
@@ -125,6 +126,7 @@ function toneOf(message: Message): Tone {
 /** A timer or the end of some work, in the words of its kind or policy. `{me}` stands for the node. */
 export function ownEventWords(model: Model, node: number, subject: Named | CallTimer): string {
   const { name } = subject;
+  if (name === COMES_BACK) return '{me} restarts';
   const general = `{me} is done with its ${spell(name)}`;
   const { steps } = model.nodes[node].kind;
   if (!('purpose' in subject)) return steps?.timer?.(subject) ?? steps?.events?.[name] ?? general;

@@ -23,7 +23,6 @@ export const TITLES: Readonly<Record<CommitMessage, string>> = {
 };
 
 const EVENTS = {
-  'comes back': '{me} restarts',
   log: '{me} finishes a write to its disk',
   flush: '{me} saves the log records that nobody waits for',
 };
