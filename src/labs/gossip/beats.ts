@@ -28,7 +28,7 @@ export const beats: CureBeats = {
     },
   },
   chart: { title: 'False failure reports' },
-  harm: { says: 'members say m7 is dead', metric: 'turnedDead', stat: 'count' },
+  harm: { says: 'members declared m7 dead', metric: 'turnedDead', stat: 'count' },
   cure: {
     button: 'Suspect first',
     knobs: { 'members.suspectsFirst': true },

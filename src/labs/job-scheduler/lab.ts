@@ -154,7 +154,8 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'launches', of: 'schedulers', stat: 'rate' }],
     },
   ],
-  waits: { title: 'of a run’s delay', of: ['results'], unit: 'min' },
+  successes: 'reads of results',
+  waits: { title: 'until a run is done', of: ['results'], unit: 'min' },
   views: ['schedule', 'role-timeline', 'space-time', 'capacity'],
   opening: {
     cards: ['schedulers'],

@@ -172,7 +172,7 @@ export const lab: Lab = {
       knobs: JOB_ALONE,
     },
   ],
-  successes: 'lb and big together',
+  successes: 'each request is sent twice',
   charts: [
     {
       id: 'response-time',

@@ -18,7 +18,7 @@ import { olderHarm } from './older';
 import { link, say, withLinks } from './parts';
 import { countWords, lastedWords, timeWords } from './quantities';
 import { sourcesOf } from './requests';
-import { higherLatencyWords } from './signal-words';
+import { chartedClients, higherLatencyWords } from './signal-words';
 import { FEWEST_ANSWERS, slowness } from './slowness';
 import type { ToldPart } from './told';
 
@@ -99,7 +99,11 @@ function crashedSource(facts: Facts): Said | null {
   if (!victim || !takesDown(look.deed.input.action) || look.kindOf(victim).isSource !== true) return null;
   const areOthers = sourcesOf(look).some((one) => one.up && one.pauses === 0 && one !== victim);
   if (areOthers && look.deed.alsoOpen.length > 0 && outage(facts)) return null;
-  const parts = areOthers ? say`only the other clients still ask` : say`nobody asks any more`;
+  // The others may be neither drawn nor charted.
+  const charted = chartedClients(look);
+  const isLastCharted = charted.includes(victim) && charted.every(({ up }) => !up);
+  const others = isLastCharted ? say`it sends no more requests` : say`only the other clients still ask`;
+  const parts = areOthers ? others : say`nobody asks any more`;
   return { rule: 'source', tone: 'calm', parts };
 }
 

@@ -99,9 +99,16 @@ export class Labels {
       const anchors = inside.filter((_, i) => i % Math.ceil(inside.length / MOST_ANCHORS) === 0);
       const places = anchors.flatMap((anchor, i) => {
         const { x, y } = at(anchor, anchor.value);
-        const middle = Math.min(plot.x + plot.width - half, Math.max(plot.x + half, x));
+        // Beside its anchor, a label may avoid the line of a fault.
+        const middles = [x, x + half + GAP, x - half - GAP].map((one) =>
+          Math.min(plot.x + plot.width - half, Math.max(plot.x + half, one)),
+        );
         const above = Math.max(0.8 * this.size, y - GAP - 2);
-        return [above, y + GAP + this.size, above - this.size - 1].flatMap((baseline, way) => {
+        const baselines = [above, y + GAP + this.size, above - this.size - 1];
+        const ways = baselines.flatMap((baseline, row) =>
+          middles.map((middle, shift) => ({ baseline, middle, way: row + (shift > 0 ? 0.9 : 0) })),
+        );
+        return ways.flatMap(({ baseline, middle, way }) => {
           const one: Label = {
             text,
             x: middle,

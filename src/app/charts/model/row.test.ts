@@ -17,6 +17,7 @@ import type { Lab } from '../../../scenario/types';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
 import { openedOf } from '../../../worker/opened';
 import { beatLine } from '../../state/beats/line';
+import { pixelOf } from '../time-axis';
 import { rowAsk } from './ask';
 import { Labels } from './labels';
 import { layoutChart } from './layout';
@@ -213,12 +214,27 @@ describe('the narration and the lesson chart after one fault', () => {
     const { row, scope } = rowAt(session, lab, subjectOf(lab, beats, null));
     expectQuotedFromCharts(row, session, scope);
     const { parts } = tell(session, new Without(Infinity), { scope, step: null }) ?? expect.fail(fault);
-    return { lesson: row.first[0], text: textOf(parts) };
+    return { row, lesson: row.first[0], text: textOf(parts) };
   }
 
   it('count only the victims, although other clients fail too', async () => {
     const { lesson, text } = await after('api-gateway', 'crash gateway');
     expect(text).toContain(`from users is served any more: ${lesson.readings[0].number} requests failed`);
+  });
+
+  it('speak of no other clients where the charts count none', async () => {
+    expect((await after('retries', 'crash clients')).text).toMatch(/It sends no more requests/);
+  });
+
+  it('keep the labels of the series off the line of the fault', async () => {
+    const { row } = await after('chat', 'spike writers 10x 5s');
+    const chart = row.first.find(({ id }) => id === 'throughput') ?? expect.fail('no throughput');
+    const look = { ...SIZES[0], fontSize: 12, namesFaults: false, ground: 'panel' } as const;
+    const { labels, plot } = layoutChart(chart, row.frame, look);
+    const faultX = plot.x + pixelOf(row.frame.range, plot.width, 5_000_000);
+    const offered = labels.find(({ text }) => text === 'offered') ?? expect.fail('no label');
+    const { x, width } = new Labels(12).boxOf(offered);
+    expect(faultX < x || faultX > x + width).toBe(true);
   });
 
   it('count failed requests where the fault leaves the figure of the lab at zero', async () => {

@@ -4,14 +4,15 @@ import { loadBeats } from '../../../labs/beats';
 import { loadLab } from '../../../labs/index';
 import { outages } from '../../../labs/outages/index';
 import { testedLabs } from '../../../labs/testing/open-lab';
-import { createLog } from '../../../run/history/log';
+import { inputsOf } from '../../../labs/testing/runs';
+import { clipsOf, createLog } from '../../../run/history/log';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import { openedOf } from '../../../worker/opened';
 import { enterBeats } from '../../state/beats/store';
 import { knobSpec } from '../../state/run/knob-spec';
 import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';
-import { lessonSetting, trafficSetting } from './main-choice';
+import { lessonSetting, spikeOf, trafficSetting } from './main-choice';
 import { stopsOf } from './slider-stops';
 
 async function stateOf(labId: string): Promise<LabState> {
@@ -58,6 +59,19 @@ describe('the settings of the first screen', () => {
     const [usualMs, shorterMs] = [1, 2].map((factor) => Number(traffic?.inputFor?.(factor)?.args[0]));
     expect(traffic).toMatchObject({ target: 'clients.thinkTimeMs', value: 1 });
     expect(shorterMs).toBe(usualMs / 2);
+  });
+
+  it('name a spike of the traffic while it lasts', async () => {
+    const state = await stateOf('load-balancing');
+    const clips = clipsOf(inputsOf(['1s spike clients 10x 2s']), []);
+    const at = (us: number) =>
+      [trafficSetting(state), lessonSetting(state)].map(
+        (setting) => setting && spikeOf({ ...state, clips, position: { ...state.position, us } }, setting),
+      );
+    expect([at(2_000_000), at(4_000_000)]).toEqual([
+      ['spike ×10', ''],
+      ['', ''],
+    ]);
   });
 
   it('have no Traffic without clients', async () => {

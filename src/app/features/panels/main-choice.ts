@@ -12,10 +12,15 @@ import {
   turnKnob,
   withPart,
 } from '../../state/run/knob-spec';
+import { openClips } from '../../state/run/open-clips';
 import { knobValue, partsOf, useLab, type LabState } from '../../state/run/store';
 
 /** A setting of the first screen, and the knob that it turns. */
-export type MainSetting = Setting & { target: string };
+export type MainSetting = Setting & {
+  target: string;
+  /** The group of clients whose traffic it sets. */
+  clients?: string;
+};
 
 const RATE = 'ratePerSec';
 /** Clients without a rate pause between their requests. Like a spike, a factor divides that pause. */
@@ -96,7 +101,8 @@ export function trafficSetting(state: LabState): MainSetting | null {
     if (!setting) continue;
     // The charts then count more than this slider sends.
     const hasOthers = (counted.length > 0 ? counted : sources).some((source) => source.group !== group);
-    return hasOthers ? { ...setting, spec: { ...setting.spec, title: `Traffic of ${group}` } } : setting;
+    const title = hasOthers ? `Traffic of ${group}` : setting.spec.title;
+    return { ...setting, clients: group, spec: { ...setting.spec, title } };
   }
   return null;
 }
@@ -112,4 +118,14 @@ export function lessonSetting(state: LabState): MainSetting | null {
     .filter(({ target }) => ![RATE, ...PAUSES].includes(partsOf(target)[1]))
     .flatMap((knob) => liveSetting(state, withPart(state, knob)) ?? []);
   return settings.find(({ spec }) => spec.title.length <= SHORT_TITLE) ?? settings.at(0) ?? null;
+}
+
+/** The open spike that multiplies the traffic of a setting, such as `spike ×10`; empty when there is none. */
+export function spikeOf(state: LabState, { clients }: MainSetting): string {
+  const isOfClients = (target: string): boolean =>
+    target === clients || state.opened?.nodes.find(({ id }) => id === target)?.group === clients;
+  const spike = openClips(state).findLast(
+    ({ input }) => input.action === 'spike' && isOfClients(input.target),
+  );
+  return spike && clients !== undefined ? `spike ×${String(spike.input.args[0])}` : '';
 }

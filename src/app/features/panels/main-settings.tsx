@@ -7,7 +7,7 @@ import { widthOf } from '../../../ui/text-width';
 import { beatsFor } from '../../state/beats/store';
 import { valueText } from '../../../ui/value-text';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
-import { lessonSetting, trafficSetting, type MainSetting } from './main-choice';
+import { lessonSetting, spikeOf, trafficSetting, type MainSetting } from './main-choice';
 import styles from './main-settings.module.css';
 import { SettingMenu, SettingSlider, SettingSwitch } from './setting-controls';
 import { stopsOf } from './slider-stops';
@@ -81,6 +81,7 @@ function Control({ setting, stops, valuePx, side }: Shown & { side: 'top' | 'bot
   const id = useId();
   const { spec, value } = setting;
   const shown = useShownValue(id, setting);
+  const spike = useLab((state) => spikeOf(state, setting));
   return (
     <div className={styles.setting} style={{ '--value': `${valuePx}px` } as CSSProperties}>
       <label {...(spec.type === 'switch' ? { htmlFor: id } : { id })} title={spec.help}>
@@ -96,6 +97,7 @@ function Control({ setting, stops, valuePx, side }: Shown & { side: 'top' | 'bot
           <span className={classes(styles.value, shown !== value && styles.changed)} aria-hidden="true">
             {valueText(spec, shown)}
           </span>
+          {spike !== '' && <span className={styles.spike}>{spike}</span>}
         </>
       )}
     </div>
