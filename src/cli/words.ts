@@ -4,61 +4,11 @@
  */
 import { parseArgs } from 'node:util';
 import { UsageError } from '../library/usage-error';
+import { COMMANDS, optionNames, PLAYGROUND } from './commands';
 import { note } from './note';
 
-/** The arguments of a command: how many words follow its name, their meaning, and its options. */
-interface Command {
-  most: number;
-  takes: string;
-  options: readonly string[];
-  /** The command makes no runs, so no option of a run could change its result. */
-  runsNothing?: true;
-}
-
 const LINK = ['link', 'base'];
-
-export const COMMANDS: Readonly<Record<string, Command>> = {
-  list: { most: 0, takes: 'nothing', options: ['outages', 'json'], runsNothing: true },
-  schema: { most: 1, takes: 'scenario or challenge', options: ['json'], runsNothing: true },
-  run: {
-    most: 1,
-    takes: 'one lab or file',
-    options: ['seed', 'until', 'set', 'input', 'json', 'signals', ...LINK],
-  },
-  mermaid: { most: 1, takes: 'one lab or file', options: [], runsNothing: true },
-  check: { most: 1, takes: 'one lab', options: ['json'] },
-  search: {
-    most: 1,
-    takes: 'one lab or file',
-    options: ['outcome', 'seeds', 'shard', 'workers', 'faults', 'healed', 'until', 'set', 'json', ...LINK],
-  },
-  sweep: {
-    most: 1,
-    takes: 'one lab or file',
-    options: ['vary', 'seeds', 'until', 'set', 'input', 'workers', 'shard', 'json'],
-  },
-  report: {
-    most: 1,
-    takes: 'one lab or file',
-    options: ['seed', 'set', 'limit', 'workers', 'json', ...LINK],
-  },
-  merge: { most: Infinity, takes: 'files', options: ['json'], runsNothing: true },
-  challenges: { most: 1, takes: 'one challenge', options: ['starter', 'reference', 'json'] },
-  judge: { most: 2, takes: 'a challenge and a file', options: ['workers', 'json'] },
-  exercises: { most: 1, takes: 'one exercise', options: ['starter', 'hints', 'json'] },
-  test: {
-    most: 2,
-    takes: 'an exercise and a file',
-    options: ['seeds', 'without', 'wait', 'workers', 'json'],
-  },
-  skill: { most: 0, takes: 'nothing', options: [], runsNothing: true },
-  results: { most: Infinity, takes: 'files', options: ['csv', 'json'] },
-};
-
 const EVERYWHERE = ['help', 'version'];
-
-/** Options of the playground, whose command has no name. */
-const PLAYGROUND: Command = { most: 0, takes: 'nothing', options: ['port', 'no-open'] };
 
 /**
  * Reads the words of a command.
@@ -135,7 +85,8 @@ function wordsProblem(
   if (name !== undefined && !Object.hasOwn(COMMANDS, name)) {
     return `There is no command called ${name}; there are ${listed(Object.keys(COMMANDS))}.`;
   }
-  const { most, takes, options } = name === undefined ? PLAYGROUND : COMMANDS[name];
+  const command = name === undefined ? PLAYGROUND : COMMANDS[name];
+  const [{ most, takes }, options] = [command, optionNames(command)];
   if (words.length > most) {
     return `"${words[most]}" is one argument too many: ${name ?? 'the playground'} takes ${takes}. A value with spaces needs quotes.`;
   }
@@ -152,9 +103,9 @@ function wordsProblem(
 /** The options that a command has no use for, and that do no harm. */
 function ignoredIn(name: string | undefined, given: readonly string[]): string[] {
   if (name === undefined) return [];
-  const { options, runsNothing = false } = COMMANDS[name];
+  const { runsNothing = false } = COMMANDS[name];
   const others = given.filter(
-    (option) => ![...EVERYWHERE, ...options, ...PLAYGROUND.options].includes(option),
+    (option) => ![...EVERYWHERE, ...[COMMANDS[name], PLAYGROUND].flatMap(optionNames)].includes(option),
   );
   return others.filter(
     (option) => (runsNothing && !['csv', ...LINK].includes(option)) || option === 'workers',
