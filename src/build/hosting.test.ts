@@ -25,9 +25,10 @@ it('the workflow for GitHub Pages builds the site for its address', { timeout: 9
   expect(others).toEqual([]);
 
   const copy = mkdtempSync(join(tmpdir(), 'faultline-pages-'));
+  // The clone of the long test has a `node_modules` of its own.
   onTestFinished(() => {
     rmSync(copy, { recursive: true, force: true });
-  });
+  }, 120_000);
   const run = (command: string, cwd: string): void => {
     execSync(command, {
       cwd,
