@@ -30,6 +30,15 @@ export const LASTING: readonly Lasting[] = [
     after: /gateway|partition|isolate crowd|pause crowd|drift crowd/,
   },
   {
+    system: 'raft',
+    why: 'A vote waits for two disks, which takes about an election timeout. So a leader is elected only by luck.',
+    example: {
+      knobs: { 'servers.diskMs': 200 },
+      faults: ['20s..25s spike c1 5', '20s..25s spike c2 5', '20s..25s pause s3'],
+    },
+    remedy: { 'servers.electionTimeoutMaxMs': 3000 },
+  },
+  {
     system: 'zab',
     why: 'A client keeps its session at the server to which it has moved, as with ZooKeeper.',
     example: plain('15s..16s partition s5,c1 | s1,s2,s3,s4,c2'),
