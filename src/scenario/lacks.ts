@@ -104,7 +104,8 @@ function idleParams({ kind, params }: ModelNode, turned: readonly string[]): str
     if (params[name] === spec.default) return [];
     const off = conditionsOf(spec).find((when) => !isRelevant({ when }, params))?.param;
     const empty = refs.find(([ref, { tunes }]) => params[ref] === '' && tunes?.includes(name))?.[0];
-    const cause = off ?? empty;
+    const number = NEEDS[kind.kind]?.aboveZero?.[name];
+    const cause = off ?? empty ?? (number !== undefined && params[number] === 0 ? number : undefined);
     if (cause === undefined || turned.includes(cause)) return [];
     return [`{me}.${name} has no effect while {me}.${cause} is ${String(params[cause]) || 'empty'}.`];
   });

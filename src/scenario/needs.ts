@@ -23,6 +23,8 @@ export interface Needs {
   refs: Readonly<Record<string, Need>>;
   /** A node of this kind is useless unless another one names it in one of these references; `call` is any call. */
   namedIn?: readonly string[];
+  /** For a parameter, the number that must be above 0 for it to have an effect. */
+  aboveZero?: Readonly<Partial<Record<string, string>>>;
 }
 
 const CALLED = ['call'];
@@ -87,6 +89,7 @@ export const NEEDS: Readonly<Partial<Record<string, Needs>>> = {
       registersAt: { kinds: ['registry'], one: true, tunes: ['heartbeatMs'] },
       controlPlane: { kinds: ['control-plane'], one: true, back: 'services', tunes: ['isEdge'] },
     },
+    aboveZero: { keepsLastLoad: 'reloadMs' },
     namedIn: CALLED,
   },
   cache: {
