@@ -63,7 +63,7 @@ it.each(Array.from({ length: CASES / EACH_TEST }, (_, i) => i * EACH_TEST))(
   },
 );
 
-it.each([
+it.each<[string, Record<string, [kind: string, params: Record<string, string>]>]>([
   [
     'a planner asks a ledger for its load',
     { a: ['shard-planner', { shards: 'b' }], b: ['account-ledger', {}] },
@@ -79,7 +79,7 @@ it.each([
     'an autoscaler without a group has nothing to remove',
     { a: ['autoscaler', { queue: 'b', balancer: 'a' }], b: ['session-server', {}] },
   ],
-] as const)('runs although %s', (title, parts) => {
+])('runs although %s', (title, parts) => {
   const nodes = Object.entries(parts).map(([id, [kind, params]]) => ({
     id,
     kind,
