@@ -2,7 +2,7 @@
 import type { RowAsk, RowData } from '../../../protocol/messages';
 import { mendOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
-import { useForecast, type Held } from '../../state/run/forecast';
+import { useForecast } from '../../state/run/forecast';
 import { usePinnedRun } from '../../state/run/pinned-run';
 import { besideOf, useLab } from '../../state/run/store';
 import { namedClips, titledClips } from '../bands';
@@ -60,7 +60,6 @@ export class RowReader {
   private firstRun: RowData | null = null;
   private comparedUs = -1;
   private last: Row | null = null;
-  private nextForecast: { held: Held; data: Promise<RowData | null> } | null = null;
 
   constructor(setting: RowSetting, script?: Script) {
     this.setting = setting;
@@ -76,7 +75,7 @@ export class RowReader {
     this.isUnfinished = false;
     const [data, forecast, other] = await Promise.all([
       controller.look('row', ask),
-      held && this.forecast(held, ask),
+      held && controller.look('forecast', { act: held.act, row: ask }),
       held ? undefined : this.otherRun(ask, us),
     ]);
     if (!data) return null;
@@ -93,15 +92,6 @@ export class RowReader {
     });
     const spread = (chart: Chart): Chart => withSpreads(chart, held ? [] : spreadsOf(chart.id, data.stepUs));
     return (this.last = { ...row, first: row.first.map(spread), more: row.more.map(spread) });
-  }
-
-  /** The next part of an unfinished forecast is requested at once, so that the worker computes while the page draws. */
-  private async forecast(held: Held, row: RowAsk): Promise<RowData | null> {
-    const request = () => controller.look('forecast', { act: held.act, row });
-    const data = await (this.nextForecast?.held === held ? this.nextForecast.data : request());
-    const goesOn = data && data.atUs < row.range.toUs && useForecast.getState().held === held;
-    this.nextForecast = goesOn ? { held, data: request() } : null;
-    return data;
   }
 
   private rangeAt(us: number): Range {
