@@ -5,7 +5,8 @@ import { advanceForecast, beginForecast } from '../run/metrics/forecast';
 import { rowData } from '../run/metrics/row';
 import type { Session } from '../run/session';
 
-const BUDGET_MS = 60;
+/** Shorter parts would make the page draw more often, which delays the whole forecast. */
+const BUDGET_MS = 150;
 
 const underWay = new WeakMap<Session, { key: string; inputs: unknown; run: ReplayableRun }>();
 
