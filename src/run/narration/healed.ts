@@ -79,9 +79,10 @@ export function afterwards(facts: Facts): Said | null {
     return open && { rule: 'healing', tone: 'warn', parts: open };
   const still = { rule: 'still', tone: 'warn', addition: open } as const;
   const failing = stillFailing(facts);
+  const isNewest = look.deed.alsoOpen.every(({ atUs }) => atUs <= look.atUs);
   if (failing)
     return (
-      olderHarm(facts) ?? {
+      (isNewest ? olderHarm(facts) : null) ?? {
         ...still,
         parts: failing,
         addition: open ?? retryLoad(look) ?? stillInForce(facts) ?? harmOf(look, true),
