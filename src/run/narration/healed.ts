@@ -79,6 +79,7 @@ export function afterwards(facts: Facts): Said | null {
     return open && { rule: 'healing', tone: 'warn', parts: open };
   const still = { rule: 'still', tone: 'warn', addition: open } as const;
   const failing = stillFailing(facts);
+  // A node may end a fault after a newer one has begun. “Without this fault” would then be ambiguous.
   const isNewest = look.deed.alsoOpen.every(({ atUs }) => atUs <= look.atUs);
   if (failing)
     return (
