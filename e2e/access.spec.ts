@@ -98,7 +98,7 @@ test('three keys lead to an action bar, Esc leads back, and digits select by nam
   await expect(page.getByRole('toolbar', { name: 's2' })).toBeVisible();
 });
 
-test('each step tells what it did, and only a step outlines the next node', async ({ page }) => {
+test('each step tells what it did, and only a step outlines the next node @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const outlined = page.locator('.react-flow__node [class*="next"]');
   await expect(node(page, 'lb')).toBeVisible();
@@ -143,7 +143,7 @@ test('with reduced motion, lost messages are still marked', async ({ browser, ba
   await page.close();
 });
 
-test('browser zoom enlarges: in a window of fewer pixels, names keep their size', async ({ page }) => {
+test('browser zoom enlarges: in a window of fewer pixels, names keep their size @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const name = node(page, 's2').getByText('s2', { exact: true });
   let before = 0;
@@ -157,7 +157,7 @@ test('browser zoom enlarges: in a window of fewer pixels, names keep their size'
   }
 });
 
-test('a notice neither covers nor moves the picture, and the tools of time keep off the edge', async ({
+test('a notice neither covers nor moves the picture, and the tools of time keep off the edge @slow', async ({
   page,
 }) => {
   await openLab(page, 'load-balancing');
@@ -173,7 +173,9 @@ test('a notice neither covers nor moves the picture, and the tools of time keep 
   expect((await edges(button(page, 'Start over'))).bottom).toBeLessThanOrEqual(720 - 12);
 });
 
-test('old preferences lead to new tools, and a tool that was left open opens again', async ({ page }) => {
+test('old preferences lead to new tools, and a tool that was left open opens again @slow', async ({
+  page,
+}) => {
   await openAt(page, 'load-balancing', 2);
   await page.evaluate(() => {
     localStorage.setItem(
@@ -191,7 +193,7 @@ test('old preferences lead to new tools, and a tool that was left open opens aga
   await expect(knobs.getByRole('slider', { name: 'Arrival rate' })).toBeVisible();
 });
 
-test('a shared link shows the same picture, line and selection in a fresh browser', async ({
+test('a shared link shows the same picture, line and selection in a fresh browser @slow', async ({
   page,
   browser,
 }) => {
@@ -213,14 +215,16 @@ test('a shared link shows the same picture, line and selection in a fresh browse
   await fresh.close();
 });
 
-test('an own scenario shows its nodes in a lab that opens with a part of its picture', async ({ page }) => {
+test('an own scenario shows its nodes in a lab that opens with a part of its picture @slow', async ({
+  page,
+}) => {
   await openAt(page, 'retries', 1);
   const file = new URL('../src/app/features/share/released/own.scenario.json', import.meta.url);
   await openFile(page, 'own.scenario.json', readFileSync(file));
   await expect(node(page, 'b')).toBeVisible();
 });
 
-test('an own scenario says what its parts lack, one after the other', async ({ page }) => {
+test('an own scenario says what its parts lack, one after the other @slow', async ({ page }) => {
   await openAt(page, 'retries', 1);
   const nodes = [
     { id: 'clients', kind: 'traffic-source', at: [0, 0], params: { to: 'jobs' } },

@@ -58,7 +58,7 @@ test('on a node, by its menu', async ({ page }) => {
   await expect(page.getByText('s3 compares no clocks, so nothing changes.')).toBeVisible();
 });
 
-test('on a link, by its menu', async ({ page }) => {
+test('on a link, by its menu @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const cable = link(page, 'clients', 'lb');
   const element = await cable.elementHandle();
@@ -83,7 +83,7 @@ test('on a link, by its menu', async ({ page }) => {
   expect(await element.evaluate((one) => one.isConnected)).toBe(true);
 });
 
-test('on a message in flight, by a click on it', async ({ page }) => {
+test('on a message in flight, by a click on it @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await openTool(page, 'Inspect');
   const [a, b] = [await placeOf(node(page, 'clients')), await placeOf(node(page, 'lb'))];
@@ -124,7 +124,7 @@ test('the palette shows the best match of what is typed', async ({ page }) => {
   await page.keyboard.press('Escape');
 });
 
-test('by the buttons below the canvas, by keys, by the palette, and by a knob', async ({ page }) => {
+test('by the buttons below the canvas, by keys, by the palette, and by a knob @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');

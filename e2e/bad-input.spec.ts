@@ -40,7 +40,9 @@ test('labels of a scenario file are text only', async ({ page }) => {
   expect(await page.locator('img').count()).toBe(0);
 });
 
-test('a scenario file opens whoever has saved it, and a refusal says where it is wrong', async ({ page }) => {
+test('a scenario file opens whoever has saved it, and a refusal says where it is wrong @slow', async ({
+  page,
+}) => {
   await openAt(page, 'load-balancing', 1);
   const text = `{ // mine
   "version": 1, "title": "My shop", "seed": 7, "pace": 1,
@@ -62,7 +64,7 @@ test('a scenario file opens whoever has saved it, and a refusal says where it is
   await expect(page.locator('.react-flow__node[data-id="shop"]')).toBeVisible();
 });
 
-test('a scenario that cannot go on stops there and says why, and the lab can be had back', async ({
+test('a scenario that cannot go on stops there and says why, and the lab can be had back @slow', async ({
   page,
 }) => {
   await openAt(page, 'load-balancing', 1);
@@ -106,7 +108,7 @@ test.describe('a worker that breaks', () => {
     await clock(page).toBeGreaterThan(Math.max(300, resumed));
   });
 
-  test('one that hangs is replaced too', async ({ page }) => {
+  test('one that hangs is replaced too @slow', async ({ page }) => {
     await openLab(page, 'load-balancing');
     const [worker] = page.workers();
     const hang = (): void => {

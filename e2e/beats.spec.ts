@@ -56,7 +56,7 @@ test(
   },
 );
 
-test('a protocol holds, stops and loses a rule; another act leaves the beats, and they are taken up again', async ({
+test('a protocol holds, stops and loses a rule; another act leaves the beats, and they are taken up again @slow', async ({
   page,
 }) => {
   await openLab(page, 'raft');
@@ -76,7 +76,7 @@ test('a protocol holds, stops and loses a rule; another act leaves the beats, an
   await expect(step(page)).toHaveText('2No majority');
 });
 
-test('a link keeps the beat and the request that Why? replays, also in a frame', async ({ page }) => {
+test('a link keeps the beat and the request that Why? replays, also in a frame @slow', async ({ page }) => {
   await openLab(page, 'raft');
   await goTo(page, 11);
   await setSpeed(page, '1×');
@@ -98,7 +98,7 @@ test('a link keeps the beat and the request that Why? replays, also in a frame',
   }
 });
 
-test('an embedded lab plays its beats when its address asks for them', async ({ page }) => {
+test('an embedded lab plays its beats when its address asks for them @slow', async ({ page }) => {
   await page.setViewportSize({ width: 800, height: 450 });
   await page.goto('/#/retries/embed/beats/speed-5');
   const words = page.getByRole('heading', { level: 1 });
@@ -114,7 +114,7 @@ test('an embedded lab plays its beats when its address asks for them', async ({ 
   }
 });
 
-test('links, embedded labs, the stage and experiments keep the released knobs', async ({ page }) => {
+test('links, embedded labs, the stage and experiments keep the released knobs @slow', async ({ page }) => {
   await openReleased(page, 'retries');
   await expect(line(page)).toContainText('within a retry budget');
   for (const form of ['embed', 'stage']) {

@@ -30,7 +30,7 @@ test('a line between two columns of the board splits the network', async ({ page
   await expect(page.getByRole('button', { name: /^Heal the/ })).toBeVisible();
 });
 
-test('where no line can be drawn, a partition is chosen from a list', async ({ page }) => {
+test('where no line can be drawn, a partition is chosen from a list @slow', async ({ page }) => {
   await page.goto('/#/two-phase-commit');
   await isAlive(page);
   await page.getByRole('button', { name: 'Partition', exact: true }).click();
@@ -41,7 +41,7 @@ test('where no line can be drawn, a partition is chosen from a list', async ({ p
   await expect(page.getByRole('button', { name: /^Heal the/ })).toBeVisible();
 });
 
-test('after the crash of the leader, the steps show both phases of Paxos with their counts', async ({
+test('after the crash of the leader, the steps show both phases of Paxos with their counts @slow', async ({
   page,
 }) => {
   await page.goto('/#/paxos');

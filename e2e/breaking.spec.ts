@@ -55,7 +55,7 @@ test('a drawing gets the report of the command line, and a row opens its run', a
   await expect(page.getByRole('dialog')).toContainText('Even without a failure');
 });
 
-test('a mend is watched, applied and undone', async ({ page }) => {
+test('a mend is watched, applied and undone @slow', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const mend = page.getByRole('group', { name: 'Put a queue and a worker between api and bank' });
   await page.goto('/#/build');
@@ -90,7 +90,9 @@ test('a mend is watched, applied and undone', async ({ page }) => {
   await expect(button('One more of api')).toBeVisible();
 });
 
-test('a broken promise has a point of no return, and its rescue plays as a branch', async ({ page }) => {
+test('a broken promise has a point of no return, and its rescue plays as a branch @slow', async ({
+  page,
+}) => {
   const button = (name: string) => page.getByRole('button', { name });
   await openAt(page, 'replication', 8, [3_000_000, 'isolate', 'db1']);
   await expect(button('Promise broken')).toBeVisible();

@@ -43,7 +43,7 @@ test('a design fails, is watched, mended, passed and handed in', async ({ page }
   await expect(page.getByRole('row', { name: 'Ada' })).toContainText('passed for 285 €');
 });
 
-test('a run becomes a challenge, as a file and as a link', async ({ page }) => {
+test('a run becomes a challenge, as a file and as a link @slow', async ({ page }) => {
   await page.goto('/#/load-balancing');
   await expect(node(page, 'lb')).toBeVisible();
   await button(page, 'Share').click();

@@ -39,7 +39,9 @@ test('a pass is ticked on the map, handed in, and checked again in the table of 
   await expect(page.getByText(/Zoë/)).toBeVisible();
 });
 
-test('a failure goes from the command line to the page and back, with the same hash', async ({ page }) => {
+test('a failure goes from the command line to the page and back, with the same hash @slow', async ({
+  page,
+}) => {
   const words = [SIM, 'test', 'ids', 'src/exercises/testing/solutions/ids.tempting.js', '--json'];
   const { stdout } = spawnSync(process.execPath, words, { encoding: 'utf8' });
   const { link, says: printed, cause, traceHash } = JSON.parse(stdout) as Record<string, string>;
@@ -71,7 +73,7 @@ async function saved(page: Page, action: () => Promise<void>): Promise<Buffer> {
   return readFileSync(await file.path());
 }
 
-test('code that hardly answers gets no verdict and no tick', async ({ page }) => {
+test('code that hardly answers gets no verdict and no tick @slow', async ({ page }) => {
   await page.goto('/#/code/echo');
   await editor(page).press('ControlOrMeta+a');
   await page.keyboard.insertText(SULKS);
@@ -81,7 +83,7 @@ test('code that hardly answers gets no verdict and no tick', async ({ page }) =>
   await expect(page.getByRole('link', { name: 'Echo, passed' })).toBeHidden();
 });
 
-test('a stuck hand-in does not stop the table of a class', async ({ page }) => {
+test('a stuck hand-in does not stop the table of a class @slow', async ({ page }) => {
   const links = Object.entries({ '=Ada': STUCK, Bob: ECHO }).map(
     async ([name, source]) =>
       `https://example.org/#${await codeResultPath({ exercise: 'echo', program: { language: 'js', source }, name, atSec: 1 })}`,
@@ -93,12 +95,12 @@ test('a stuck hand-in does not stop the table of a class', async ({ page }) => {
   expect(String(await saved(page, () => button(page, 'Save as CSV').click()))).toContain(`"'=Ada"`);
 });
 
-test('the watchdog ends the run of an embedded link', async ({ page }) => {
+test('the watchdog ends the run of an embedded link @slow', async ({ page }) => {
   await page.goto(linkWith(STUCK).replace('/m/', '/embed/m/'));
   await expect(page.getByRole('main')).toContainText(STOPPED);
 });
 
-test('a run with code gives a picture, and a film that shows its values', async ({ page }) => {
+test('a run with code gives a picture, and a film that shows its values @slow', async ({ page }) => {
   const film = async (shown: string): Promise<Buffer> => {
     await page.goto('about:blank');
     await page.goto(linkWith(`${ECHO} node.show(() => ({ word: '${shown}' }));`));

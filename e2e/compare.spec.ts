@@ -57,7 +57,7 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   await expect(comparison.getByRole('button', { name: 'Pin as baseline' })).toBeVisible();
 });
 
-test('a sweep fills its chart, saves every run, and opens a point as a run', async ({ page }) => {
+test('a sweep fills its chart, saves every run, and opens a point as a run @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 4);
   await command(page, 'sweep one or two knobs');
   const sweep = page.getByRole('region', { name: 'Sweep' });

@@ -1,6 +1,6 @@
 /** Labs in frames of several widths: no word is under 12 px, and none is cut off. */
 import type { Frame, Page } from '@playwright/test';
-import { checksLayoutOf } from '../src/labs/testing/sample';
+import { checksLayoutOf, slowTagOf } from '../src/labs/testing/sample';
 import { expect, test, testedLabs } from './support';
 
 /** Without a height, the frame gets the one that it asks for. The others are those of code that is in use. */
@@ -62,7 +62,9 @@ async function frameOf(page: Page, id: string): Promise<Frame> {
 }
 
 for (const id of testedLabs.filter(checksLayoutOf)) {
-  test(`${id}: an embedded lab keeps 12 px at any width, and nothing is cut off`, async ({ page }) => {
+  test(`${id}: an embedded lab keeps 12 px at any width, and nothing is cut off${slowTagOf(id)}`, async ({
+    page,
+  }) => {
     const frame = await frameOf(page, id);
     const all: string[] = [];
     for (const [width, height] of SIZES) {

@@ -104,7 +104,7 @@ test('Share gives the code of a frame, and the page around it steers the run', a
   await expect(frame.getByRole('heading', { level: 1 })).toContainText('api crashed.');
 });
 
-test('a link in a narrow post crashes whoever leads, also before its frame is ready', async ({
+test('a link in a narrow post crashes whoever leads, also before its frame is ready @slow', async ({
   page: own,
   site,
 }) => {
@@ -140,7 +140,7 @@ test('a link in a narrow post crashes whoever leads, also before its frame is re
   await expect.poll(() => room.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
 });
 
-test('in the deck of the docs the remote works after a click, and fragments and stops stay together', async ({
+test('in the deck of the docs the remote works after a click, and fragments and stops stay together @slow', async ({
   site,
   baseURL,
 }) => {

@@ -16,7 +16,7 @@ test('the command that Inspect shows for a run gives its hash in Node', async ({
   expect(JSON.parse(summary)).toMatchObject({ traceHash: hash });
 });
 
-test('own code gives the hash of Node', async ({ page }) => {
+test('own code gives the hash of Node @slow', async ({ page }) => {
   const { link, traceHash } = runOfOwnCode();
   await page.goto(link);
   await clock(page).toBe(6);

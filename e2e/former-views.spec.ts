@@ -25,7 +25,7 @@ function guideLink(lab: string, views: readonly string[]): string {
 }
 
 for (const [view, lab, card, words] of FORMER) {
-  test(`${lab}: links, embeds, guides and results with the view ${view} open its instrument`, async ({
+  test(`${lab}: links, embeds, guides and results with the view ${view} open its instrument @slow`, async ({
     page,
   }) => {
     const moment = (w: readonly string[]) => momentLink(lab, { b: [[[], 1e6]], t: [1e6, 9e9], w });

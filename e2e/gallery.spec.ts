@@ -60,7 +60,7 @@ test(
   },
 );
 
-test('a run of the gallery is not kept, and undo still leads to the own run', async ({ page }) => {
+test('a run of the gallery is not kept, and undo still leads to the own run @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');
   await command(page, 'crash s3');
   await expect(node(page, 's3')).toContainText('crashed');

@@ -44,7 +44,7 @@ test('a newcomer is shown a lab, goes astray and comes back', async ({ page }) =
   await expect(page).toHaveURL(/load-balancing$/);
 });
 
-test('a teacher sends a task, and gets the result back', async ({ page }) => {
+test('a teacher sends a task, and gets the result back @slow', async ({ page }) => {
   const card = cardOf(page);
   await openReleased(page, 'load-balancing');
   await button(page, 'Crash s2').click();

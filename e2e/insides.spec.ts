@@ -27,7 +27,7 @@ test('a card opens by its mark, a double click and a key, and shows the same aft
   await expect(inside(page, 'api')).toHaveCount(0);
 });
 
-test('a second click on the row of a request replays it, and Escape leads back', async ({ page }) => {
+test('a second click on the row of a request replays it, and Escape leads back @slow', async ({ page }) => {
   await openLab(page, 'retries');
   await goTo(page, 12);
   const row = inside(page, 'clients').locator('[data-request] path').first();
@@ -39,7 +39,9 @@ test('a second click on the row of a request replays it, and Escape leads back',
   await clock(page).toBe(12);
 });
 
-test('a moving card is painted on a canvas, and a screen reader still gets its words', async ({ page }) => {
+test('a moving card is painted on a canvas, and a screen reader still gets its words @slow', async ({
+  page,
+}) => {
   await openLab(page, 'retries');
   await goTo(page, 12);
   await press(page, 'k');

@@ -45,7 +45,7 @@ test('a run is offered after a reload, opens where it was, and can be deleted', 
   await expect(offer(page)).toBeHidden();
 });
 
-test('two tabs of a lab keep a run each, and opening one keeps the run on screen', async ({ page }) => {
+test('two tabs of a lab keep a run each, and opening one keeps the run on screen @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 1);
   await crash(page, 's1');
   const other = await page.context().newPage();
@@ -67,7 +67,7 @@ test('two tabs of a lab keep a run each, and opening one keeps the run on screen
   await expect(runs.filter({ hasText: 's1 crash' }).getByRole('button', { name: 'Open' })).toBeVisible();
 });
 
-test('a draft that cannot be read is kept as it is, and can be saved as a file', async ({ page }) => {
+test('a draft that cannot be read is kept as it is, and can be saved as a file @slow', async ({ page }) => {
   const text = '{"savedAtMs":1,"moment":{"__proto__":{"polluted":1}}}';
   await page.goto('/');
   await page.evaluate((draft) => {
@@ -115,7 +115,7 @@ for (const [what, harm, sentence] of [
   ['blocked', block, 'does not allow the page to store data'],
   ['full', fill, 'storage is full'],
 ] as const) {
-  test(`with storage that is ${what} a lab runs, and whoever changes something is told once`, async ({
+  test(`with storage that is ${what} a lab runs, and whoever changes something is told once @slow`, async ({
     browser,
   }) => {
     const { page, errors } = await pageWith(browser, harm);
@@ -137,7 +137,7 @@ for (const [what, harm, sentence] of [
   });
 }
 
-test('with storage that is damaged a lab runs', async ({ browser }) => {
+test('with storage that is damaged a lab runs @slow', async ({ browser }) => {
   const { page, errors } = await pageWith(browser, () => {
     const names = ['faultline.prefs', 'faultline.layout.raft', 'faultline.draft.raft'];
     const panels = ['columns:labs:middle:panel', 'rows:view:charts'];

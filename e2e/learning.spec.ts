@@ -69,7 +69,7 @@ test('the third step ticks a lab in every tab, and a file brings it back after a
   await expect(told(page, '2 of 51 labs done')).toBeVisible();
 });
 
-test('a round of the interview survives a reload and a visit to the lab, and asks again', async ({
+test('a round of the interview survives a reload and a visit to the lab, and asks again @slow', async ({
   page,
 }) => {
   await page.goto('/#/interview');
@@ -107,7 +107,7 @@ test('a round of the interview survives a reload and a visit to the lab, and ask
   await expect(question).toHaveText(first);
 });
 
-test('the interview of a lab has an answer that was stored under former words, and says when it cannot store', async ({
+test('the interview of a lab has an answer that was stored under former words, and says when it cannot store @slow', async ({
   page,
 }) => {
   await page.goto('/#/');

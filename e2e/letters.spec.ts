@@ -51,7 +51,7 @@ test('the keyboard opens a message, acts on it, and gets its focus back', async 
   await expect(line(page)).toContainText(/You delay the message .+ by 200 ms\./);
 });
 
-test('a click on a moving message pauses the run and opens its bar', async ({ page }) => {
+test('a click on a moving message pauses the run and opens its bar @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');
   for (let i = 0; i < 3; i++) await press(page, '-');
   const [a, b] = [await placeOf(node(page, 'clients')), await placeOf(node(page, 'lb'))];
@@ -65,7 +65,7 @@ test('a click on a moving message pauses the run and opens its bar', async ({ pa
   await expect(page.locator('[data-clip][title*="copy" i]')).toBeAttached();
 });
 
-test('a click on a server shows its state, and Crash stays one click away', async ({ page }) => {
+test('a click on a server shows its state, and Crash stays one click away @slow', async ({ page }) => {
   await openAt(page, 'raft', 2);
   await node(page, 's2').first().click();
   const values = page.locator('[data-main-values]');

@@ -69,7 +69,7 @@ test('parts of the page that fail or do not come say so, and the run goes on', a
 });
 
 for (const form of ['', '/embed/light'])
-  test(`a failure that the browser remembers is cured by a reload, which keeps the run: ${form || 'page'}`, async ({
+  test(`a failure that the browser remembers is cured by a reload, which keeps the run: ${form || 'page'} @slow`, async ({
     page,
   }) => {
     const view = /\/statechart-[\w-]+\.js$/;
@@ -91,7 +91,7 @@ for (const form of ['', '/embed/light'])
     expect(page.url()).toContain(`#/load-balancing${form}/m/`);
   });
 
-test('keys and clicks that come before their code are not lost', async ({ page }) => {
+test('keys and clicks that come before their code are not lost @slow', async ({ page }) => {
   await page.goto('/#/load-balancing');
   await isAlive(page);
   const late = async (file: RegExp, use: () => Promise<void>): Promise<void> => {
@@ -126,7 +126,7 @@ test('keys and clicks that come before their code are not lost', async ({ page }
   await expect(page.getByRole('tooltip')).toBeHidden();
 });
 
-test('a request whose code cannot be loaded is refused, and the run goes on', async ({ page }) => {
+test('a request whose code cannot be loaded is refused, and the run goes on @slow', async ({ page }) => {
   const lookingBack = /\/looking-back-[\w-]+\.js$/;
   await page.route(lookingBack, abort);
   await openAt(page, 'load-balancing', 2);

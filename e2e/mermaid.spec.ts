@@ -56,7 +56,7 @@ test('a dropped flowchart shows its guesses first, and a bad one leaves the draw
   await expect(link).toBeAttached();
 });
 
-test('guesses are shown until they are settled, and the report halves and doubles the rest', async ({
+test('guesses are shown until they are settled, and the report halves and doubles the rest @slow', async ({
   page,
 }) => {
   await page.goto('/#/build');

@@ -121,7 +121,7 @@ test('hostile and broken links leave the lab as it is, with one sentence', async
   await isAlive(page);
 });
 
-test('a recording is saved and opened again, in another lab too', async ({ page }) => {
+test('a recording is saved and opened again, in another lab too @slow', async ({ page }) => {
   await changedPast(page);
   const made = await fact(page, 'trace hash');
   const saving = page.waitForEvent('download');
@@ -136,7 +136,7 @@ test('a recording is saved and opened again, in another lab too', async ({ page 
   expect(await fact(page, 'trace hash')).toBe(made);
 });
 
-test('files that are broken leave the run as it is, with one sentence', async ({ page }) => {
+test('files that are broken leave the run as it is, with one sentence @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   const scenario = (node: string): string =>
     `{"version":1,"title":"x","seed":1,"pace":1,"nodes":[{"id":"a",${node},"at":[0,0]}],"links":[]}`;
@@ -159,7 +159,9 @@ test('files that are broken leave the run as it is, with one sentence', async ({
   }
 });
 
-test('a scenario is saved with its knobs, opened by a drop, and then travels as a link', async ({ page }) => {
+test('a scenario is saved with its knobs, opened by a drop, and then travels as a link @slow', async ({
+  page,
+}) => {
   await openAt(page, 'load-balancing', 2);
   await openTool(page, 'Knobs');
   const rate = page.getByRole('textbox', { name: 'Arrival rate' });
@@ -182,7 +184,7 @@ test('a scenario is saved with its knobs, opened by a drop, and then travels as 
   await expect(dialog.getByRole('textbox', { name: 'Link to this moment' })).toHaveValue(/#\/build\/m\//);
 });
 
-test('a run of many inputs is offered as a file, with the reason', async ({ page }) => {
+test('a run of many inputs is offered as a file, with the reason @slow', async ({ page }) => {
   const inputs = Array.from({ length: 400 }, (_, i) => [
     (i * i * 7919) % 9_999_991,
     'crash',

@@ -49,7 +49,7 @@ for (const [fault, { cause, says }] of Object.entries(FAULTS)) {
   });
 }
 
-test('a simulator that arrives late still runs', async ({ page }) => {
+test('a simulator that arrives late still runs @slow', async ({ page }) => {
   await page.route(ENTRY, async (route) => {
     await page.getByText('has not arrived yet').waitFor();
     await route.continue();
@@ -58,7 +58,7 @@ test('a simulator that arrives late still runs', async ({ page }) => {
   await isAlive(page);
 });
 
-test('a file and a report name the cause too', async ({ page }) => {
+test('a file and a report name the cause too @slow', async ({ page }) => {
   const system = readFileSync('docs/systems/rate-limited-api.scenario.json', 'utf8');
   await page.goto('/#/build');
   await expect(page.getByText('Start from an example')).toBeVisible();

@@ -45,7 +45,7 @@ async function tryAct(page: Page, title: string, verdict: string): Promise<void>
   await expect(missed).toHaveCount(verdict === 'is over' ? 0 : conditions.length);
 }
 
-test('a student is on call, and the table of the class has the result', async ({ page }, info) => {
+test('a student is on call, and the table of the class has the result @slow', async ({ page }, info) => {
   test.slow();
   const card = page.getByRole('region', { name: 'Guide' });
   const copied = async (name: string): Promise<string> => {
@@ -108,7 +108,7 @@ test('an outage plays on the stage', async ({ page }) => {
   await expect(page.getByRole('main')).toContainText(facts.leftOut[0]);
 });
 
-test('an outage plays in a frame, and on a phone', async ({ page }) => {
+test('an outage plays in a frame, and on a phone @slow', async ({ page }) => {
   await open(page, `${ADDRESS}/embed`);
   await walk(page, [2], () => button(page, 'Next').click());
   expect(await barriers(page)).toEqual([]);

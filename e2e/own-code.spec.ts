@@ -30,7 +30,7 @@ node.on('generate', () => ({ id: [node.id, start, ++count] }));`;
 const BUSY = 'const list = Array(500000).fill(1); for (;;) list.indexOf(2);';
 const STOPPED = 'Your code kept the simulator busy for 5 s';
 
-test('a pass shows the warning about a value that JSON changes', async ({ page }) => {
+test('a pass shows the warning about a value that JSON changes @slow', async ({ page }) => {
   await page.goto('/#/code/echo');
   await check(page, "node.on('echo', ({ echo }) => ({ echo, ttl: Infinity }));");
   await expect(verdict(page)).toContainText('No failure in');
@@ -85,7 +85,7 @@ test('the starter fails, is watched, shared, mended and passed', async ({ page }
   await expect(node(page, 'n1')).toBeVisible();
 });
 
-test('the editor completes, keeps its keys, lets Tab go, and shares its draft with another tab', async ({
+test('the editor completes, keeps its keys, lets Tab go, and shares its draft with another tab @slow', async ({
   page,
 }) => {
   await page.goto('/#/code/echo');
@@ -111,7 +111,7 @@ test('the editor completes, keeps its keys, lets Tab go, and shares its draft wi
   await second.close();
 });
 
-test('on a phone with a full storage, a file of TypeScript is opened, checked and saved', async ({
+test('on a phone with a full storage, a file of TypeScript is opened, checked and saved @slow', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 375, height: 812 });
@@ -138,7 +138,7 @@ test('on a phone with a full storage, a file of TypeScript is opened, checked an
   await expect(editor(page)).toContainText('generate');
 });
 
-test('a program for Maelstrom passes with its import', async ({ page }) => {
+test('a program for Maelstrom passes with its import @slow', async ({ page }) => {
   await page.goto('/#/code/echo');
   await check(
     page,
@@ -152,7 +152,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   await expect(verdict(page)).toContainText('No failure in');
 });
 
-test('code from a link prints only text, and leaves the draft', async ({ page }) => {
+test('code from a link prints only text, and leaves the draft @slow', async ({ page }) => {
   const markup = '<img src=x data-printed>';
   const source = `const m = '${markup}'; console.log(m); node.role(m); node.show(() => ({ [m]: m }));\nnode.on('echo', () => { throw new Error(m); });`;
   await page.goto('/#/code/echo');
@@ -175,7 +175,7 @@ test('code from a link prints only text, and leaves the draft', async ({ page })
   await expect(editor(page)).toHaveText('// mine');
 });
 
-test('the watchdog ends a check; the text is kept, and a reload does not run it', async ({ page }) => {
+test('the watchdog ends a check; the text is kept, and a reload does not run it @slow', async ({ page }) => {
   await page.goto('/#/code/echo');
   // At its start this code is harmless, so only the stored note can keep it from running.
   await check(page, `node.on('echo', () => { ${BUSY} });`);
@@ -188,7 +188,7 @@ test('the watchdog ends a check; the text is kept, and a reload does not run it'
   await expect(node(page, 'n1')).toBeVisible();
 });
 
-test('the watchdog ends the run of a dropped scenario', async ({ page }) => {
+test('the watchdog ends the run of a dropped scenario @slow', async ({ page }) => {
   await page.goto('/#/build');
   await page.locator('input[type=file]').first().waitFor({ state: 'attached' });
   const programs = { main: { language: 'js', source: `await sleep(100); ${BUSY}` } };
@@ -200,7 +200,7 @@ test('the watchdog ends the run of a dropped scenario', async ({ page }) => {
   await openLab(page, 'raft');
 });
 
-test('the line of a dropped scenario tells a failure without a fault', async ({ page }) => {
+test('the line of a dropped scenario tells a failure without a fault @slow', async ({ page }) => {
   await page.goto('/#/build');
   await page.locator('input[type=file]').first().waitFor({ state: 'attached' });
   const programs = { main: { language: 'js', source: 'await sleep(100); nothing();' } };
@@ -211,7 +211,7 @@ test('the line of a dropped scenario tells a failure without a fault', async ({ 
   await expect(page.getByRole('region', { name: 'What happens' })).toContainText('n1 stopped in line 1');
 });
 
-test('a low window shows the longest tasks with all their messages', async ({ page }) => {
+test('a low window shows the longest tasks with all their messages @slow', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   for (const id of ['cas', 'raft']) {
     await page.goto('about:blank');

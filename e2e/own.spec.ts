@@ -43,7 +43,9 @@ test('a dropped file gets its own page, says why requests fail, and travels as a
   await expect(node(page, 'lb')).toBeVisible();
 });
 
-test('two tabs that change one system keep both versions, and a deleted one comes back', async ({ page }) => {
+test('two tabs that change one system keep both versions, and a deleted one comes back @slow', async ({
+  page,
+}) => {
   await page.goto('/#/build');
   await button(page, 'Shop with payments').click();
   const other = await page.context().newPage();
@@ -59,7 +61,7 @@ test('two tabs that change one system keep both versions, and a deleted one come
   await expect(page.getByRole('menuitemradio')).toHaveText([/^Mine/, /^Theirs/]);
 });
 
-test('the link to a copy of a lab gives the run of that lab', async ({ page }) => {
+test('the link to a copy of a lab gives the run of that lab @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 3);
   const hash = await hashOf(page);
   await command(page, 'edit a copy');

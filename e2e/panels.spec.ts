@@ -5,7 +5,7 @@ import { clip, expect, openAt, openLab, openTool, placeOf, showTimeTools, test }
 const widthOf = async (page: Page, panel: string): Promise<number> =>
   (await page.locator(`[data-panel="${panel}"]`).boundingBox())?.width ?? 0;
 
-test('a panel is dragged to a size, moved by keys within its limits, and is so again after a reload', async ({
+test('a panel is dragged to a size, moved by keys within its limits, and is so again after a reload @slow', async ({
   page,
 }) => {
   await openLab(page, 'load-balancing');
@@ -88,7 +88,7 @@ test('a drag of Traffic forecasts the capacity; Esc cancels it, and release give
   await expect(page.locator('[data-clip]')).toHaveCount(1);
 });
 
-test('a knob reads what people type, or names it', async ({ page }) => {
+test('a knob reads what people type, or names it @slow', async ({ page }) => {
   await openLab(page, 'load-balancing');
   const knobs = await openTool(page, 'Knobs');
   const field = knobs.getByRole('textbox', { name: 'Arrival rate' }).first();

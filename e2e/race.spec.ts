@@ -34,7 +34,7 @@ test('a list of keys: bad lines are named, the rest is raced and can be followed
   await expect(view.getByText('On the list: 5 reads')).toBeVisible();
 });
 
-test('a file with columns: the keys are found and can be looked for elsewhere; what is not clear is asked', async ({
+test('a file with columns: the keys are found and can be looked for elsewhere; what is not clear is asked @slow', async ({
   page,
 }) => {
   await openAt(page, 'cache-eviction', 1);

@@ -82,7 +82,7 @@ test('a leader that is cut off: two leaders of different terms, and no lost writ
   await expect(labs.getByText(/^broken at/)).toHaveCount(0);
 });
 
-test('on the ring a partition is drawn, the leader is crashed, and other views are remembered', async ({
+test('on the ring a partition is drawn, the leader is crashed, and other views are remembered @slow', async ({
   page,
 }) => {
   await openAt(page, 'raft', 2);
@@ -116,7 +116,7 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await expect(logs).toBeVisible();
 });
 
-test('the logs tell who refused a short log and why, show its end, and go back to older entries', async ({
+test('the logs tell who refused a short log and why, show its end, and go back to older entries @slow', async ({
   page,
 }) => {
   await openAt(

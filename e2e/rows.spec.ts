@@ -23,7 +23,7 @@ test('the first break of two-phase commit blocks a trip', async ({ page }) => {
   expect(await barriers(page, 'main')).toEqual([]);
 });
 
-test('the lifelines show the followed trip, from its first step to its last', async ({ page }) => {
+test('the lifelines show the followed trip, from its first step to its last @slow', async ({ page }) => {
   await openAt(page, 'two-phase-commit', 5);
   const trip = page.getByRole('group', { name: 'One trip' });
   await page.keyboard.press('n');
@@ -37,7 +37,7 @@ test('the lifelines show the followed trip, from its first step to its last', as
   expect(await barriers(page, 'main')).toEqual([]);
 });
 
-test('partitions show what was read twice, and lead to their owners', async ({ page }) => {
+test('partitions show what was read twice, and lead to their owners @slow', async ({ page }) => {
   await openAt(page, 'partitioned-log', 15, [10_800_000, 'crash', 'c2']);
   const view = page.getByRole('region', { name: 'Topic partitions' });
   await expect(view.getByRole('listitem', { name: /^Partition 3/ })).toContainText('read twice');
@@ -47,7 +47,7 @@ test('partitions show what was read twice, and lead to their owners', async ({ p
   expect(await barriers(page, 'main')).toEqual([]);
 });
 
-test('the sum in the row of an event is the balance at its version', async ({ page }) => {
+test('the sum in the row of an event is the balance at its version @slow', async ({ page }) => {
   await openAt(page, 'event-sourcing', 5);
   const view = page.getByRole('region', { name: 'Event stream' });
   const row = view.getByRole('option', { name: /^160:/ });

@@ -22,7 +22,7 @@ test.describe(() => {
     await expect(page.getByRole('contentinfo', { name: 'Time' })).toBeInViewport({ ratio: 0.99 });
   });
 
-  test('the first screen of a very small window has the line, or the question of a tour', async ({
+  test('the first screen of a very small window has the line, or the question of a tour @slow', async ({
     page,
   }) => {
     for (const size of [
@@ -42,7 +42,7 @@ test.describe(() => {
   });
 });
 
-test('the focus goes from a break to its cure, and on to the next lab', async ({ page }) => {
+test('the focus goes from a break to its cure, and on to the next lab @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 10);
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(button(line(page), 'Crash s2')).toBeFocused();
@@ -60,7 +60,7 @@ test('the focus goes from a break to its cure, and on to the next lab', async ({
   await expect(mainButton(page)).toBeFocused();
 });
 
-test('no button that a key removes takes the focus with it', async ({ page }) => {
+test('no button that a key removes takes the focus with it @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 10);
   const knobs = await openTool(page, 'Knobs');
   const buttons = [

@@ -7,7 +7,7 @@ import { guide as raft } from '../src/labs/raft/talk';
 import { guide as retries } from '../src/labs/retries/talk';
 import type { Guide, Stop } from '../src/scenario/guide';
 import type { Lab } from '../src/scenario/types';
-import { checksLayoutOf } from '../src/labs/testing/sample';
+import { checksLayoutOf, slowTagOf } from '../src/labs/testing/sample';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';
 import { barriers, expect, guideOf, labOf, node, openLab, press, test, testedLabs } from './support';
 
@@ -76,7 +76,7 @@ function visitsOf(guide: Guide | null): Visit[] {
 }
 
 for (const id of testedLabs.filter(checksLayoutOf)) {
-  test(`${id}: PageDown reaches every stop, and each shows what it names, whole and in 18 px`, async ({
+  test(`${id}: PageDown reaches every stop, and each shows what it names, whole and in 18 px${slowTagOf(id)}`, async ({
     page,
   }) => {
     const lab = await labOf(id);
@@ -131,7 +131,10 @@ const TALKS = {
 
 for (const [id, parts] of Object.entries(TALKS)) {
   const visits = parts.flat();
-  test(`${id}: the remote leads through the whole talk without a network`, async ({ browser, baseURL }) => {
+  test(`${id}: the remote leads through the whole talk without a network @slow`, async ({
+    browser,
+    baseURL,
+  }) => {
     const page = await browser.newPage({ baseURL, serviceWorkers: 'block' });
     await openStage(page, `${id}/stage`);
     await expect(stage(page)).toContainText('Press PageDown or → to start');
@@ -156,7 +159,7 @@ for (const [id, parts] of Object.entries(TALKS)) {
   });
 }
 
-test('a beat plays to its sentence, and is the same after PageUp and after an unplanned fault', async ({
+test('a beat plays to its sentence, and is the same after PageUp and after an unplanned fault @slow', async ({
   page,
 }) => {
   await openStage(page, 'load-balancing/stage');

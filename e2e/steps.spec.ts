@@ -59,7 +59,7 @@ test('a single event is one key away from a step', async ({ page }) => {
 });
 
 for (const id of ['raft', 'paxos', 'two-phase-commit', 'load-balancing']) {
-  test(`a paused run of ${id} stays paused, whatever is pressed`, async ({ page }) => {
+  test(`a paused run of ${id} stays paused, whatever is pressed @slow`, async ({ page }) => {
     await openAt(page, id, 5);
     for (const press of [
       () =>

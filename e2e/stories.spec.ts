@@ -60,7 +60,9 @@ test.describe('without scripts', () => {
   });
 });
 
-test('a story has no barriers, starts an experiment, and the playground leads back', async ({ page }) => {
+test('a story has no barriers, starts an experiment, and the playground leads back @slow', async ({
+  page,
+}) => {
   const errors: string[] = [];
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
   await page.goto(`${site}retries/story/`);

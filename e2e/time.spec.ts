@@ -140,7 +140,7 @@ test('drag and stretch a clip, and see the run change; undo and redo', async ({ 
   await expect.poll(() => hash(page)).toBe(stretched);
 });
 
-test('a clip by the keyboard and by its menu: move, mute, duplicate, delete', async ({ page }) => {
+test('a clip by the keyboard and by its menu: move, mute, duplicate, delete @slow', async ({ page }) => {
   await runWithCrash(page);
   const bar = clipButton(page, 's2 crash').first();
   const first = await bar.getAttribute('aria-label');
@@ -167,7 +167,7 @@ test('a clip by the keyboard and by its menu: move, mute, duplicate, delete', as
   await expect(clip(page, 's2 crash')).toBeHidden();
 });
 
-test('bookmark a moment with a note, and come back to it', async ({ page }) => {
+test('bookmark a moment with a note, and come back to it @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await page.keyboard.press('b');
   await expect(page.getByText('Bookmarked 2.000 s.')).toBeVisible();
@@ -192,7 +192,7 @@ test('bookmark a moment with a note, and come back to it', async ({ page }) => {
   await expect(list.getByText('No moment is bookmarked yet.')).toBeVisible();
 });
 
-test('run until a node is in a mode, and until something that does not come', async ({ page }) => {
+test('run until a node is in a mode, and until something that does not come @slow', async ({ page }) => {
   await openAt(page, 'circuit-breaker', 2, [1_000_000, 'crash', 'dependency']);
   await page.keyboard.press('u');
   const form = page.getByRole('dialog', { name: 'Run until' });
@@ -241,7 +241,7 @@ test('steps forwards and backwards lead to equal states', async ({ page }) => {
   await clock(page).toBeGreaterThan(1.8);
 });
 
-test('adaptive pace is off until it is wanted, and says so', async ({ page }) => {
+test('adaptive pace is off until it is wanted, and says so @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await showTimeTools(page);
   await page.getByRole('button', { name: /^Speed:/ }).click();

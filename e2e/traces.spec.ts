@@ -19,7 +19,7 @@ test('observability: two clicks lead from a percentile to one of its requests, a
   expect(await barriers(page, '[aria-label="Waterfall"]')).toEqual([]);
 });
 
-test('observability: a failed request leads to the log line of the service that called the silent one', async ({
+test('observability: a failed request leads to the log line of the service that called the silent one @slow', async ({
   page,
 }) => {
   await openAt(page, 'observability', 20, [8_000_000, 'crash', 'pay']);

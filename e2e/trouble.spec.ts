@@ -34,7 +34,7 @@ test('finds the broken promise, and sets the user down a second before it, pause
   await expect(badge).toBeHidden();
 });
 
-test('says how far it looked when there is nothing, and can be stopped', async ({ page }) => {
+test('says how far it looked when there is nothing, and can be stopped @slow', async ({ page }) => {
   await openAt(page, 'cache-patterns', 2);
   await command(page, 'Find: A lost write');
   const dialog = page.getByRole('dialog', { name: 'Find a failure' });

@@ -52,7 +52,7 @@ test('a click on an arrow of the diagram goes to its moment', async ({ page }) =
   await expect(why).toBeVisible();
 });
 
-test('filters, zoom and following', async ({ page }) => {
+test('filters, zoom and following @slow', async ({ page }) => {
   await crashedRun(page);
   await openSpaceTime(page);
   await page.getByRole('button', { name: 'In words' }).click();
@@ -102,7 +102,7 @@ test('why of a lost request leads to the crash, lit everywhere, and Esc leaves i
   await expect(node(page, 's2').locator('[class*=unlit]')).toHaveCount(0);
 });
 
-test('why of a node and of a change of mode', async ({ page }) => {
+test('why of a node and of a change of mode @slow', async ({ page }) => {
   await openAt(page, 'circuit-breaker', 4, [1_000_000, 'crash', 'dependency']);
   await expect(node(page, 'caller')).toContainText('open');
   await inspect(page, 'caller');
@@ -151,7 +151,7 @@ test('what is seen can be taken away: pictures, a log, a table', async ({ page }
   expect(metrics.text.split('\r\n').length).toBeGreaterThan(10);
 });
 
-test('the waterfall names whom a request waited for, and stays whole when one goes back into it', async ({
+test('the waterfall names whom a request waited for, and stays whole when one goes back into it @slow', async ({
   page,
 }) => {
   await openAt(page, 'tail-latency', 4);

@@ -43,7 +43,7 @@ test('web-attacks: SQLite runs what is typed, shows it as text, and survives an 
   await expect(bench.locator('img')).toHaveCount(0);
 });
 
-test('web-attacks: a host that forbids WebAssembly gets one sentence, and the lab runs on', async ({
+test('web-attacks: a host that forbids WebAssembly gets one sentence, and the lab runs on @slow', async ({
   browser,
   baseURL,
 }) => {
@@ -96,7 +96,7 @@ test('web-attacks: [WD4] DOMPurify leaves what is recorded, and nothing typed ru
   await context.close();
 });
 
-test('web-attacks: [WD5] [WD6] a browser runs the scripts and sends the cookies that are recorded', async ({
+test('web-attacks: [WD5] [WD6] a browser runs the scripts and sends the cookies that are recorded @slow', async ({
   browser,
 }) => {
   let served = { body: '', headers: {} as Record<string, string> };

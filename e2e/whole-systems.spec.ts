@@ -28,14 +28,16 @@ test('a group opens where one looks, and folds with the fault of its member', as
   await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
 });
 
-test('the link of one member can be cut while its group is folded', async ({ page }) => {
+test('the link of one member can be cut while its group is folded @slow', async ({ page }) => {
   await openWhole(page);
   await menu(page, link(page, 'posts', 'w3'), 'Cut both ways');
   await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/cut/);
   await expect(link(page, 'posts', 'w2')).not.toHaveAccessibleName(/cut/);
 });
 
-test('a part opens as its own lab with its settings, and leads back to the same moment', async ({ page }) => {
+test('a part opens as its own lab with its settings, and leads back to the same moment @slow', async ({
+  page,
+}) => {
   await openWhole(page);
   await goTo(page, 20);
   await clock(page).toBe(20);

@@ -22,7 +22,7 @@ test('Why? tells a lost request in four captions, and Esc returns', async ({ pag
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 });
 
-test('Details lists the events, and an act during a replay is done at the moment that was left', async ({
+test('Details lists the events, and an act during a replay is done at the moment that was left @slow', async ({
   page,
 }) => {
   await openAt(page, 'load-balancing', 5, [1_500_000, 'crash', 's1']);

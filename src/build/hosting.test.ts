@@ -1,6 +1,7 @@
 /**
  * Runs the commands of the workflow in `docs/hosting.md`. The long test does so in a clone. Otherwise nothing is
  * fetched: `npm ci` only checks the lockfile, and the checkout is built into another folder.
+ * @module-tag slow
  */
 import { execFileSync, execSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';

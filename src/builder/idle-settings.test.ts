@@ -1,4 +1,7 @@
-/** A setting does something, or a warning says why not. The settings come from the specs, so new ones are tried too. */
+/**
+ * A setting does something, or a warning says why not. The settings come from the specs, so new ones are tried too.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { conditionsOf, type ParamValue } from '../kernel/params';

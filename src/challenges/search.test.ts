@@ -1,4 +1,7 @@
-/** A search plays against the judge. `npm run test:long` tries more than 2,000 designs. */
+/**
+ * A search plays against the judge. `npm run test:long` tries more than 2,000 designs.
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest';
 import { cardsOf } from '../builder/cards';
 import { PALETTE } from '../builder/palette';

@@ -1,4 +1,7 @@
-/** Each challenge can be won with a margin, and only with its lesson. `npm run test:long` takes 100 seeds. */
+/**
+ * Each challenge can be won with a margin, and only with its lesson. `npm run test:long` takes 100 seeds.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest';
 import { costOf } from '../builder/cost';
 import { isLong } from '../kernel/testing/effort';

@@ -1,4 +1,7 @@
-/** The examples with real libraries in `docs/examples`, as they are and with the change that their comments name. */
+/**
+ * The examples with real libraries in `docs/examples`, as they are and with the change that their comments name.
+ * @module-tag slow
+ */
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

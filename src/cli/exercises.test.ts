@@ -119,25 +119,37 @@ describe('test', () => {
     expect((await simApart('test', 'echo', file)).out).toBe(out);
   });
 
-  it('repeats a run whose code has nearly 1 MB', async () => {
+  it('repeats a run whose code has nearly 1 MB', { tags: 'slow' }, async () => {
     const file = fileOf('large.js', `${TYPO}// ${'"'.repeat(990_000)}`);
     const result = resultIn(await simApart('test', 'echo', file, '--json'));
     expect(result.link).toBeNull();
     expectReplay(result);
   });
 
-  it('names the options that a program for Maelstrom needs, obeys them, and repeats them', () => {
-    const file = fileOf('slow.js', SLOW_COUNTER);
-    const late = tested('counter', file, '--workers=1');
-    expect(late.hints).toEqual([expect.stringMatching(/--wait 10s$/)]);
-    const forgetful = tested('counter', file, '--workers=1', '--wait=10s', '--without=loss');
-    expect(forgetful).toMatchObject({ waitSec: 10, without: ['loss'] });
-    expectReplay(forgetful);
-    const without = /--without \S+$/.exec(forgetful.hints[0])?.[0].split(' ') ?? [];
-    const { code, out } = sim('test', 'counter', file, '--workers=1', '--seeds=3', '--wait=10s', ...without);
-    expect(out).toMatch(/^No failure in 3 runs\. Left out: crashes.* had 10 s to agree/);
-    expect(code).toBe(0);
-  });
+  it(
+    'names the options that a program for Maelstrom needs, obeys them, and repeats them',
+    { tags: 'slow' },
+    () => {
+      const file = fileOf('slow.js', SLOW_COUNTER);
+      const late = tested('counter', file, '--workers=1');
+      expect(late.hints).toEqual([expect.stringMatching(/--wait 10s$/)]);
+      const forgetful = tested('counter', file, '--workers=1', '--wait=10s', '--without=loss');
+      expect(forgetful).toMatchObject({ waitSec: 10, without: ['loss'] });
+      expectReplay(forgetful);
+      const without = /--without \S+$/.exec(forgetful.hints[0])?.[0].split(' ') ?? [];
+      const { code, out } = sim(
+        'test',
+        'counter',
+        file,
+        '--workers=1',
+        '--seeds=3',
+        '--wait=10s',
+        ...without,
+      );
+      expect(out).toMatch(/^No failure in 3 runs\. Left out: crashes.* had 10 s to agree/);
+      expect(code).toBe(0);
+    },
+  );
 
   it.each([
     [['echo', solutionPath('echo'), '--wait=2s'], '--wait must be a duration from 3s to 50s'],
@@ -154,7 +166,7 @@ describe('test', () => {
 });
 
 describe('no verdict', () => {
-  it('is told of a run with hardly any answer, with a link to that run', () => {
+  it('is told of a run with hardly any answer, with a link to that run', { tags: 'slow' }, () => {
     const words = ['test', 'echo', fileOf('sulks.js', SULKS), '--workers=1'];
     const [text, json] = [sim(...words), sim(...words, '--json')];
     const { verdict, says, seed, doubted } = resultIn(json);
@@ -165,39 +177,43 @@ describe('no verdict', () => {
     expect([again.err, JSON.parse(again.out)]).toMatchObject(['', { seed: doubted?.seed }]);
   });
 
-  it('is told of a check that gave up', () => {
+  it('is told of a check that gave up', { tags: 'slow' }, () => {
     const { code, out } = sim('test', 'raft', fileOf('tangled.js', TANGLED), '--seeds=1', '--workers=1');
     expect(out).toMatch(/^No verdict .* their check gave up[^]*#\/code\/raft\/m\//);
     expect(code).toBe(1);
   });
 });
 
-it('the watchdog ends a loop that counts few steps in every command, and a class goes on', async () => {
-  const scenario = fileOf('busy.json', JSON.stringify(scenarioOf(exercises[0], js(STUCK))));
-  const handed = [
-    ['=1+1', STUCK],
-    ['@Bob', String.raw`throw '",=2+2;=3+3\n=4+4';`],
-    ['-Eve', rightSolution('echo').source],
-  ].map(
-    async ([name, source]) =>
-      `https://example.org/#${await codeResultPath({ exercise: 'echo', program: js(source), name, atSec: 1 })}`,
-  );
-  const [table, check, ...others] = await Promise.all([
-    simApart('results', fileOf('busy.txt', (await Promise.all(handed)).join('\n')), '--csv'),
-    simApart('test', 'echo', fileOf('busy.js', STUCK), '--workers=1'),
-    simApart('run', scenario),
-    simApart('report', scenario, '--workers=1'),
-    simApart('sweep', scenario, '--json', '--workers=1'),
-    simApart('search', scenario, '--outcome=invariant:own-verdict', '--workers=2'),
-  ]);
-  expect(check).toEqual({ code: 1, out: `${KEPT_BUSY}\n\nSeed 1.\n`, err: '' });
-  for (const told of others) expect(told).toEqual({ code: 1, out: '', err: `${KEPT_BUSY}\n` });
-  expect(table.out.trim().split(/\r?\n/).slice(1).sort()).toEqual([
-    expect.stringMatching(/^"'-Eve",.*"passed: /),
-    expect.stringMatching(/^"'=1\+1",.*"not passed: Your code kept/),
-    expect.stringMatching(/^"'@Bob",.*"not passed .*"",=2\+2;'=3\+3/),
-  ]);
-});
+it(
+  'the watchdog ends a loop that counts few steps in every command, and a class goes on',
+  { tags: 'slow' },
+  async () => {
+    const scenario = fileOf('busy.json', JSON.stringify(scenarioOf(exercises[0], js(STUCK))));
+    const handed = [
+      ['=1+1', STUCK],
+      ['@Bob', String.raw`throw '",=2+2;=3+3\n=4+4';`],
+      ['-Eve', rightSolution('echo').source],
+    ].map(
+      async ([name, source]) =>
+        `https://example.org/#${await codeResultPath({ exercise: 'echo', program: js(source), name, atSec: 1 })}`,
+    );
+    const [table, check, ...others] = await Promise.all([
+      simApart('results', fileOf('busy.txt', (await Promise.all(handed)).join('\n')), '--csv'),
+      simApart('test', 'echo', fileOf('busy.js', STUCK), '--workers=1'),
+      simApart('run', scenario),
+      simApart('report', scenario, '--workers=1'),
+      simApart('sweep', scenario, '--json', '--workers=1'),
+      simApart('search', scenario, '--outcome=invariant:own-verdict', '--workers=2'),
+    ]);
+    expect(check).toEqual({ code: 1, out: `${KEPT_BUSY}\n\nSeed 1.\n`, err: '' });
+    for (const told of others) expect(told).toEqual({ code: 1, out: '', err: `${KEPT_BUSY}\n` });
+    expect(table.out.trim().split(/\r?\n/).slice(1).sort()).toEqual([
+      expect.stringMatching(/^"'-Eve",.*"passed: /),
+      expect.stringMatching(/^"'=1\+1",.*"not passed: Your code kept/),
+      expect.stringMatching(/^"'@Bob",.*"not passed .*"",=2\+2;'=3\+3/),
+    ]);
+  },
+);
 
 it('exercises lists them, and prints a task and a starter', () => {
   expect(sim('exercises').out.trim().split('\n')).toHaveLength(12);
@@ -205,7 +221,7 @@ it('exercises lists them, and prints a task and a starter', () => {
   expect(sim('exercises', 'ids', '--starter').out).toBe(exercises[1].starter);
 });
 
-it('results checks the code of a class again', async () => {
+it('results checks the code of a class again', { tags: 'slow' }, async () => {
   const link = async (name: string, program = rightSolution('ids')) =>
     `https://example.org/#${await codeResultPath({ exercise: 'ids', program, name, atSec: 1 })}`;
   const [ada, bob] = [await link('Ada'), await link('Bob', temptingSolution('ids'))];

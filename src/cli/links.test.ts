@@ -1,4 +1,7 @@
-/** `--link`: whatever a command links to, `run` opens as the same run. */
+/**
+ * `--link`: whatever a command links to, `run` opens as the same run.
+ * @module-tag slow
+ */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';

@@ -1,4 +1,7 @@
-/** Does all that the skill says. */
+/**
+ * Does all that the skill says.
+ * @module-tag slow
+ */
 import { expect, it, vi } from 'vitest';
 import { PALETTE } from '../builder/palette';
 import type { RunResult } from '../library/types';

@@ -80,7 +80,7 @@ describe('merge', () => {
     }
   });
 
-  it('takes shards without a run, and lines ended by a carriage return', () => {
+  it('takes shards without a run, and lines ended by a carriage return', { tags: 'slow' }, () => {
     const few = [
       'sweep',
       'load-balancing',
@@ -110,7 +110,7 @@ describe('merge', () => {
     expect(sim('merge', ...saved)).toEqual(whole);
   });
 
-  it('says in a sentence what is missing, twice there, foreign or broken', () => {
+  it('says in a sentence what is missing, twice there, foreign or broken', { tags: 'slow' }, () => {
     const foreign = fileOf(
       'foreign.jsonl',
       sweep('--json', '--shard', '2/3', '--set', 'lb.probes=false').out,
@@ -165,7 +165,7 @@ describe('sweep in words', () => {
     expect(lines[7]).toContain(` ${Number(mean.toPrecision(4))} ±${Number(margin.toPrecision(2))} `);
   });
 
-  it('needs no knob to vary: then it runs the lab as it is with each seed', () => {
+  it('needs no knob to vary: then it runs the lab as it is with each seed', { tags: 'slow' }, () => {
     const plain = ['sweep', 'load-balancing', '--seeds', '3..4', '--until', '2s'];
     const lines = sim(...plain, '--json')
       .out.trim()

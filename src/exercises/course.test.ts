@@ -1,4 +1,7 @@
-/** The exercises, with their right and tempting solutions. */
+/**
+ * The exercises, with their right and tempting solutions.
+ * @module-tag slow
+ */
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { exercises, starterOf } from './list';

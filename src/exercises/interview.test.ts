@@ -1,4 +1,7 @@
-/** The shared rate limit and the payment: other right solutions pass, and the usual mistakes fail. */
+/**
+ * The shared rate limit and the payment: other right solutions pass, and the usual mistakes fail.
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest';
 import { checked, firstFailure } from './testing/checks';
 import { js, rightSolution } from './testing/solutions';

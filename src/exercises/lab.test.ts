@@ -1,4 +1,7 @@
-/** What a learner sees of a run: the laws of the labs' steps, letters, cards and *Why?*, on every exercise. */
+/**
+ * What a learner sees of a run: the laws of the labs' steps, letters, cards and *Why?*, on every exercise.
+ * @module-tag slow
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { askOf, insidesAt, lookAt, stillAt, svgOf } from '../app/diagram/instruments/testing/look';
 import type { Message } from '../kernel/message';

@@ -1,4 +1,7 @@
-/** The faults of each exercise reach its lesson, and the search needs no help from the code. */
+/**
+ * The faults of each exercise reach its lesson, and the search needs no help from the code.
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest';
 import { Simulation } from '../kernel/simulation';
 import { Lookout } from '../run/search/lookout';

@@ -1,4 +1,7 @@
-/** A cause names every fault of its run, and each of its claims is borne out by a replay with a full trace. */
+/**
+ * A cause names every fault of its run, and each of its claims is borne out by a replay with a full trace.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest';
 import { takesDown, type Input } from '../kernel/input';
 import { diskOf } from '../kernel/kinds';

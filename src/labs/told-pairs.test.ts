@@ -1,4 +1,7 @@
-/** The line with two faults, in every lab: it says what is so, and blames the fault that did the harm. */
+/**
+ * The line with two faults, in every lab: it says what is so, and blames the fault that did the harm.
+ * @module-tag slow
+ */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { askedBetween } from '../kernel/asked';
 import { createStreams, nextBelow, streamOffset } from '../kernel/random';

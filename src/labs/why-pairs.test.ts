@@ -1,4 +1,7 @@
-/** With two faults, *Why?* names both where both were needed, and only there. */
+/**
+ * With two faults, *Why?* names both where both were needed, and only there.
+ * @module-tag slow
+ */
 import { beforeAll, expect, it } from 'vitest';
 import { askedBetween } from '../kernel/asked';
 import { US_PER_S } from '../kernel/time';

@@ -1,4 +1,7 @@
-/** Long runs: hours of simulated time take a bounded amount of memory, and every moment can be reached quickly. */
+/**
+ * Long runs: hours of simulated time take a bounded amount of memory, and every moment can be reached quickly.
+ * @module-tag slow
+ */
 import { expect, it, vi } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { bytesOf } from './history/checkpoints';

@@ -1,4 +1,7 @@
-/** The memory of a run does not grow with its length, except for records that the simulated system has to keep. */
+/**
+ * The memory of a run does not grow with its length, except for records that the simulated system has to keep.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/time';

@@ -134,9 +134,9 @@ export async function build(drawsStories = true) {
 
 /**
  * @param {string[]} files
- * @param {Record<string, string>} env
+ * @param {{ env?: Record<string, string>, filter?: string }} how
  */
-export async function unitTests(files, env = {}) {
+export async function unitTests(files, { env = {}, filter } = {}) {
   const [list, report] = [join(reports, 'files.json'), join(reports, 'unit.json')];
   // Too many for a command line on Windows.
   writeFileSync(list, JSON.stringify(files));
@@ -145,6 +145,7 @@ export async function unitTests(files, env = {}) {
   const words = [
     'run',
     ...empty,
+    ...(filter === undefined ? [] : [filter]),
     ...shard,
     '--reporter=dot',
     '--reporter=json',

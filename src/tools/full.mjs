@@ -1,11 +1,11 @@
-/** `npm run test:full`: lint, types, and all tests that `npm test` leaves out. */
+/** `npm run test:full`: lint, types, and the tests that `npm test` leaves out, except those tagged as slow. */
 import { prepare } from './prepare.mjs';
 
 prepare();
 const { browserTests, build, close, deadCode, format, isFirstShard, lint, types, unitTests } =
   await import('./checks.mjs');
 const { ensureEngines } = await import('./engines.mjs');
-const { isQuick, MAIN_JOURNEY, unitFiles } = await import('./suites.mjs');
+const { isQuick, MAIN_JOURNEY, NOT_SLOW, SLOW_JOURNEY, unitFiles } = await import('./suites.mjs');
 
 /** Each of these uses one core, so they run beside the build and the unit tests. */
 async function checkSource() {
@@ -17,8 +17,13 @@ async function checkSource() {
 
 await Promise.all([
   isFirstShard && checkSource(),
-  build().then(() => unitTests(unitFiles().filter((file) => !isQuick(file)))),
+  build().then(() =>
+    unitTests(
+      unitFiles().filter((file) => !isQuick(file)),
+      { filter: NOT_SLOW },
+    ),
+  ),
 ]);
 await ensureEngines();
-await browserTests(['--grep-invert', MAIN_JOURNEY]);
+await browserTests(['--grep-invert', `${MAIN_JOURNEY}|${SLOW_JOURNEY}`]);
 close();

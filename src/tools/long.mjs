@@ -1,4 +1,4 @@
-/** `npm run test:long`: every test that reads the switch `FAULTLINE_LONG`, with that switch on. */
+/** `npm run test:long`: every test that is tagged as slow or reads the switch `FAULTLINE_LONG`, with that switch on. */
 import { prepare } from './prepare.mjs';
 
 prepare();
@@ -14,9 +14,9 @@ const ofMemory = unit.filter((file) => file.endsWith('/memory.test.ts'));
 await build();
 await unitTests(
   unit.filter((file) => !ofMemory.includes(file)),
-  LONG,
+  { env: LONG },
 );
-await unitTests(ofMemory, LONG);
+await unitTests(ofMemory, { env: LONG });
 await ensureEngines();
 await browserTests(browser, LONG);
 close();

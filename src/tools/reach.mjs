@@ -20,6 +20,7 @@ const NAMES_THEM = /^src\/(labs|bench)\/|\/testing\/|\.test\.|^e2e\//;
 const GOES_THROUGH_ALL =
   /\b(labEntries|testedLabs|nodeKinds\.(keys|values)|kindNames|invariantIds)\b|\.\.\.nodeKinds|of (labs|nodeKinds)\b|import\.meta\.glob|readdirSync/;
 const LONG_SWITCH = /\benv\b.{1,2}FAULTLINE_LONG\b/;
+const SLOW_TAG = /@module-tag slow\b|\btags: 'slow'| @slow['`]/;
 /** What all tests are run or built with. */
 const SETS_UP_ALL =
   /^([^/]+\.(json|ts|js|html)|src\/tsconfig.*|src\/build\/(?!.*\.test\.).*|src\/.*\/testing\/setup\.ts)$/;
@@ -71,11 +72,13 @@ function readProject() {
   return { there, texts: new Map(code.map((file) => [file, readFileSync(join(root, file), 'utf8')])) };
 }
 
-/** The tests that read the switch of the long tests, by themselves or through a file that they import. */
+/** The tests that have the tag `slow` or read the switch of the long tests, by themselves or through an import. */
 export function longTests() {
   const { there, texts } = readProject();
   const users = usersOf(texts, new Set(there));
-  const readers = [...texts].flatMap(([file, text]) => (LONG_SWITCH.test(text) ? file : []));
+  const readers = [...texts].flatMap(([file, text]) =>
+    LONG_SWITCH.test(text) || SLOW_TAG.test(text) ? file : [],
+  );
   const tests = [...spread(readers, (file) => users.get(file) ?? [])].filter(isTest).sort();
   return {
     unit: tests.filter((test) => test.startsWith('src/')),

@@ -47,7 +47,7 @@ it('npm test has kernel, patterns, formats, command line, library and golden run
   expect(unitFiles().filter(isQuick)).toContain('src/labs/golden.test.ts');
 });
 
-it('the long tests are those that read their switch, also through helpers', () => {
+it('the long tests are those that read their switch, also through helpers, and those tagged as slow', () => {
   const { unit, browser } = longTests();
   const [direct, byImport, byHelper] = ['builder/laws', 'labs/beats', 'labs/saga/lab'];
   expect(unit).toEqual(
@@ -55,5 +55,7 @@ it('the long tests are those that read their switch, also through helpers', () =
   );
   expect(unit).not.toContain('src/kernel/queue.test.ts');
   expect(browser).toEqual(expect.arrayContaining(['e2e/stage.spec.ts', 'e2e/engines/labs.spec.ts']));
-  expect(browser).not.toContain('e2e/time.spec.ts');
+  expect(unit).toEqual(expect.arrayContaining(['src/cli/links.test.ts', 'src/cli/sweep.test.ts']));
+  expect(browser).toContain('e2e/time.spec.ts');
+  expect(browser).not.toContain('e2e/builder.spec.ts');
 });

@@ -3,9 +3,9 @@ import { prepare } from './prepare.mjs';
 
 prepare();
 const { browserTests, build, close, unitTests } = await import('./checks.mjs');
-const { isQuick, MAIN_JOURNEY, unitFiles } = await import('./suites.mjs');
+const { isQuick, MAIN_JOURNEY, NOT_SLOW, unitFiles } = await import('./suites.mjs');
 
 // No main journey reads a story, and their pictures take a minute.
-await Promise.all([build(false), unitTests(unitFiles().filter(isQuick))]);
+await Promise.all([build(false), unitTests(unitFiles().filter(isQuick), { filter: NOT_SLOW })]);
 await browserTests(['--grep', MAIN_JOURNEY]);
 close();

@@ -1,4 +1,7 @@
-/** The laws of imports, on random flowcharts and random drawings. */
+/**
+ * The laws of imports, on random flowcharts and random drawings.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runSystem } from '../../labs/testing/own-system';

@@ -3,6 +3,7 @@
  * arrivals and exponential service of mean 1 s. Tolerance as in GT 0.2: 3 % or four standard errors, from 20 batches
  * after a tenth of warm-up.
  * Source of LB-1: computed.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';

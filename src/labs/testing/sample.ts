@@ -25,6 +25,14 @@ export const SAMPLE = [
   'zero-trust',
 ];
 
+/** A ring, cards, rows and a map of keys. */
+const FEW = ['raft', 'retries', 'saga', 'sharding'];
+
+/** The tag of a lab's test on the stage or in an embed, where CI takes only a few of the sample. */
+export function slowTagOf(id: string): string {
+  return FEW.includes(id) ? '' : ' @slow';
+}
+
 /** Labs that `FAULTLINE_LABS` names are always checked. */
 export function checksLayoutOf(id: string): boolean {
   return isLong || process.env.FAULTLINE_LABS !== undefined || SAMPLE.includes(id);

@@ -4,6 +4,7 @@
  * Sources:
  * - 10.2: computed; budget and throttle published in Beyer et al., *Site Reliability Engineering*, 2016.
  * - M-1: scenario published in Bronson et al., HotOS 2021; times computed.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../kernel/params';

@@ -5,6 +5,7 @@
  * - INV-2, INV-3: follows from the definition.
  * - Q-4: computed.
  * - Q-5: computed; mean value analysis.
+ * @module-tag slow
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

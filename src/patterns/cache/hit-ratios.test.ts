@@ -6,6 +6,7 @@
  * - C-3: computed.
  * - C-4h: follows from the definition.
  * - C-5: computed; the rows of SYN by two independent programs; the traces are generated in the test.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { sampleZipf, zipfTable } from '../../kernel/distributions';

@@ -4,6 +4,7 @@
  * - K-1: published and computed again; Bailis et al., *Probabilistically Bounded Staleness for Practical Partial
  *   Quorums*, VLDB 2012.
  * - K-2: published and computed again; the same paper; an independent simulation.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import {

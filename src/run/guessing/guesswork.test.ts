@@ -1,4 +1,7 @@
-/** What a report says of guesses is what whole reports on the changed systems say. */
+/**
+ * What a report says of guesses is what whole reports on the changed systems say.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { throughMermaid } from '../../builder/testing/draw';

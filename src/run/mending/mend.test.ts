@@ -28,7 +28,7 @@ const BANK = systemOf(
   { ...part('bank', 'service', { workers: 8, serviceTimeMs: 30 }), part: 'partner' },
 );
 
-it('mends a shop until no crash of a part harms more than a fifth', async () => {
+it('mends a shop until no crash of a part harms more than a fifth', { tags: 'slow' }, async () => {
   let shop = draw('clients balancer service database clients>lb lb>api api>db');
   const applied: string[] = [];
   for (;;) {

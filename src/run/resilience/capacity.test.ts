@@ -1,4 +1,7 @@
-/** Single systems whose limit, names or ranges an engineer can work out, each with the right value. */
+/**
+ * Single systems whose limit, names or ranges an engineer can work out, each with the right value.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
 import { part, systemOf, team } from '../../labs/testing/own-system';

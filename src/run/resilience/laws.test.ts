@@ -1,4 +1,7 @@
-/** The laws of a report, on random drawings. */
+/**
+ * The laws of a report, on random drawings.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { cardOf, cardsOf, namesOf, type DrawnCard } from '../../builder/cards';

@@ -187,7 +187,7 @@ describe('other systems', BUSY, () => {
   });
 });
 
-it.each(testedLabs.map(({ id }) => id))('%s gets a report', BUSY, async (id) => {
+it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'slow' }, async (id) => {
   const { scenario, invariants } = (await openLab(id)).lab;
   const isLong = process.env.FAULTLINE_LONG !== undefined;
   const plan = planOf(scenario, isLong ? { invariants } : {});

@@ -1,4 +1,7 @@
-/** A break and its cure follow the same person, so that the two pictures can be compared. */
+/**
+ * A break and its cure follow the same person, so that the two pictures can be compared.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest';
 import { loadBeats } from '../../../labs/beats';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';

@@ -1,4 +1,7 @@
-/** In every step, the top bar tells the promise that the step is about, in the lab's own words. */
+/**
+ * In every step, the top bar tells the promise that the step is about, in the lab's own words.
+ * @module-tag slow
+ */
 import { expect, it } from 'vitest';
 import { standings } from '../../../kernel/invariant';
 import { loadBeats } from '../../../labs/beats';

@@ -1,4 +1,7 @@
-/** Tests several stages in a row, and GT BP-1 to BP-5. */
+/**
+ * Tests several stages in a row, and GT BP-1 to BP-5.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest';
 import type { LifeEntry } from '../../../kernel/lifecycle';
 import { meanOf } from '../../../kernel/histogram';

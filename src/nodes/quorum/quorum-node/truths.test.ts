@@ -1,4 +1,7 @@
-/** GT K-1, K-2 and K-3f to K-3h with real nodes. */
+/**
+ * GT K-1, K-2 and K-3f to K-3h with real nodes.
+ * @module-tag slow
+ */
 import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../kernel/contract';
 import type { CallEnd } from '../../../kernel/message';

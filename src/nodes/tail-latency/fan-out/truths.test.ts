@@ -6,6 +6,7 @@
  * - T-3, T-4 to T-7: computed.
  * - 2.6: two queues published in Flatto and Hahn, *Two Parallel Queues Created by Arrivals with Two Demands I*, SIAM J.
  *   Appl. Math. 44, 1984; the rest by an independent simulation.
+ * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
