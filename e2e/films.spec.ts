@@ -34,7 +34,9 @@ test('one stretch gives the same GIF, whatever the window and the playhead', asy
     const counts: number[] = [];
     if (!pen) return counts;
     for (const frameIndex of [0, 8]) {
-      pen.drawImage((await decoder.decode({ frameIndex })).image, 0, 0);
+      const { image } = await decoder.decode({ frameIndex });
+      pen.drawImage(image, 0, 0);
+      image.close();
       const { data: rgba } = pen.getImageData(0, 400, 960, 140);
       // Of the colours of a chart, only that one has far less green than both red and blue.
       const isFault = (_: number, i: number) =>
@@ -67,6 +69,7 @@ test('a film of Raft has its ring, with what is painted and what is written, and
       const pen = new OffscreenCanvas(960, 540).getContext('2d');
       if (!pen) return [];
       pen.drawImage(image, 0, 0);
+      image.close();
       pen.fillStyle = colour;
       pen.fillRect(0, 0, 1, 1);
       const pixels = (x: number) => new Uint32Array(pen.getImageData(x, 0, 430, 440).data.buffer);
