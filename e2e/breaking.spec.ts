@@ -90,7 +90,7 @@ test('a mend is watched, applied and undone @slow', async ({ page }) => {
   await expect(button('One more of api')).toBeVisible();
 });
 
-test('a broken promise has a point of no return, and its rescue plays as a branch @slow', async ({
+test('a broken invariant has a point of no return, and its rescue plays as a branch @slow', async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name });

@@ -62,7 +62,7 @@ test('undo takes the crash back, and the invitation stands there again', async (
   await expect(node(page, 's2')).not.toContainText('crashed');
 });
 
-test('cards explain themselves, and show what the button will hit and who broke a promise @slow', async ({
+test('cards explain themselves, and show what the button will hit and who broke an invariant @slow', async ({
   page,
 }) => {
   await openReleased(page, 'cache-eviction');

@@ -155,7 +155,7 @@ export async function showTimeTools(page: Page): Promise<void> {
   if (await more.isVisible()) await more.click();
 }
 
-/** Opens the menu of labs, which also has what the open lab starts from, its outcomes and its promises. */
+/** Opens the menu of labs, which also has what the open lab starts from, its outcomes and its invariants. */
 export async function openLabs(page: Page): Promise<Locator> {
   const labs = page.getByRole('navigation', { name: 'Labs' });
   if (!(await labs.isVisible())) await page.getByRole('heading', { level: 1 }).getByRole('button').click();

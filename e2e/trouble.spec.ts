@@ -1,7 +1,7 @@
-/** Find a failure: break a rule, and let the page find where the promise breaks. */
+/** Find a failure: break a rule, and let the page find where the invariant breaks. */
 import { barriers, clip, clock, command, expect, openAt, openLabs, openTool, seconds, test } from './support';
 
-test('finds the broken promise, and sets the user down a second before it, paused', async ({ page }) => {
+test('finds the broken invariant, and sets the user down a second before it, paused', async ({ page }) => {
   await openAt(page, 'cache-patterns', 2);
   await openTool(page, 'Knobs');
   await page.getByRole('switch', { name: 'Update instead of delete' }).click();

@@ -1,6 +1,6 @@
 /** Checks of solutions, in seconds of processor time, and jumps in their runs. */
 import { exerciseOf, exercises } from '../exercises/list';
-import { PROMISES, scenarioOf } from '../exercises/scenario';
+import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { checked, firstFailure } from '../exercises/testing/checks';
 import { rightSolution, temptingSolution } from '../exercises/testing/solutions';
 import { UNTIL_US } from '../nodes/own-code/rules';
@@ -35,7 +35,7 @@ export function jumpIn(id: string): number {
   const exercise = exerciseOf(id);
   if (!exercise) throw new Error(`There is no exercise called ${id}.`);
   const scenario = scenarioOf(exercise, rightSolution(id));
-  const spec = { scenario, invariants: PROMISES, knobs: {}, seed: 1, log: createLog() };
+  const spec = { scenario, invariants: INVARIANTS, knobs: {}, seed: 1, log: createLog() };
   const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
   session.advance(sized(UNTIL_US));
   const { sim } = session;

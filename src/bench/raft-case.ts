@@ -82,7 +82,7 @@ function runsPerSecond(options: SimulationOptions): number {
   return millions * 1e6;
 }
 
-/** With the trace hash and every promise of the lab, which is the most that a search needs. */
+/** With the trace hash and every invariant of the lab, which is the most that a search needs. */
 export function raftSearch(): number {
   return runsPerSecond({ without: ['windows'] });
 }

@@ -15,7 +15,7 @@ function untilLeader(sim: Simulation, former: string): string {
   }
 }
 
-/** Elections of five servers a second, each with discovery and synchronisation, the trace hash and all promises. */
+/** Elections of five servers a second, each with discovery and synchronisation, the trace hash and all invariants. */
 export function zabElections(): number {
   const model = buildModel(builtIn, lab.scenario, { 'clients.sessions': 0 }, 1, lab.invariants);
   const millions = rateOf(() => {

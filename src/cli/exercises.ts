@@ -1,6 +1,6 @@
 /** The commands `exercises` and `test`. */
 import { exercises, type Exercise } from '../exercises/list';
-import { PROMISES, scenarioOf } from '../exercises/scenario';
+import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import type { Host } from '../library/host';
 import { exerciseCalled, simulateSolution } from '../library/simulate';
 import { simulatedText } from '../library/simulated-text';
@@ -64,7 +64,7 @@ export async function testFile(
     throw new UsageError(`test needs an exercise and a file, as in: ${COMMAND} test echo echo.js`);
   const exercise = exerciseCalled(words[0]);
   const solution = await solutionAt(words[1]);
-  await loadParts(scenarioOf(exercise, solution.program), PROMISES);
+  await loadParts(scenarioOf(exercise, solution.program), INVARIANTS);
   const result = await simulateSolution(host, exercise, solution, {
     ...options,
     folder: '.',

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isCodeFile } from '../exercises/code-file';
 import { programAsMade } from '../exercises/moment';
-import { PROMISES, scenarioOf } from '../exercises/scenario';
+import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { bytesOf } from '../library/bytes';
 import { ownSubject, scopeOfLab, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
@@ -106,7 +106,7 @@ async function openExercise(path: string, moment: Moment, program: Program): Pro
   const exercise = (await import('../exercises/list')).exerciseOf(id);
   if (!exercise) throw new UsageError(`${path} was not opened: there is no exercise called ${id}.`);
   const made = programAsMade(exercise, program, moment.revision);
-  const subject = ownSubject(path, scenarioOf(exercise, made), PROMISES);
+  const subject = ownSubject(path, scenarioOf(exercise, made), INVARIANTS);
   return { ...subject, charts: [], recorded: { moment, known: moment.revision === labRevision(subject) } };
 }
 

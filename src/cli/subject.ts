@@ -7,7 +7,7 @@ import { isFile, openFile, openLink } from './file';
 
 /**
  * A lab by its name, in its current form or in a released revision (`raft@1a2b3c4d`), or the content of a file. This
- * also loads the node kinds and promises that its runs need, and no others, because loading all of them is slow.
+ * also loads the node kinds and invariants that its runs need, and no others, because loading all of them is slow.
  */
 export async function findScenario(subject: string): Promise<Subject> {
   const found = await readSubject(subject);

@@ -31,7 +31,7 @@ export async function sweepLab(
 }
 
 /**
- * Prints the row of each point after its last seed. The table has no hashes and promises, so the runs leave them out.
+ * Prints the row of each point after its last seed. The table has no hashes and invariants, so the runs leave them out.
  */
 async function printTable(host: Host, sweep: Sweep, { charts, scope = {} }: Subject): Promise<void> {
   const plan = { ...sweep.plan, scope };

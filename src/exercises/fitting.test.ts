@@ -3,7 +3,7 @@ import { labRevision } from '../scenario/revision';
 import type { Program } from '../scenario/types';
 import { labOf } from './lab';
 import { programAsMade } from './moment';
-import { PROMISES, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './scenario';
 import { termsOf, withTerms } from './terms';
 import { checked, exerciseNamed, runnerFor } from './testing/checks';
 import { js } from './testing/solutions';
@@ -100,7 +100,7 @@ describe('a program for Maelstrom', () => {
       [program, 'n0'],
       [{ ...program, isUnfitted: true }, 'n1'],
     ] as const) {
-      const revision = labRevision({ scenario: scenarioOf(exercise, made), invariants: PROMISES });
+      const revision = labRevision({ scenario: scenarioOf(exercise, made), invariants: INVARIANTS });
       expect(idsOf('ids', programAsMade(exercise, program, revision))[0]).toBe(first);
     }
   });

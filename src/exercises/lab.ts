@@ -6,7 +6,7 @@ import type { Lab, Program } from '../scenario/types';
 import { aimOf } from './faults';
 import { endUsOf, fitted, lastQuestionUs } from './fitting';
 import type { Exercise } from './list';
-import { nodeIdsOf, PROMISES, scenarioOf } from './scenario';
+import { nodeIdsOf, INVARIANTS, scenarioOf } from './scenario';
 
 /** The first of these that the exercise has is offered. */
 const BREAKS = [
@@ -23,10 +23,10 @@ export function labOf(given: Exercise, program: Program): Lab {
   const { does, says } = BREAKS.find(({ fault }) => actions.includes(fault)) ?? BREAKS[0];
   const nodes = exercise.nodes === 1 ? 'One node runs' : `${exercise.nodes} nodes run`;
   const failure: Outcome = {
-    id: PROMISES[0],
+    id: INVARIANTS[0],
     title: 'A failure of your code',
     help: `A wrong answer or an error, with ${title}.`,
-    when: { invariant: PROMISES[0] },
+    when: { invariant: INVARIANTS[0] },
     untilSec: endUsOf(program) / 1e6,
     aim: aimOf(exercise),
   };

@@ -5,13 +5,13 @@ import { ENGINE_REVISION, labRevision } from '../scenario/revision';
 import { CODE_LAB, type Program } from '../scenario/types';
 import type { FittedProgram } from './fitting';
 import type { Exercise } from './list';
-import { PROMISES, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './scenario';
 import type { RunTo } from './types';
 
 /** The program of a moment, for the scenario with which the moment was made. */
 export function programAsMade(exercise: Exercise, program: Program, revision: string): FittedProgram {
   const fits = (one: FittedProgram): boolean =>
-    labRevision({ scenario: scenarioOf(exercise, one), invariants: PROMISES }) === revision;
+    labRevision({ scenario: scenarioOf(exercise, one), invariants: INVARIANTS }) === revision;
   const unfitted = { ...program, isUnfitted: true } as const;
   return !fits(program) && fits(unfitted) ? unfitted : program;
 }
@@ -24,7 +24,7 @@ export function momentOfRun(exercise: Exercise, program: Program, run: RunTo): M
     scenario: null,
     program,
     engine: ENGINE_REVISION,
-    revision: labRevision({ scenario, invariants: PROMISES }),
+    revision: labRevision({ scenario, invariants: INVARIANTS }),
     knobs: {},
     seed,
     log: changeBranch(createLog(inputs), { headUs: atUs }),

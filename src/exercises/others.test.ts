@@ -8,7 +8,7 @@ import { Lookout } from '../run/search/lookout';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import { aimOf } from './faults';
-import { PROMISES, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './scenario';
 import { checked, exerciseNamed, firstFailure, runnerFor } from './testing/checks';
 import { UNUSUAL, withoutHelp, WRONG } from './testing/others';
 import { js, rightSolution } from './testing/solutions';
@@ -45,7 +45,7 @@ it.each(['election', 'raft'])(
   async (id) => {
     const exercise = exerciseNamed(id);
     await runnerFor(id, rightSolution(id));
-    const model = buildModel(builtIn, scenarioOf(exercise, rightSolution(id)), {}, 1, PROMISES);
+    const model = buildModel(builtIn, scenarioOf(exercise, rightSolution(id)), {}, 1, INVARIANTS);
     for (const seed of [1, 2, 3]) {
       const sim = new Simulation(model, { seed });
       const lookout = new Lookout(sim, aimOf(exercise));

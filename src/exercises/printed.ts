@@ -8,7 +8,7 @@ import type { Catalogue } from '../scenario/catalogue';
 import type { Program } from '../scenario/types';
 import { fitted } from './fitting';
 import type { Exercise } from './list';
-import { nodeIdsOf, PROMISES, scenarioOf } from './scenario';
+import { nodeIdsOf, INVARIANTS, scenarioOf } from './scenario';
 import type { Failure } from './types';
 
 const LINES = 12;
@@ -21,7 +21,9 @@ export function printedBefore(
   { seed, inputs, atUs, events, says }: Failure,
 ): string[] {
   if (!/console|stderr/.test(program.source) || isRunaway(says)) return [];
-  const sim = new Simulation(buildModel(catalogue, scenarioOf(exercise, program), {}, 1, PROMISES), { seed });
+  const sim = new Simulation(buildModel(catalogue, scenarioOf(exercise, program), {}, 1, INVARIANTS), {
+    seed,
+  });
   sim.setInputs(inputs);
   sim.advance(atUs, events - sim.world.events);
   return nodeIdsOf(fitted(exercise, program))

@@ -6,8 +6,8 @@ import { sentBy } from '../nodes/own-code/flood';
 import { CLIENTS } from '../nodes/own-code/messages';
 import { itemsOf, OWN_CLIENTS } from '../nodes/own-code/own-clients/state';
 import { OWN_NODE } from '../nodes/own-code/own-node/state';
-import { fanOut } from '../nodes/own-code/promises/support/fan-out';
-import type { FoundViolation, Memo } from '../nodes/own-code/promises/support/memo';
+import { fanOut } from '../nodes/own-code/invariants/support/fan-out';
+import type { FoundViolation, Memo } from '../nodes/own-code/invariants/support/memo';
 import { playMoves } from '../run/search/aimed';
 import { drawMoves } from '../run/search/moves';
 import { buildModel, ScenarioProblem } from '../scenario/build';
@@ -16,7 +16,7 @@ import { aimOf } from './faults';
 import { answeredShare, figuresOf, pastLimit } from './figures';
 import { endUsOf, fitOf, fitted } from './fitting';
 import { exerciseOf, type Exercise } from './list';
-import { PROMISES, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './scenario';
 import type { CheckAnswer, CheckJob, CheckPlan, Failure, Trial } from './types';
 
 /** The parts of the exercise's scenario must be loaded. @throws ScenarioProblem */
@@ -24,7 +24,7 @@ export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob)
   const known = exerciseOf(plan.exercise);
   if (!known) throw new ScenarioProblem(`There is no exercise called ${plan.exercise}.`);
   const [exercise, endUs] = [fitted(known, plan.program), endUsOf(plan.program)];
-  const model = buildModel(catalogue, scenarioOf(exercise, plan.program), {}, 1, PROMISES);
+  const model = buildModel(catalogue, scenarioOf(exercise, plan.program), {}, 1, INVARIANTS);
   const aim = aimOf(exercise, plan.without);
   return ({ seed, inputs, moves, untilUs = endUs, atMostUs = Infinity, isCalm }) => {
     const sim = new Simulation(model, { seed, without: ['windows'] });

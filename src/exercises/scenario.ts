@@ -12,7 +12,7 @@ import type { Exercise } from './list';
 import { STORES, STORES_OF } from './stores';
 import { WAIT_SEC } from './terms';
 
-export const PROMISES: readonly string[] = ['own-verdict'];
+export const INVARIANTS: readonly string[] = ['own-verdict'];
 const GROUP = 'nodes';
 
 export function nodeIdsOf(exercise: Exercise): string[] {

@@ -17,7 +17,7 @@ import { explainWhy } from '../run/trace/why';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
 import type { Program } from '../scenario/types';
-import { PROMISES, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './scenario';
 import { checked, exerciseNamed, runnerFor } from './testing/checks';
 import { js, temptingSolution } from './testing/solutions';
 import { WRONG } from './testing/wrong';
@@ -52,7 +52,7 @@ function isNamed({ action, target, atUs }: Input, says: string): boolean {
     );
 }
 
-/** The run again without its promise, with every message and with the disks at the cause and at each crash. */
+/** The run again without its invariant, with every message and with the disks at the cause and at each crash. */
 function replayed(id: string, program: Program, { seed, inputs, events, atUs, cause }: Failure) {
   const recorder = createRecorder(2 ** 16);
   const model = buildModel(builtIn, scenarioOf(exerciseNamed(id), program), {}, 1, []);
@@ -125,7 +125,7 @@ function expectTold(id: string, program: Program, failure: Failure | null): stri
   ).toEqual([]);
   expectClaimsHold(id, program, failure);
   const scenario = scenarioOf(exerciseNamed(id), program);
-  const spec = { scenario, invariants: PROMISES, knobs: {}, seed, log: createLog(inputs) };
+  const spec = { scenario, invariants: INVARIANTS, knobs: {}, seed, log: createLog(inputs) };
   const session = new Session(builtIn, spec, { clockMs: () => 0 });
   session.advance(atUs);
   session.seekEvent(events);

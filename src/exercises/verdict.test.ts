@@ -8,7 +8,7 @@ import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { builtIn } from '../scenario/parts';
 import type { Program } from '../scenario/types';
-import { PROMISES, scenarioOf } from './scenario';
+import { INVARIANTS, scenarioOf } from './scenario';
 import { exerciseNamed, firstFailure, runnerFor } from './testing/checks';
 import { js, rightSolution, temptingSolution } from './testing/solutions';
 
@@ -95,7 +95,7 @@ describe('a cause', { timeout: 60_000 }, () => {
 
 function played(id: string, program: Program, inputs: readonly string[], sec: number): Session {
   const scenario = scenarioOf(exerciseNamed(id), program);
-  const run = { scenario, knobs: {}, seed: 1, invariants: PROMISES, log: createLog(inputsOf(inputs)) };
+  const run = { scenario, knobs: {}, seed: 1, invariants: INVARIANTS, log: createLog(inputsOf(inputs)) };
   const session = new Session(builtIn, run, { clockMs: () => 0 });
   session.advance(sec * US_PER_S);
   return session;

@@ -112,7 +112,7 @@ export type Received<M> = string extends keyof M ? Message : Asked<M> | Told<M> 
 
 type Reply<T extends string, E> = Message<T, AnswerOf<E> | RefusalOf<E>> & { readonly role: 'reply' };
 
-/** Any message between the nodes of a system: the subject of an entry of the trace, for promises. */
+/** Any message between the nodes of a system: the subject of an entry of the trace, for invariants. */
 export type Sent<M> = Received<M> | { [K in Questions<M>]: Reply<K, M[K]> }[Questions<M>];
 
 type EndOf<T extends string, E> = Omit<CallEnd, 'type' | 'status' | 'answer'> & { readonly type: T } & (

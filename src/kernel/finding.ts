@@ -1,4 +1,4 @@
-/** One case that a promise has found. Cards mark it, the line tells it whole, and steps lead back to its causes. */
+/** One case that an invariant has found. Cards mark it, the line tells it whole, and steps lead back to its causes. */
 
 export interface Finding {
   says: string;

@@ -1,4 +1,4 @@
-/** All that kinds, traits, policies and promises import from the kernel. */
+/** All that kinds, traits, policies and invariants import from the kernel. */
 export { askedBetween } from './asked';
 export type { ClusterWords } from './cluster-words';
 export type {
@@ -18,7 +18,7 @@ export type {
   Unaffected,
 } from './contract';
 export { defineNode, failEverything, failRequests, ignore, requestsFace } from './define-node';
-export { definePromise } from './define-promise';
+export { defineInvariant } from './define-invariant';
 export { sampleZipf, zipfTable, type Distribution, type DistributionName } from './distributions';
 export { memoOf } from './call-record';
 export type { CallTimer } from './events';
@@ -38,7 +38,13 @@ export type { Finding } from './finding';
 export type { Sampling } from './gauges';
 export { mix32, murmur3 } from './hash';
 export { takesDown } from './input';
-export { defineInvariant, type AnyInvariant, type Blamed, type Invariant, type Occasion } from './invariant';
+export {
+  defineRawInvariant,
+  type AnyInvariant,
+  type Blamed,
+  type Invariant,
+  type Occasion,
+} from './invariant';
 export { isKilled } from './kill';
 export { changedNodes, diskOf, kindName, policyName, policyStateOf, stateOf } from './kinds';
 export type { KindName, SeenNode, SeenWorld } from './kinds';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { defineInvariant, standings } from './invariant';
+import { defineRawInvariant, standings } from './invariant';
 import { Simulation } from './simulation';
 import { entriesOf, MS, plannedKind, tinyKind, tinyModel, tinyRun, type Moment } from './testing/tiny';
 import type { Note } from './trace';
@@ -7,7 +7,7 @@ import { copyWorld } from './world';
 
 /** Records every observed event. The invariant holds unless the last one was bad. */
 const nothingBad = (asked: string[] = []) =>
-  defineInvariant<{ said: string[] }>({
+  defineRawInvariant<{ said: string[] }>({
     id: 'nothing-bad',
     title: 'Nothing bad',
     explain: 'Nothing bad is said.',
@@ -83,7 +83,7 @@ describe('invariants', () => {
   });
 
   it('[K-I1] what happens at the start is checked before the first event', () => {
-    const alone = defineInvariant<{ up: number }>({
+    const alone = defineRawInvariant<{ up: number }>({
       id: 'alone',
       title: 'Alone',
       explain: 'One node is up.',

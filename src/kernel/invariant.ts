@@ -7,7 +7,7 @@ import type { Plain } from './plain';
 
 /**
  * When an invariant is checked: after an event with an entry of this kind, or
- * - `state`: a node has reported that state which promises read has changed,
+ * - `state`: a node has reported that state which invariants read has changed,
  * - `request`, `reply`: a request is sent, a reply is delivered. Most messages of a protocol are neither.
  */
 export type Occasion = EntryKind | 'state' | 'request' | 'reply';
@@ -22,35 +22,35 @@ export const REPLY_DELIVERED = OCCASIONS.indexOf('reply');
 export type Blamed = number | { atUs: number } | { event: number; link: number; number: number };
 
 /**
- * A promise that is checked during the run. Its memo is plain data and part of every checkpoint, so a check may use
- * the history and several kinds of nodes. The promise can only read the world.
+ * An invariant that is checked during the run. Its memo is plain data and part of every checkpoint, so a check may use
+ * the history and several kinds of nodes. The invariant can only read the world.
  */
 export interface Invariant<M = unknown> {
   id: string;
   title: string;
   explain: string;
   /**
-   * The occasions after which the promise is checked. It sees the trace entry first; the occasion `state` has no entry.
+   * The occasions after which the invariant is checked. It sees the trace entry first; the occasion `state` has no entry.
    */
   on: readonly Occasion[];
   init: () => M;
-  /** Receives each such entry. The promise must not keep the entry, because the record is reused. */
+  /** Receives each such entry. The invariant must not keep the entry, because the record is reused. */
   observe?: (memo: M, entry: Readonly<TraceEntry>, world: SeenWorld) => void;
   /**
-   * Tells whether the promise holds.
+   * Tells whether the invariant holds.
    * @param only index of the only node that can have changed, or −1 when others can have changed too
    */
   check: (memo: M, world: SeenWorld, only: number) => boolean;
-  /** The reason why the promise broke, in words, or how far it has been checked. */
+  /** The reason why the invariant broke, in words, or how far it has been checked. */
   says: (memo: M) => string;
   /**
-   * Earlier events that took part when the promise broke, such as the first of two loads. *Why?* tells their
+   * Earlier events that took part when the invariant broke, such as the first of two loads. *Why?* tells their
    * causes too.
    */
   blames?: (memo: M) => readonly Blamed[];
-  /** For a promise that is about one case: that case, once it is found. */
+  /** For an invariant that is about one case: that case, once it is found. */
   finding?: (memo: M) => Finding | null;
-  /** The picture that a view draws of what the promise has counted. */
+  /** The picture that a view draws of what the invariant has counted. */
   picture?: Picture<Shown, M>;
 }
 
@@ -58,7 +58,7 @@ export interface Invariant<M = unknown> {
 export type AnyInvariant = Invariant;
 
 /** Declares an invariant. The compiler checks the type of its memo here; the result no longer carries it. */
-export function defineInvariant<M extends Plain | object>(invariant: Invariant<M>): AnyInvariant {
+export function defineRawInvariant<M extends Plain | object>(invariant: Invariant<M>): AnyInvariant {
   return invariant as unknown as AnyInvariant;
 }
 
@@ -102,21 +102,21 @@ export interface InvariantStanding {
   brokenAtUs: number;
   brokenAtEvent: number;
   says: string;
-  shows?: ShownPromise;
+  shows?: InvariantView;
 }
 
-/** The picture of a promise, under the name that a `shown.ts` gives it. */
-export type ShownPromise = Pick<Shown, 'name' | 'picture'>;
+/** The picture of an invariant, under the name that a `shown.ts` gives it. */
+export type InvariantView = Pick<Shown, 'name' | 'picture'>;
 
-/** The picture that a promise gives of its memo, if it gives one. */
-export function showPromise({ picture }: AnyInvariant, memo: unknown): ShownPromise | undefined {
+/** The picture that an invariant gives of its memo, if it gives one. */
+export function viewOfInvariant({ picture }: AnyInvariant, memo: unknown): InvariantView | undefined {
   const drawn = picture?.draw(memo, {}, null) ?? null;
   return picture === undefined || drawn === null ? undefined : { name: picture.name, picture: drawn };
 }
 
 type Run = { model: { readonly invariants: readonly AnyInvariant[] }; world: Readonly<World> };
 
-/** The case that a promise has found so far. */
+/** The case that an invariant has found so far. */
 export function findingIn({ model, world }: Run): Finding | null {
   const index = model.invariants.findIndex(({ finding }) => finding);
   return index < 0 ? null : (model.invariants[index].finding?.(world.invariants[index].memo) ?? null);
@@ -127,7 +127,7 @@ export function standings({ model, world }: Run): InvariantStanding[] {
   return model.invariants.map((invariant, index) => {
     const { memo, brokenAtUs, brokenAtEvent } = world.invariants[index];
     const says = invariant.says(memo);
-    return { id: invariant.id, brokenAtUs, brokenAtEvent, says, shows: showPromise(invariant, memo) };
+    return { id: invariant.id, brokenAtUs, brokenAtEvent, says, shows: viewOfInvariant(invariant, memo) };
   });
 }
 

@@ -1,4 +1,4 @@
-/** Read access to nodes by their kind, for promises and tests. */
+/** Read access to nodes by their kind, for invariants and tests. */
 import type { PolicyStage } from './policy';
 import type { SimNode, World } from './world';
 
@@ -18,7 +18,7 @@ export type SeenWorld = Readonly<Omit<World, 'nodes'>> & { readonly nodes: reado
 
 /**
  * Names a kind, with the type of its state: `export const QUEUE = kindName<QueueState>('queue')`. A room with several
- * kinds keeps the names in `kinds.ts`, so that a promise loads no kind.
+ * kinds keeps the names in `kinds.ts`, so that an invariant loads no kind.
  */
 export function kindName<S>(name: string): KindName<S> {
   return name;

@@ -164,7 +164,7 @@ export class Simulation {
 
   /**
    * Handles all events up to and including `untilUs`, at most `limit` of them.
-   * @param toChange ends after the event in which a mode has changed or a promise broken
+   * @param toChange ends after the event in which a mode has changed or an invariant broken
    * @returns the number of events that were handled
    * @throws RunStopped when an event cannot be handled
    */

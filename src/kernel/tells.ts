@@ -69,7 +69,7 @@ export interface Tells<S = unknown, P = unknown> {
   leads?: {
     mode: string;
     says: string;
-    /** Id of the promise that a change of the leader can break. The line also says when it has held. */
+    /** Id of the invariant that a change of the leader can break. The line also says when it has held. */
     risks?: string;
   };
   answers?: Answers;

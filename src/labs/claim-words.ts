@@ -39,7 +39,7 @@ export function counted(count: number, one: string): string {
   return count === 1 ? `1 ${one}` : `${Math.round(count)} ${one}s`;
 }
 
-/** What became of a promise. */
+/** What became of an invariant. */
 export function kept(held: boolean): string {
   return held ? 'kept' : 'broken';
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { stateOf } from '../kernel/kinds';
 import { US_PER_S } from '../kernel/time';
 import { CACHE } from '../nodes/caching/kinds';
-import { countTold, createScores } from '../nodes/quorum/promises/support/scores';
+import { countTold, createScores } from '../nodes/quorum/invariants/support/scores';
 import { entriesOf } from '../patterns/cache/index';
 import type { Session } from '../run/session';
 import { viewOf } from '../run/metrics/view';

@@ -39,11 +39,11 @@ async function cellsOf(trial: Trial, among = systems): Promise<string[]> {
 }
 
 /** The runs of a trial for each system, up to a time. */
-function runsOf(trial: Trial, untilSec = trial.untilSec, promises: string[][] = []): Simulation[][] {
+function runsOf(trial: Trial, untilSec = trial.untilSec, invariants: string[][] = []): Simulation[][] {
   return jobsOf({ ...sideBySide, rows: [trial] }).map(({ plan }, system) => {
     const sweeper = new Sweeper(builtIn, {
       ...plan,
-      invariants: promises[system] ?? [],
+      invariants: invariants[system] ?? [],
       untilUs: untilSec * US_PER_S,
     });
     return ALL_SEEDS.map((place) => {
@@ -98,14 +98,14 @@ describe('Raft, Multi-Paxos and Zab', { timeout: 120_000 }, () => {
     }
   });
 
-  it('only Multi-Paxos applies B without A, and it breaks no promise of its own', async () => {
+  it('only Multi-Paxos applies B without A, and it breaks no invariant of its own', async () => {
     expect(await cellsOf(bWithoutA)).toEqual(['never', 'always', 'never']);
-    const promises = [
+    const invariants = [
       ['raft-log-matching'],
       ['paxos-one-value', 'paxos-learnt-is-chosen'],
       ['zab-primary-order'],
     ];
-    const runs = runsOf(bWithoutA, undefined, promises);
+    const runs = runsOf(bWithoutA, undefined, invariants);
     // Each write has the number of its request as its value: A is 1, B is 2 and C is 3.
     const [raft, paxos, zab] = runs.map((sims) => sims.map((sim) => nodeIn(sim, 's3')));
     const written = (operations: ({ kind: string; value?: number } | undefined)[] = []) => [

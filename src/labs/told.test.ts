@@ -147,19 +147,22 @@ describe.each(testedLabs.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
   });
 });
 
-/** What took part in a broken promise, and what each part of it led back to. */
+/** What took part in a broken invariant, and what each part of it led back to. */
 it.each([
   ['cache-stampede', 'one-load-at-a-time', 2, 'crash cache'],
   ['cache-invalidation', 'no-stale-read', 2, 'crash bus'],
-])('in %s the chain of a broken promise has the others that took part', async (id, promise, least, deed) => {
-  const { session } = await livedIn(id);
-  breakIt(session, deed);
-  session.advance((AT_SEC + 8) * US_PER_S);
-  const { world, model } = session.sim;
-  const index = model.invariants.findIndex((one) => one.id === promise);
-  const why = explainWhy(session, { about: 'event', event: world.invariants[index].brokenAtEvent });
-  expect(why?.steps[0].kind).toBe('invariant');
-  const others = why?.steps.filter(({ part, depth }) => part === 'reason' && depth === 1) ?? [];
-  expect(others.length + 1).toBeGreaterThanOrEqual(least);
-  expect(why?.steps.map(({ text }) => text)).toContain(`you: ${deed.split(' ').toReversed().join(' ')}`);
-});
+])(
+  'in %s the chain of a broken invariant has the others that took part',
+  async (id, invariantId, least, deed) => {
+    const { session } = await livedIn(id);
+    breakIt(session, deed);
+    session.advance((AT_SEC + 8) * US_PER_S);
+    const { world, model } = session.sim;
+    const index = model.invariants.findIndex((one) => one.id === invariantId);
+    const why = explainWhy(session, { about: 'event', event: world.invariants[index].brokenAtEvent });
+    expect(why?.steps[0].kind).toBe('invariant');
+    const others = why?.steps.filter(({ part, depth }) => part === 'reason' && depth === 1) ?? [];
+    expect(others.length + 1).toBeGreaterThanOrEqual(least);
+    expect(why?.steps.map(({ text }) => text)).toContain(`you: ${deed.split(' ').toReversed().join(' ')}`);
+  },
+);

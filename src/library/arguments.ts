@@ -5,7 +5,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Scenario } from '../scenario/types';
 import { readScenario } from '../scenario/written/read';
-import { labCalled, promisesOfCopy, wholeCatalogue } from './at-hand';
+import { labCalled, invariantsOfCopy, wholeCatalogue } from './at-hand';
 import { ownSubject, type Subject } from './subject';
 import { UsageError } from './usage-error';
 
@@ -137,9 +137,9 @@ export function readSimulate(given: readonly unknown[]): WordsOf<typeof OF_SIMUL
 }
 
 /** A lab by its name, or a checked copy of a scenario. */
-export function readSystem(of: string, system: unknown, promises?: readonly string[]): Subject {
+export function readSystem(of: string, system: unknown, invariantIds?: readonly string[]): Subject {
   if (typeof system === 'string') {
-    if (promises) throw new UsageError('The option promises is for a scenario: a lab has its own.');
+    if (invariantIds) throw new UsageError('The option promises is for a scenario: a lab has its own.');
     return labCalled(system);
   }
   fieldsOf(system, `The first argument of ${of}`, 'the name of a lab, or a scenario');
@@ -148,7 +148,7 @@ export function readSystem(of: string, system: unknown, promises?: readonly stri
   // No file holds a Map, which the schema would take for an empty object.
   for (const [i, { params = {} }] of (system as Scenario).nodes.entries())
     fieldsOf(params, `nodes.${i}.params of the scenario`);
-  const unknown = promises?.find((id) => !wholeCatalogue.promise(id));
+  const unknown = invariantIds?.find((id) => !wholeCatalogue.invariant(id));
   if (unknown !== undefined) throw new UsageError(`There is no promise called ${unknown}.`);
-  return ownSubject(OWN_NAME, checked.value, [...new Set(promises ?? promisesOfCopy(checked.value))]);
+  return ownSubject(OWN_NAME, checked.value, [...new Set(invariantIds ?? invariantsOfCopy(checked.value))]);
 }

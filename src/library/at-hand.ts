@@ -1,5 +1,5 @@
 /**
- * All labs, kinds and promises, loaded with the library: so `run` need not wait. The command line starts anew for each
+ * All labs, kinds and invariants, loaded with the library: so `run` need not wait. The command line starts anew for each
  * run, and does not import this.
  */
 import type { AnyNodeKind } from '../kernel/contract';
@@ -14,7 +14,7 @@ import type { Lab, Scenario } from '../scenario/types';
 import { labSubject, noSuchLab, splitName, type Subject } from './subject';
 
 const kinds = import.meta.glob<AnyNodeKind>('../nodes/*/*/index.ts', { eager: true, import: 'kind' });
-const promises = import.meta.glob<AnyInvariant>(['../nodes/*/promises/*.ts', '!**/*.test.ts'], {
+const invariants = import.meta.glob<AnyInvariant>(['../nodes/*/invariants/*.ts', '!**/*.test.ts'], {
   eager: true,
   import: 'invariant',
 });
@@ -33,12 +33,12 @@ const released = import.meta.glob<ReleasedLab | undefined>(
 loadTools();
 
 const kindsByName = new Map(Object.values(kinds).map((kind) => [kind.kind, kind]));
-const promisesById = new Map(Object.values(promises).map((promise) => [promise.id, promise]));
+const invariantsById = new Map(Object.values(invariants).map((invariant) => [invariant.id, invariant]));
 
 export const wholeCatalogue: Catalogue = {
   kind: (name) => kindsByName.get(name),
   kindNames: [...kindsByName.keys()],
-  promise: (id) => promisesById.get(id),
+  invariant: (id) => invariantsById.get(id),
 };
 
 /** A lab by its name, as it is today or in a released revision. */
@@ -51,7 +51,7 @@ export function labCalled(name: string): Subject {
   return labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
 }
 
-/** The promises that a scenario has from the lab of which it is a copy. */
-export function promisesOfCopy(scenario: Scenario): readonly string[] {
+/** The invariants that a scenario has from the lab of which it is a copy. */
+export function invariantsOfCopy(scenario: Scenario): readonly string[] {
   return ownLab(scenario, labs[`../labs/${scenario.copyOf ?? ''}/lab.ts`]).invariants;
 }

@@ -142,7 +142,7 @@ it('the link to a run of a scenario holds the scenario', async () => {
   expect(run(read.value.scenario, { until: '2s' }).traceHash).toBe(read.value.hash);
 });
 
-it.each(labEntries)('a copy of $id has its hash, knobs and promises', async ({ id }) => {
+it.each(labEntries)('a copy of $id has its hash, knobs and invariants', async ({ id }) => {
   const lab = await loadLab(id);
   if (!lab) throw new Error('There is no such lab.');
   const copy = { ...applyKnobs(wholeCatalogue, lab.scenario, {}), copyOf: id };

@@ -4,7 +4,7 @@ import { FAULT_KINDS } from '../exercises/faults';
 import { exercises, type Exercise } from '../exercises/list';
 import { momentOfRun } from '../exercises/moment';
 import { printedBefore } from '../exercises/printed';
-import { PROMISES, scenarioOf } from '../exercises/scenario';
+import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { termsOf, WAIT_SEC, withTerms } from '../exercises/terms';
 import type {
   Checking,
@@ -90,7 +90,7 @@ function planOf({ id }: Exercise, { program }: Solution, words: SimulateWords): 
 async function runOnce(host: Host, plan: CheckPlan, job: CheckJob) {
   const scenario = scenarioOf(exerciseCalled(plan.exercise), plan.program);
   try {
-    return await inThreads(host, 'check', { ...plan, scenario, invariants: PROMISES }, 1, ([thread]) =>
+    return await inThreads(host, 'check', { ...plan, scenario, invariants: INVARIANTS }, 1, ([thread]) =>
       thread(job),
     );
   } catch (error) {
@@ -115,7 +115,7 @@ export function checkCode(
         if (error instanceof KeptBusy) onAlarm?.(job.seed);
         throw error;
       });
-  return inThreads(host, 'check', { ...plan, scenario, invariants: PROMISES }, workers, (threads) =>
+  return inThreads(host, 'check', { ...plan, scenario, invariants: INVARIANTS }, workers, (threads) =>
     check(plan, threads.map(watched), options),
   );
 }

@@ -12,7 +12,7 @@ import type { Searched, Seeds } from '../run/search/seeds';
 import { Sweeper, type Spared, type Swept } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { Catalogue } from '../scenario/catalogue';
-import { promisesOf } from '../scenario/outcome';
+import { invariantsOf } from '../scenario/outcome';
 import type { loadParts } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import type { Host } from './host';
@@ -68,8 +68,8 @@ async function open<K extends Kind>(catalogue: Catalogue, { kind, plan }: Work<K
   return RUNNERS[kind](catalogue, plan);
 }
 
-function promisesFor({ kind, plan }: Work): readonly string[] {
-  if (kind === 'search') return promisesOf(plan.outcome);
+function invariantsFor({ kind, plan }: Work): readonly string[] {
+  if (kind === 'search') return invariantsOf(plan.outcome);
   return kind === 'trySeed' ? [] : plan.invariants;
 }
 
@@ -80,7 +80,7 @@ function promisesFor({ kind, plan }: Work): readonly string[] {
 export async function serveThread(catalogue: Catalogue, load?: typeof loadParts): Promise<void> {
   const { work, pulse } = workerData as { work: Work; pulse: Pulse };
   givePulse(pulse);
-  await load?.(work.plan.scenario, promisesFor(work));
+  await load?.(work.plan.scenario, invariantsFor(work));
   if (work.kind === 'report') await load?.(MEND_KINDS, []);
   const run = await open(catalogue, work);
   parentPort?.on('message', (job: Jobs[Kind]['job']) => {

@@ -21,7 +21,7 @@ export interface Scenario {
   /** The code of nodes of the kind `own-node`, by name. `language` is `js` or `ts`. */
   programs?: Readonly<Record<string, { language: string; source: string }>>;
   nodes: readonly ScenarioNode[];
-  /** The lab whose promises it has. */
+  /** The lab whose invariants it has. */
   copyOf?: string;
   /** Links without a latency get 20 ms from clients and 1 ms inside. By default true only without `links`. */
   defaultDelays?: boolean;
@@ -86,7 +86,7 @@ export interface RunOptions {
   set?: Readonly<Record<string, KnobValue>>;
   /** Faults and other inputs: `['5s crash s1']`. */
   inputs?: readonly string[];
-  /** Ids of the promises to check on a scenario. A lab has its own. */
+  /** Ids of the invariants to check on a scenario. A lab has its own. */
   promises?: readonly string[];
   /** Adds `signals` to the result. */
   signals?: boolean;
@@ -104,7 +104,7 @@ export interface SweepOptions extends Omit<RunOptions, 'seed' | 'signals'> {
 }
 
 export interface SearchOptions extends Omit<SweepOptions, 'vary' | 'inputs'> {
-  /** An outcome of the lab, or `invariant:` and the id of a promise that is to break. */
+  /** An outcome of the lab, or `invariant:` and the id of an invariant that is to break. */
   outcome: string;
   /** The most faults in a run, by default 4. */
   faults?: number;
@@ -154,7 +154,7 @@ export interface Summary {
   metrics: Record<string, Metric>;
   /** The nodes at the end, by id. */
   nodes: Record<string, { up: boolean; mode: string }>;
-  /** The promises. */
+  /** The invariants. */
   invariants: { id: string; held: boolean; firstBrokenAtUs: number | null }[];
 }
 

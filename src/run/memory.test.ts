@@ -21,7 +21,7 @@ const LEEWAY = MB;
 
 interface LongRun {
   session: Session | null;
-  /** Memory and disks of the nodes, and the memos of the promises. */
+  /** Memory and disks of the nodes, and the memos of the invariants. */
   records: Pick<World, 'nodes' | 'invariants'> | null;
   /** The number of windows after each minute. */
   windows: number[];
@@ -43,9 +43,9 @@ async function runFor(id: string, minutes: number): Promise<LongRun> {
     windows.push(fast.length + slow.length);
     checkpoints.push(session.kept.length);
   }
-  const { nodes, invariants: promises } = session.sim.world;
+  const { nodes, invariants: allInvariants } = session.sim.world;
   const budgeted = bytesOf(session.kept);
-  return { session, records: { nodes, invariants: promises }, windows, checkpoints, budgeted };
+  return { session, records: { nodes, invariants: allInvariants }, windows, checkpoints, budgeted };
 }
 
 /** The memory of a run in bytes, and separately that of its records. */

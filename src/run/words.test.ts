@@ -1,5 +1,5 @@
 import { describe as group, expect, it } from 'vitest';
-import { defineInvariant } from '../kernel/invariant';
+import { defineRawInvariant } from '../kernel/invariant';
 import type { Message, Status } from '../kernel/message';
 import { call, scripted } from '../kernel/testing/calling';
 import {
@@ -18,7 +18,7 @@ import { chain, openSession } from './testing/sessions';
 import { traceRows } from './trace/rows';
 import { describe, messageName } from './words';
 
-const silence = defineInvariant<{ said: number }>({
+const silence = defineRawInvariant<{ said: number }>({
   id: 'silence',
   title: 'Silence',
   explain: 'Nothing is said.',
@@ -155,7 +155,7 @@ group('the trace in words', () => {
     ]);
   });
 
-  it('tells of inputs, modes, words, lives and promises', () => {
+  it('tells of inputs, modes, words, lives and invariants', () => {
     expect(said('input').map((words) => words?.[0])).toEqual([
       'you: b slow ×3',
       'you: end of b slow ×3',

@@ -15,7 +15,7 @@ export function ownPress({ scenario, opensAtSec = OPENS_AT_SEC }: Lab): { seed: 
   return { seed: scenario.seed, atSec: opensAtSec + 1 };
 }
 
-/** A measure in a window that counts from the press. `broken` names a promise, and is 1 when it breaks after the press. */
+/** A measure in a window that counts from the press. `broken` names an invariant, and is 1 when it breaks after the press. */
 export interface Figure extends Measure<'count' | 'max' | 'last' | 'mean' | 'p95' | 'broken'> {
   /** What is counted, as it stands behind the number: `requests failed`. */
   says: string;
@@ -48,7 +48,7 @@ export interface BeatWords {
   during?: string;
   /** The line once the run has borne out the claim. */
   outcome?: string;
-  /** Id of the promise whose break the picture and the line explain. Until the pause, the top bar tells no other. */
+  /** Id of the invariant whose break the picture and the line explain. Until the pause, the top bar tells no other. */
   breaks?: string;
   /** Notes for a speaker. */
   notes?: string;
@@ -94,7 +94,7 @@ interface Opened {
   notes?: string;
   /** What differs in the chart from the harm. */
   chart?: Partial<Counted>;
-  /** What has happened when a promise is broken, in the words of the picture, by its id. The main one comes first. */
+  /** What has happened when an invariant is broken, in the words of the picture, by its id. The main one comes first. */
   broken?: Readonly<Record<string, string>>;
   /** More numbers for the sentences, by name. */
   figures?: Readonly<Record<string, Figure>>;

@@ -7,7 +7,7 @@ export interface Catalogue {
   kind: (name: string) => AnyNodeKind | undefined;
   /** Left out by a host that reads no files. */
   kindNames?: readonly string[];
-  promise: (id: string) => AnyInvariant | undefined;
+  invariant: (id: string) => AnyInvariant | undefined;
   /** Left out by a host that opens no cards. */
   inside?: (kind: string) => KindInside | undefined;
 }

@@ -28,10 +28,10 @@ export type Fact =
 
 /**
  * A measure from the start of a goal to its stop. `failed` names a source of requests, or `*` for all, and also counts
- * what was asked before the stop and gets no good answer. `broken` names a promise, and is 1 when it has ever broken.
+ * what was asked before the stop and gets no good answer. `broken` names an invariant, and is 1 when it has ever broken.
  */
 export interface Aim extends Measure<'failed' | 'count' | 'last' | 'mean' | 'p95' | 'broken'>, Bounds {
-  /** What stands behind the number: `jobs lost`. For `broken`, the title of the promise. */
+  /** What stands behind the number: `jobs lost`. For `broken`, the title of the invariant. */
   says: string;
 }
 

@@ -7,11 +7,11 @@ const stale: Outcome = {
   help: 'A read returns less than was acknowledged.',
   when: { metric: 'staleReads', above: 0 },
 };
-const promise = { id: 'no-stale-read', title: 'No stale read', explain: 'Reads return what was written.' };
+const invariant = { id: 'no-stale-read', title: 'No stale read', explain: 'Reads return what was written.' };
 
 describe('outcomes of a lab', () => {
-  it('are those it declares, and a broken promise for each of its invariants', () => {
-    expect(outcomesOf([stale], [promise])).toEqual([
+  it('are those it declares, and a broken invariant for each of its invariants', () => {
+    expect(outcomesOf([stale], [invariant])).toEqual([
       stale,
       {
         id: 'invariant:no-stale-read',
@@ -33,7 +33,7 @@ describe('what was found', () => {
     expect(foundSentence(stale, hit, 1204)).toBe(
       'Seed 482, 3 faults: a stale read at 7.3 s. Found after 1,204 runs.',
     );
-    const [, broken] = outcomesOf([stale], [promise]);
+    const [, broken] = outcomesOf([stale], [invariant]);
     expect(foundSentence(broken, { seed: 1, atUs: 950_000, inputs: [] }, 1)).toBe(
       'Seed 1, no faults: “No stale read” breaks at 0.9 s. Found after 1 run.',
     );

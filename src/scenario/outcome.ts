@@ -1,5 +1,5 @@
 /**
- * Outcomes that can be searched: those that a lab declares, those that follow from its promises, and sentences about
+ * Outcomes that can be searched: those that a lab declares, those that follow from its invariants, and sentences about
  * results.
  */
 import { US_PER_S } from '../kernel/time';
@@ -26,7 +26,7 @@ export interface MetricCondition {
  * worker.
  */
 export type OutcomeCondition =
-  /** A promise of the lab breaks. */
+  /** An invariant of the lab breaks. */
   | { invariant: string }
   /** At least this many nodes of a group are up and in this mode at the same time. */
   | { mode: string; of: string; atLeast: number }
@@ -57,7 +57,7 @@ export interface Outcome {
   when: OutcomeCondition;
   /** The length of a run in which the outcome is searched; 20 s when left out. */
   untilSec?: number;
-  /** For a promise: a search draws these faults, and not any that the system can have. */
+  /** For an invariant: a search draws these faults, and not any that the system can have. */
   aim?: Aim;
 }
 
@@ -69,11 +69,11 @@ export function untilUsOf({ untilSec = UNTIL_SEC }: Outcome): number {
 }
 
 /** Ids of the invariants that a run must check to detect an outcome. */
-export function promisesOf({ when }: Outcome): string[] {
+export function invariantsOf({ when }: Outcome): string[] {
   return 'invariant' in when ? [when.invariant] : [];
 }
 
-/** All outcomes of a lab: those it declares, and `invariant:<id>` for each of its promises. */
+/** All outcomes of a lab: those it declares, and `invariant:<id>` for each of its invariants. */
 export function outcomesOf(
   declared: readonly Outcome[],
   invariants: readonly { id: string; title: string; explain: string }[],

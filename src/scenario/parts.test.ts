@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { invariantIds, invariants } from '../nodes/promises';
+import { invariantIds, invariants } from '../nodes/invariants';
 import { kindNames, nodeKinds } from '../nodes/index';
 import { buildModel } from './build';
 import { builtIn } from './parts';

@@ -1,6 +1,6 @@
 /** The built-in catalogue, for the hosts of runs. Its code is loaded when a scenario names it. */
 import { kindInsides } from '../nodes/insides';
-import { invariantIds, invariants, loadInvariants } from '../nodes/promises';
+import { invariantIds, invariants, loadInvariants } from '../nodes/invariants';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 import { loadLanguages } from '../nodes/languages';
 import type { Catalogue } from './catalogue';
@@ -8,11 +8,11 @@ import type { Scenario } from './types';
 
 export { hasInside, loadInsides } from '../nodes/insides';
 
-/** It throws for a kind or a promise that `loadParts` has not loaded. */
+/** It throws for a kind or an invariant that `loadParts` has not loaded. */
 export const builtIn: Catalogue = {
   kind: lookUp('kind', kindNames, nodeKinds),
   kindNames,
-  promise: lookUp('invariant', invariantIds, invariants),
+  invariant: lookUp('invariant', invariantIds, invariants),
   inside: (kind) => kindInsides.get(kind),
 };
 
@@ -25,16 +25,16 @@ function lookUp<T>(what: string, names: readonly string[], loaded: ReadonlyMap<s
 }
 
 /**
- * Loads the parts that a scenario names: its kinds with their policies, the promises to check, and its languages.
+ * Loads the parts that a scenario names: its kinds with their policies, the invariants to check, and its languages.
  * Unknown names are ignored here, and `buildModel` reports them. @returns null when everything is already loaded
  */
 export function loadParts(
   { nodes, programs = {} }: { nodes: readonly { kind: string }[] } & Pick<Scenario, 'programs'>,
-  promises: readonly string[],
+  invariantIds: readonly string[],
 ): Promise<unknown> | null {
   return together(
     loadKinds(nodes.map(({ kind }) => kind)),
-    loadInvariants(promises),
+    loadInvariants(invariantIds),
     loadLanguages(Object.values(programs).map(({ language }) => language)),
   );
 }

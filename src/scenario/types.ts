@@ -70,7 +70,7 @@ export interface Scenario {
   zoneLatencyMs?: number;
   /** € a month for each member, by the id of a part of the builder's palette. They change no run. */
   prices?: Readonly<Record<string, number>>;
-  /** The lab whose knobs, charts and promises it has, as far as they fit. It changes no run. */
+  /** The lab whose knobs, charts and invariants it has, as far as they fit. It changes no run. */
   copyOf?: string;
   /** The code of own nodes, by name. */
   programs?: Readonly<Record<string, Program>>;
@@ -379,7 +379,7 @@ export interface RunView {
   lastSec: (metric: string) => number;
   /** Invariants of the lab, by id. */
   held: (invariant: string) => boolean;
-  /** The picture `V` of a `shown.ts` as a promise of the lab gives it. @throws Error when none does */
+  /** The picture `V` of a `shown.ts` as an invariant of the lab gives it. @throws Error when none does */
   picture: <V extends Shown>(name: V['name']) => V['picture'];
 }
 

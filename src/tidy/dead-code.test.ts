@@ -18,7 +18,7 @@ const ENTRIES = [
   /^nodes\/serving\/traits\/insides\//,
   /^app\/diagram\/instruments\/[^/]+\/draw\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
-  /^nodes\/[^/]+\/promises\/[^/]+\.ts$/,
+  /^nodes\/[^/]+\/invariants\/[^/]+\.ts$/,
   /^labs\/[^/]+\/(card|keywords|lab|beats|claims|guide|talk)\.ts$/,
   /^labs\/outages\/[^/]+\/(card|facts|lab|guide)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,

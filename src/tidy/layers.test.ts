@@ -6,7 +6,7 @@ import { importsOf, sources, type Import, type Source } from './testing/sources'
 const GLOB_FILES = [
   'nodes/index.ts',
   'nodes/insides.ts',
-  'nodes/promises.ts',
+  'nodes/invariants.ts',
   'nodes/own-code/guest/link.ts',
   'labs/index.ts',
   'labs/outages/cards.ts',
@@ -100,7 +100,7 @@ describe('layers', () => {
 
   it('promises see nodes from outside, and ask for a state by the name of the kind', () => {
     const wrong = sources
-      .filter(({ isTest, path }) => !isTest && /^nodes\/[^/]+\/promises\//.test(path))
+      .filter(({ isTest, path }) => !isTest && /^nodes\/[^/]+\/invariants\//.test(path))
       .filter(({ text }) => /\b(SimNode|World)\b[^;]*\} from '[./]+kernel\/index'/.test(text))
       .map(({ path }) => `${path} takes SimNode or World: take SeenNode or SeenWorld of kernel/kinds`);
     expect(wrong).toEqual([]);
@@ -136,7 +136,7 @@ describe('layers', () => {
   });
 
   it('models and runs know no list of kinds, promises or insides: their host hands in a catalogue', () => {
-    const lists = ['nodes', 'nodes/index', 'nodes/promises', 'nodes/insides', 'scenario/parts'];
+    const lists = ['nodes', 'nodes/index', 'nodes/invariants', 'nodes/insides', 'scenario/parts'];
     const wrong = sources
       .filter(({ isTest, layer, path }) => !isTest && PURE.includes(layer) && path !== 'scenario/parts.ts')
       .filter(({ path }) => !lists.includes(path.replace(/\.ts$/, '')))

@@ -29,7 +29,7 @@ export class LongTasks {
   private readonly options: LongTaskOptions;
   /** Runs that are running until a condition. Removing a run from this map stops it. */
   private readonly journeys = new Map<RunId, symbol>();
-  /** Runs whose log is being changed, with the promise that resolves at the end. */
+  /** Runs whose log is being changed, with the invariant that resolves at the end. */
   private readonly changes = new Map<RunId, Promise<unknown>>();
 
   constructor(options: LongTaskOptions) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { exercises } from '../exercises/list';
-import { PROMISES, scenarioOf } from '../exercises/scenario';
+import { INVARIANTS, scenarioOf } from '../exercises/scenario';
 import { rightSolution } from '../exercises/testing/solutions';
 import type { FromWorker } from '../protocol/messages';
 import { loadParts } from '../scenario/parts';
@@ -9,8 +9,8 @@ import { chainSpec, rigWithRun } from './testing/rig';
 
 it('a run with programs ends at 60 s, and goes on from an earlier time', async () => {
   const scenario = scenarioOf(exercises[0], rightSolution('echo'));
-  await loadParts(scenario, PROMISES);
-  const rig = await rigWithRun(chainSpec({ scenario, invariants: PROMISES }));
+  await loadParts(scenario, INVARIANTS);
+  const rig = await rigWithRun(chainSpec({ scenario, invariants: INVARIANTS }));
   await rig.ask('runUntil', { us: 600e6 });
   expect(rig.lastFrame.position.us).toBe(60e6);
   expect(rig.lastFrame.stopped).toContain('ends at 60 s');

@@ -12,7 +12,7 @@ async function freshHost() {
   vi.resetModules();
   const { Host } = await import('./host');
   const { nodeKinds, policyKinds } = await import('../nodes/index');
-  const { invariants } = await import('../nodes/promises');
+  const { invariants } = await import('../nodes/invariants');
   const answers: AnswerMessage[] = [];
   const host = new Host({
     post: (message) => {

@@ -1,9 +1,9 @@
 /**
- * Code that only some runs need: reading the past, searches, long tasks and summaries, and the kinds and promises of
+ * Code that only some runs need: reading the past, searches, long tasks and summaries, and the kinds and invariants of
  * a scenario. It is loaded when a request first needs it, so that the page starts faster.
  */
 import type { JobAsk, JobKind, RequestMessage } from '../protocol/messages';
-import { promisesOf } from '../scenario/outcome';
+import { invariantsOf } from '../scenario/outcome';
 import { loadParts, together } from '../scenario/parts';
 import type { Opener } from './jobs';
 import { loading } from './loading';
@@ -94,7 +94,7 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
 function loadScenario({ kind, plan, job }: JobAsk): Promise<unknown> | null {
   // Only the code of a check knows its scenario.
   if (kind === 'check') return null;
-  if (kind === 'search' || kind === 'shrink') return loadParts(plan.scenario, promisesOf(plan.outcome));
+  if (kind === 'search' || kind === 'shrink') return loadParts(plan.scenario, invariantsOf(plan.outcome));
   if (kind === 'admit' || kind === 'trySeed') return loadParts(plan.scenario, []);
   const { scenario, invariants } = 'guide' in plan ? plan.lab : plan;
   // A changed system can have kinds that the first one lacks.
@@ -163,7 +163,7 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
 export class Line {
   private last: Promise<unknown> | null = null;
 
-  /** The promise that a request must wait for; null for none. */
+  /** The invariant that a request must wait for; null for none. */
   turn(needed: Promise<unknown> | null): Promise<unknown> | null {
     if (needed === null && this.last === null) return null;
     const turn = Promise.allSettled([needed, this.last]).then(() => needed);

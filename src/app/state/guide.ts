@@ -73,7 +73,7 @@ export function isLed({ guide, phase }: GuideState): boolean {
   return guide !== null && phase !== 'astray';
 }
 
-/** Tells whether a prediction is asked at this stop or at the next one. A broken promise could give its answer away. */
+/** Tells whether a prediction is asked at this stop or at the next one. A broken invariant could give its answer away. */
 export function awaitsGuess({ guide, index, phase }: GuideState): boolean {
   return phase !== 'astray' && guide?.stops[phase === 'playing' ? index + 1 : index]?.question !== undefined;
 }

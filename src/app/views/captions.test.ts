@@ -88,7 +88,7 @@ describe('PBFT with two silent replicas', () => {
 });
 
 describe('Paxos', () => {
-  it('shows the election of the new leader, whose promises report the value that it took over', async () => {
+  it('shows the election of the new leader, whose invariants report the value that it took over', async () => {
     const { ends } = await seenIn('paxos', 0, marksOf);
     for (const { rows } of ends) {
       const elections = rows.filter(({ inFull }) => inFull?.name === 'election');

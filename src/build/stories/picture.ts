@@ -37,7 +37,7 @@ function momentOf(lab: Lab, session: Session, step?: StepGrid): Moment {
       sim.world.nodes
         .filter((node) => givesPicture(sim.kindOf(node), name))
         .map((node) => glanceAt(sim, node, { name, ask })),
-    promised: (name) => standings(sim).find(({ shows }) => shows?.name === name)?.shows?.picture ?? null,
+    invariantView: (name) => standings(sim).find(({ shows }) => shows?.name === name)?.shows?.picture ?? null,
   };
 }
 

@@ -21,7 +21,11 @@ export async function tryTroublesIn(cwd: string): Promise<void> {
     errorOf('simulate', { exercise: 'echo', code: STUCK }),
     errorOf('run', scenario),
     errorOf('sweep', scenario, { workers: 1 }),
-    errorOf('search', scenario, { workers: 1, outcome: 'invariant:own-verdict', promises: ['own-verdict'] }),
+    errorOf('search', scenario, {
+      workers: 1,
+      outcome: 'invariant:own-verdict',
+      invariants: ['own-verdict'],
+    }),
   ]);
   expect(unsure).toMatch(/^CheckFailed: No verdict[^]*#\/code\/echo\/m\//);
   expect(stuck).toContain(`CheckFailed: ${KEPT_BUSY}`);

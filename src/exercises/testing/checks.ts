@@ -5,7 +5,7 @@ import type { Program } from '../../scenario/types';
 import { check } from '../check';
 import { exerciseOf, type Exercise } from '../list';
 import { runnerOf } from '../runner';
-import { PROMISES, scenarioOf } from '../scenario';
+import { INVARIANTS, scenarioOf } from '../scenario';
 import type { Checking, CheckOptions } from '../types';
 
 explainCases();
@@ -17,7 +17,7 @@ export function exerciseNamed(id: string): Exercise {
 }
 
 export async function runnerFor(exercise: string, program: Program): Promise<ReturnType<typeof runnerOf>> {
-  await loadParts(scenarioOf(exerciseNamed(exercise), program), PROMISES);
+  await loadParts(scenarioOf(exerciseNamed(exercise), program), INVARIANTS);
   return runnerOf(builtIn, { exercise, program });
 }
 

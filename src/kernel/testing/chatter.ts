@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import type { Context } from '../contract';
 import type { Input } from '../input';
-import { defineInvariant } from '../invariant';
+import { defineRawInvariant } from '../invariant';
 import { isGood, type Message } from '../message';
 import type { ParamSpecs } from '../params';
 import { definePolicy } from '../policy';
@@ -91,7 +91,7 @@ export const chatterKind = tinyKind<ParamSpecs, Chatter>({
 });
 
 /** Counts deliveries and breaks at the hundredth: an invariant with a memo. */
-const hundred = defineInvariant<{ seen: number }>({
+const hundred = defineRawInvariant<{ seen: number }>({
   id: 'hundred',
   title: 'Fewer than a hundred',
   explain: 'Fewer than a hundred messages arrive.',

@@ -88,7 +88,7 @@ describe('the story', BUSY, () => {
     ['capacity', 'cache-within-capacity', 'evicts too late'],
     ['ghosts', 'hits-were-stored', 'takes remembered keys for entries'],
     ['counting', 'optimum-unbeaten', 'counted twice'],
-  ])('a mistake with %s breaks its promise when the story says', (mistake, invariant, words) => {
+  ])('a mistake with %s breaks its invariant when the story says', (mistake, invariant, words) => {
     const [first] = broken(runFor(lab, 5, { knobs: { 'shadows.breaks': mistake } }));
     expect(first).toMatch(invariant);
     const sentence = story.split(/(?<=s\.) /).find((one) => one.includes(words));

@@ -35,9 +35,9 @@ describe('figures of the story', BUSY, () => {
   it.each([
     ['sliding', 'no-copy-too-old', '*No copy outlives its time to live*'],
     ['late-fill', 'no-stale-read', '*No stale read*'],
-  ])('%s breaks its promise when the story says', (id, promise, title) => {
+  ])('%s breaks its invariant when the story says', (id, invariantId, title) => {
     const { sim } = sharedRun(lab, experiment(id));
-    const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(promise)];
+    const { brokenAtUs } = standings(sim)[lab.invariants.indexOf(invariantId)];
     expect(story).toContain(`${title} after ${(brokenAtUs / US_PER_S).toFixed(1)} s`);
   });
 });

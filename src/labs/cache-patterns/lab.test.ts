@@ -215,7 +215,7 @@ describe('races, and their cures', BUSY, () => {
     }
   });
 
-  it('the story says when its promises break', () => {
+  it('the story says when its invariants break', () => {
     const both = verdict(runOf('both-at-once'), 'cache-holds-what-database-held');
     const update = verdict(runOf('update-order'), 'no-stale-read');
     expect(story).toContain(`breaks after ${both.brokenAtSec.toFixed(1)} s. [Update instead`);

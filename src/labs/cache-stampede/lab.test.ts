@@ -66,13 +66,13 @@ describe('rules that can be broken', BUSY, () => {
     ['look-first', 'one-load-at-a-time'],
     ['too-old', 'no-copy-beyond-grace'],
     ['missing', 'missing-is-remembered'],
-  ])('%s breaks when the story says', (id, promise) => {
+  ])('%s breaks when the story says', (id, invariantId) => {
     const { knobs, inputs, untilSec } = experiment(id);
     const session = runFor(lab, untilSec, { knobs, inputs });
     expect(problemsOf(session)).toEqual([]);
     const all = standings(session.sim);
-    for (const { id: other, brokenAtUs } of all) expect(brokenAtUs >= 0, other).toBe(other === promise);
-    const broken = all.find((one) => one.id === promise);
+    for (const { id: other, brokenAtUs } of all) expect(brokenAtUs >= 0, other).toBe(other === invariantId);
+    const broken = all.find((one) => one.id === invariantId);
     const [, sentence = ''] = new RegExp(`\\(#experiment:${id}\\) (breaks [^.]+\\.\\d s)`).exec(story) ?? [];
     expect(sentence).toMatch(new RegExp(` after ${((broken?.brokenAtUs ?? 0) / 1e6).toFixed(1)} s$`));
   });

@@ -1,6 +1,6 @@
 /** Results that this lab must show in addition to its experiments. */
 import { describe, expect, it } from 'vitest';
-import { historyOf } from '../../nodes/quorum/promises/support/quorum';
+import { historyOf } from '../../nodes/quorum/invariants/support/quorum';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
@@ -198,9 +198,9 @@ describe('figures of the story', BUSY, () => {
   it.each([
     ['reconcile', true, 'no-write-replaced-unseen', 'replaced unseen at'],
     ['own-majority', false, RIGHT, 'contradict each other after'],
-  ])('say when the promise of %s breaks', (id, beside, promise, words) => {
+  ])('say when the invariant of %s breaks', (id, beside, invariantId, words) => {
     const { model, sim, spec } = sharedRun(lab, experimentOf(lab, id), beside);
-    const index = model.invariants.findIndex((invariant) => invariant.id === promise);
+    const index = model.invariants.findIndex((invariant) => invariant.id === invariantId);
     const brokenSec = sim.world.invariants[index].brokenAtUs / US_PER_S;
     expect(spec.seed).toBe(7);
     expect(story).toContain(`${words} ${brokenSec.toFixed(1)} s`);

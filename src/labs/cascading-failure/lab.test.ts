@@ -152,7 +152,7 @@ describe('figures of the story', BUSY, () => {
     ['leak', 'pools-conserved', 'Everything taken is returned'],
     ['goes-in-anyway', 'bulkhead-permits', 'No more calls than permits'],
     ['blindly', 'least-important-first', 'The least important requests are refused first'],
-  ])('%s breaks its promise when the story says, and the run beside keeps it', (id, invariant, title) => {
+  ])('%s breaks its invariant when the story says, and the run beside keeps it', (id, invariant, title) => {
     const [own, other] = [false, true].map((beside) => {
       const { sim } = sharedRun(lab, experiment(id), beside);
       return standings(sim)[lab.invariants.indexOf(invariant)].brokenAtUs;

@@ -1,9 +1,9 @@
 import type { Claims, RunView } from '../../scenario/types';
 import { percent } from '../claim-words';
 
-const PROMISES = ['room-in-order', 'exactly-the-rest', 'shown-once'];
+const INVARIANTS = ['room-in-order', 'exactly-the-rest', 'shown-once'];
 
-const allHeld = (run: RunView): boolean => PROMISES.every((id) => run.held(id));
+const allHeld = (run: RunView): boolean => INVARIANTS.every((id) => run.held(id));
 const text = (run: RunView, metric: string, fromSec?: number): string =>
   run.count(metric, fromSec).toLocaleString('en');
 /** The share of the time in which the four workers of the database are busy during the herd. */

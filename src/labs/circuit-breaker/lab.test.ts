@@ -294,7 +294,7 @@ describe('what is sent', () => {
     }
   });
 
-  it('everyone, when half-open lets everyone in: the promise breaks at the fourth trial call, with seed 7', () => {
+  it('everyone, when half-open lets everyone in: the invariant breaks at the fourth trial call, with seed 7', () => {
     const session = recordedRun('everyone-in', 7);
     const { brokenAtUs, says } = standings(session.sim)[lab.invariants.indexOf('half-open-permits')];
     expect(says).toBe('caller sent dependency trial call number 4, and has 3 permits.');

@@ -105,9 +105,9 @@ describe('figures of the story', BUSY, () => {
     ['one-key', 'sessions-get-their-model', 'A token for one key'],
     ['at-once', 'sessions-get-their-model', 'Writes applied at once'],
     ['last-comer', 'copies-become-equal', 'The last arrival wins'],
-  ])('say when the promise of %s breaks', (id, promise, words) => {
+  ])('say when the invariant of %s breaks', (id, invariantId, words) => {
     const { model, sim, spec } = sharedRun(lab, experimentOf(lab, id));
-    const index = model.invariants.findIndex((invariant) => invariant.id === promise);
+    const index = model.invariants.findIndex((invariant) => invariant.id === invariantId);
     const brokenSec = sim.world.invariants[index].brokenAtUs / US_PER_S;
     expect(spec.seed).toBe(7);
     expect(story).toMatch(new RegExp(`${words}\\][^]{0,60}seed 7 [^]{0,90} ${brokenSec.toFixed(1)} s`));

@@ -1,7 +1,7 @@
 import type { Claims, RunView } from '../../scenario/types';
 import { percent } from '../claim-words';
 
-const PROMISE = 'only-needed-keys-move';
+const INVARIANT = 'only-needed-keys-move';
 /** The times at which nodes join or leave in the experiments, and the number of keys. */
 const CHANGE_SEC = 16;
 const KEYS = 200;
@@ -21,7 +21,7 @@ function movesLittle(run: RunView, other: RunView, little: number, much: number)
   const [flooded, othersFlooded] = [run, other].map((view) =>
     view.count('db.requests.rejected', CHANGE_SEC, view.untilSec),
   );
-  const asPromised = run.held(PROMISE) && !other.held(PROMISE);
+  const asPromised = run.held(INVARIANT) && !other.held(INVARIANT);
   return {
     held:
       asPromised &&
@@ -39,7 +39,7 @@ export const claims: Claims = {
   'dead-node': (run, other) => {
     const [own, others] = [run, other].map((view) => view.count('errorsPerSec'));
     return {
-      held: own > 0 && own < others / 2 && run.held(PROMISE) && run.count('router.keysMoved') > 0,
+      held: own > 0 && own < others / 2 && run.held(INVARIANT) && run.count('router.keysMoved') > 0,
       says: `${own} requests failed instead of ${others}.`,
     };
   },
@@ -62,7 +62,7 @@ export const claims: Claims = {
     const needless = run.count('router.keysMovedNeedlessly');
     const share = needless / run.count('router.keysMoved');
     return {
-      held: own < others / 2 && needless > 0 && share < 0.25 && other.held(PROMISE),
+      held: own < others / 2 && needless > 0 && share < 0.25 && other.held(INVARIANT),
       says: `The spread is ${own.toFixed(3)} instead of ${others.toFixed(3)}; ${percent(share)} of the moved keys moved without need.`,
     };
   },
@@ -88,7 +88,7 @@ export const claims: Claims = {
     const moved = run.count('router.keysMoved');
     const needed = moved - run.count('router.keysMovedNeedlessly');
     return {
-      held: moved > 2 * needed && needed > 0 && !run.held(PROMISE) && other.held(PROMISE),
+      held: moved > 2 * needed && needed > 0 && !run.held(INVARIANT) && other.held(INVARIANT),
       says: `${moved} keys moved, and ${needed} of them had to. With points by id ${other.count('router.keysMoved')} moved.`,
     };
   },

@@ -114,11 +114,11 @@ describe('figures of the story', BUSY, () => {
     ['add-a-node', 'only-needed-keys-move', true],
     ['points-by-position', 'only-needed-keys-move', false],
     ['same-node-twice', 'copies-on-distinct-nodes', false],
-  ])('say when the promise of %s breaks', (id, promise, beside) => {
+  ])('say when the invariant of %s breaks', (id, invariantId, beside) => {
     const experiment = lab.experiments.find((one) => one.id === id);
     if (!experiment) throw new Error(`There is no experiment called ${id}.`);
     const { model, sim, spec } = sharedRun(lab, experiment, beside);
-    const index = model.invariants.findIndex((invariant) => invariant.id === promise);
+    const index = model.invariants.findIndex((invariant) => invariant.id === invariantId);
     const brokenSec = sim.world.invariants[index].brokenAtUs / US_PER_S;
     expect(spec.seed).toBe(7);
     const words = { 'add-a-node': 'Modulo n', 'points-by-position': 'position' }[id] ?? 'next points';

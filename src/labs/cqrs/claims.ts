@@ -6,7 +6,7 @@ const CONSERVED = 'no-event-disappears';
 const VERSIONS = 'version-asked-is-read';
 const MODELS = ['names', 'followers', 'balances'];
 
-/** Tells whether every promise of the lab was kept. */
+/** Tells whether every invariant of the lab was kept. */
 function allHeld(run: RunView): boolean {
   return [MATCHES, CONSERVED, VERSIONS].every((id) => run.held(id));
 }

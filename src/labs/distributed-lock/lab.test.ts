@@ -63,7 +63,7 @@ const SEEDS = process.env.FAULTLINE_LONG === undefined ? 1_000 : 5_000;
 const RUN_SEC = 4;
 
 /**
- * Short runs with pauses and a changing fault, one for each seed. @returns the number of runs that broke each promise
+ * Short runs with pauses and a changing fault, one for each seed. @returns the number of runs that broke each invariant
  */
 function brokenIn(seeds: number, knobs: KnobValues): number[] {
   const pauses = { 'clients.stallRatio': 0.25, 'clients.stallMs': 700, 'clients.ttlMs': 600 };
@@ -103,7 +103,7 @@ describe('thousands of seeds, with pauses, crashes, and messages late, lost and 
     ['storage.ignoresTokens', 0, 0.2],
     ['storage.readsDoNotCount', 0, 0.03],
     ['clients.freesBlindly', 1, 0.2],
-  ])('with %s the promise breaks in many of them', (knob, promise, share) => {
+  ])('with %s the invariant breaks in many of them', (knob, promise, share) => {
     expect(brokenIn(60, { [knob]: true })[promise]).toBeGreaterThan(60 * share);
   });
 });

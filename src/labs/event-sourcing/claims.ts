@@ -1,7 +1,7 @@
 import type { Claims, RunView } from '../../scenario/types';
 import { kept } from '../claim-words';
 
-const PROMISES = [
+const INVARIANTS = [
   'replay-matches-live',
   'nothing-overlooked',
   'never-overdrawn',
@@ -9,9 +9,9 @@ const PROMISES = [
   'projection-matches-log',
 ];
 
-/** Tells whether every promise of the lab was kept. */
+/** Tells whether every invariant of the lab was kept. */
 function allHeld(run: RunView): boolean {
-  return PROMISES.every((id) => run.held(id));
+  return INVARIANTS.every((id) => run.held(id));
 }
 
 /** The larger value of a metric of both services. */

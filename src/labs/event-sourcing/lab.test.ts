@@ -70,7 +70,7 @@ describe('the lab at rest', BUSY, () => {
     expect(rate).toBeLessThan(60);
   });
 
-  it.each(SEEDS)('keeps every promise and has no conflict, with seed %i', (seed) => {
+  it.each(SEEDS)('keeps every invariant and has no conflict, with seed %i', (seed) => {
     const session = runFor(lab, 60, { seed });
     expect(brokenSec(session)).toEqual(KEPT);
     expect(viewOf(session).count('store.conflicts')).toBe(0);

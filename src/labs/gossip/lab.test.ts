@@ -179,12 +179,12 @@ describe('a broken rule', BUSY, () => {
     ['two-groups', 'all-agree', 86.1],
     ['risen', 'dead-stay-dead', 21.2],
     ['flipped-bit', 'only-owner-raises', 5],
-  ])('%s breaks only %s, by %d s; the run beside it breaks nothing', (id, promise, bySec) => {
+  ])('%s breaks only %s, by %d s; the run beside it breaks nothing', (id, invariantId, bySec) => {
     const [run, other] = [false, true].map((beside) => sharedRun(lab, experimentOf(lab, id), beside));
     const brokenIn = (session: Session): string[] =>
       lab.invariants.filter((one) => !viewOf(session).held(one));
-    expect([brokenIn(run), brokenIn(other)]).toEqual([[promise], []]);
-    expect(run.sim.world.invariants[lab.invariants.indexOf(promise)].brokenAtUs).toBeLessThanOrEqual(
+    expect([brokenIn(run), brokenIn(other)]).toEqual([[invariantId], []]);
+    expect(run.sim.world.invariants[lab.invariants.indexOf(invariantId)].brokenAtUs).toBeLessThanOrEqual(
       bySec * US_PER_S,
     );
   });

@@ -10,7 +10,7 @@ const HASTY = { 'clients.ratePerSec': 0, 'members.suspicionFactor': 2 };
 const lab = labOf(5);
 const plan = {
   lab,
-  promises: lab.invariants,
+  invariants: lab.invariants,
   faultsEndMs: 12_000,
   answersWithinMs: 60_000,
   isWell: ({ world }: Simulation) => wrongEntries(world.nodes).length === 0,

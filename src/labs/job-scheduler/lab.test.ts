@@ -233,5 +233,5 @@ it('[SJ11] forbid starts a due time late when the old run has ended, where skip 
   expect(forbid.count('job-store.missed')).toBeGreaterThan(0);
   expect(forbid.count('results.effects')).toBeGreaterThan(skip.count('results.effects'));
   expect(forbid.quantile('results.delayMin', 1)).toBeGreaterThan(skip.quantile('results.delayMin', 1));
-  for (const promise of lab.invariants) expect(forbid.held(promise)).toBe(true);
+  for (const invariantId of lab.invariants) expect(forbid.held(invariantId)).toBe(true);
 });

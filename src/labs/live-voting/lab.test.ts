@@ -115,7 +115,7 @@ describe('live voting', { timeout: 60_000 }, () => {
       expect(Math.min(...repeats)).toBeGreaterThan(0);
       expect(addUp(tallies.map(({ votes }) => votes))).toEqual(valid);
       expect(shownVotes(displayOf(session))).toEqual(valid);
-      for (const promise of lab.invariants) expect(viewOf(session).held(promise)).toBe(true);
+      for (const invariantId of lab.invariants) expect(viewOf(session).held(invariantId)).toBe(true);
     },
   );
 

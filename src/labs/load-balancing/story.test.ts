@@ -29,11 +29,11 @@ describe('figures of the story', () => {
   it.each([
     ['same-server-twice', 'spares-the-busiest', false],
     ['sticky', 'sticky-clients', true],
-  ])('say when the promise of %s breaks', (id, promise, beside) => {
+  ])('say when the invariant of %s breaks', (id, invariantId, beside) => {
     const experiment = lab.experiments.find((one) => one.id === id);
     if (!experiment) throw new Error(`There is no experiment called ${id}.`);
     const { model, sim, spec } = sharedRun(lab, experiment, beside);
-    const index = model.invariants.findIndex((invariant) => invariant.id === promise);
+    const index = model.invariants.findIndex((invariant) => invariant.id === invariantId);
     const brokenSec = sim.world.invariants[index].brokenAtUs / US_PER_S;
     expect(spec.seed).toBe(7);
     expect(story).toMatch(new RegExp(`with seed 7 .* after ${brokenSec.toFixed(1)} s`));

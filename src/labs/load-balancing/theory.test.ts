@@ -23,7 +23,7 @@ interface Estimate {
 }
 
 /**
- * Mean response time under a load, over this many requests. Promises, windows and hash are left out, because they do
+ * Mean response time under a load, over this many requests. Invariants, windows and hash are left out, because they do
  * not affect the result.
  */
 function estimate(load: number, requests: number, knobs: KnobValues): Estimate {

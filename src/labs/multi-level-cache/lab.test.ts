@@ -54,7 +54,7 @@ describe('a minute at rest', BUSY, () => {
 });
 
 describe('the mistake that is built in', BUSY, () => {
-  it('breaks the promise when the story says', () => {
+  it('breaks the invariant when the story says', () => {
     const one = lab.experiments.find(({ id }) => id === 'times-add-up');
     if (!one) throw new Error('The experiment has gone.');
     const { sim } = sharedRun(lab, one);

@@ -114,7 +114,7 @@ describe('writing to two places', BUSY, () => {
     const parcels = parcelsOf(session);
     const lost = [...changes].filter((key) => !parcels.has(key)).length;
     const invented = [...parcels.keys()].filter((key) => !changes.has(key)).length;
-    // The promises find the same harm.
+    // The invariants find the same harm.
     expect(brokenSec(session, 'no-event-lost') >= 0).toBe(lost > 0);
     expect(brokenSec(session, 'no-event-invented') >= 0).toBe(invented > 0);
     return { lost, invented };

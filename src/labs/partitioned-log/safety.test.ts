@@ -1,5 +1,5 @@
 /**
- * Random faults: no promise breaks. After the faults all copies are complete and equal, and consumers have read them
+ * Random faults: no invariant breaks. After the faults all copies are complete and equal, and consumers have read them
  * to the end.
  */
 import { describe, expect, it } from 'vitest';
@@ -49,7 +49,7 @@ function stateIn(sim: Simulation, id: string): unknown {
   return nodeOf(sim.world, id)?.state;
 }
 
-/** The broken promises, in words. */
+/** The broken invariants, in words. */
 function brokenIn(sim: Simulation): string[] {
   return standings(sim)
     .filter(({ brokenAtUs }) => brokenAtUs >= 0)

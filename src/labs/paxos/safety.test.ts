@@ -11,7 +11,7 @@ const HASTY = {
   'clients.attemptTimeoutMs': 200,
 };
 const THREE = { ...HASTY, 'servers.present': 3 };
-const plan = { lab, promises: lab.invariants, faultsEndMs: 1200, answersWithinMs: 5000 };
+const plan = { lab, invariants: lab.invariants, faultsEndMs: 1200, answersWithinMs: 5000 };
 const PATIENT = { timeout: 1_200_000 };
 
 it(`${SCHEDULES} random schedules break no promise, and the cluster recovers`, PATIENT, () => {

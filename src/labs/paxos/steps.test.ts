@@ -286,7 +286,7 @@ const settings = [
 it('every step is true to the state, in random schedules and with broken rules', { timeout: 600_000 }, () => {
   const more = ['300ms do s1 propose', '340ms do s2 propose', '900ms do s3 lead'];
   expectTrueSteps({
-    runOf: scheduledRuns({ lab, settings, promises: [], faultsEndMs: 1200, more }),
+    runOf: scheduledRuns({ lab, settings, invariants: [], faultsEndMs: 1200, more }),
     seeds: isLong ? 2_000 : 80,
     untilMs: 1800,
     copyOf,

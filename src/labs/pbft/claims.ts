@@ -10,12 +10,12 @@ function count(run: RunView, metric: string, fromSec = 0): number {
   return Math.round(run.count(metric, fromSec, run.untilSec));
 }
 
-/** A promise breaks in the run, and none in the run beside it. */
-function breaks(promise: string, broken: string, kept: string): Claim {
+/** An invariant breaks in the run, and none in the run beside it. */
+function breaks(invariantId: string, broken: string, kept: string): Claim {
   return (run, other) => {
-    const [own, beside] = [run, other].map((view) => (view.held(promise) ? kept : broken));
+    const [own, beside] = [run, other].map((view) => (view.held(invariantId) ? kept : broken));
     return {
-      held: !run.held(promise) && isSafe(other),
+      held: !run.held(invariantId) && isSafe(other),
       says: `In this run ${own}; in the run beside, ${beside}.`,
     };
   };

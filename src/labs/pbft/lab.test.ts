@@ -123,7 +123,7 @@ describe('GT P-2, P-18: too few replicas', () => {
     return runOf(n, { ...liars, 'replicas.threeFAreEnough': true, ...knobs }, TWO_REQUESTS);
   }
 
-  it('a two-faced primary alone breaks agreement among three, and the promise names the two that differ', () => {
+  it('a two-faced primary alone breaks agreement among three, and the invariant names the two that differ', () => {
     expect(standings(attacked(3, []).sim)[0].says).toMatch(
       /^Two honest replicas differ at number 1: r2 executed “c1 adds \d”, and r3 executed “c2 adds \d”\.$/,
     );

@@ -13,8 +13,8 @@ const HASTY = {
   'clients.timeoutMs': 180,
 };
 const TWO_FACED = { ...HASTY, 'r1.behaviour': 'equivocating' };
-const promises = ['pbft-agreement', 'pbft-true-replies'];
-const plan = { lab, promises, faultsEndMs: 1200, answersWithinMs: 8000 };
+const invariantIds = ['pbft-agreement', 'pbft-true-replies'];
+const plan = { lab, invariants: invariantIds, faultsEndMs: 1200, answersWithinMs: 8000 };
 const PATIENT = { timeout: 1_200_000 };
 
 it(

@@ -368,7 +368,7 @@ const settings = [
   { ...HASTY, 'replicas.executesPrepared': true },
 ];
 const runs = {
-  runOf: scheduledRuns({ lab, settings, promises: [], faultsEndMs: 1200, more: ['300ms do r1 lie'] }),
+  runOf: scheduledRuns({ lab, settings, invariants: [], faultsEndMs: 1200, more: ['300ms do r1 lie'] }),
   untilMs: 2000,
 };
 

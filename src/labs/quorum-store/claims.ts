@@ -23,11 +23,11 @@ function p50(run: RunView): number {
   return run.quantile('responseTimeMs', 0.5, 1, run.untilSec);
 }
 
-/** A promise breaks in this run, and is kept in the run beside. */
-function breaks(run: RunView, other: RunView, promise: string) {
+/** An invariant breaks in this run, and is kept in the run beside. */
+function breaks(run: RunView, other: RunView, invariantId: string) {
   return {
-    held: !run.held(promise) && other.held(promise),
-    says: `The promise is ${kept(run.held(promise))}; in the run beside it is ${kept(other.held(promise))}.`,
+    held: !run.held(invariantId) && other.held(invariantId),
+    says: `The promise is ${kept(run.held(invariantId))}; in the run beside it is ${kept(other.held(invariantId))}.`,
   };
 }
 

@@ -126,9 +126,9 @@ describe('figures of the story', BUSY, () => {
     ['deleted-value-returns', 'no-stale-quorum-read', 'a deleted value back'],
     ['first-acknowledgement', 'acknowledged-writes-kept', 'The first acknowledgement counts'],
     ['clocks-only', 'acknowledged-writes-kept', 'Version vectors without dots'],
-  ])('say when the promise of %s breaks', (id, promise, words) => {
+  ])('say when the invariant of %s breaks', (id, invariantId, words) => {
     const { model, sim, spec } = sharedRun(lab, experimentOf(lab, id));
-    const index = model.invariants.findIndex((invariant) => invariant.id === promise);
+    const index = model.invariants.findIndex((invariant) => invariant.id === invariantId);
     const brokenSec = sim.world.invariants[index].brokenAtUs / US_PER_S;
     expect(spec.seed).toBe(7);
     expect(story).toMatch(new RegExp(`${words}\\][^]{0,200}seed 7 [^]{0,90} ${brokenSec.toFixed(1)} s`));

@@ -7,7 +7,7 @@ import { standings } from '../../kernel/invariant';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
-import { historyOf } from '../../nodes/quorum/promises/support/quorum';
+import { historyOf } from '../../nodes/quorum/invariants/support/quorum';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';

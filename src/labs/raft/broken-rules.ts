@@ -1,4 +1,4 @@
-/** Experiments with deliberate errors. Each switch breaks one rule of the protocol, which breaks a promise. */
+/** Experiments with deliberate errors. Each switch breaks one rule of the protocol, which breaks an invariant. */
 import type { Experiment } from '../../scenario/types';
 import { NO_TIMEOUTS, S1_LEADS } from './setups';
 

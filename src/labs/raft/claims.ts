@@ -1,11 +1,11 @@
 import type { Claim, Claims, RunView } from '../../scenario/types';
 import { seconds, whole } from '../claim-words';
-import { SAFETY } from './promises';
+import { SAFETY } from './invariants';
 
 const SERVERS = ['s1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
 
 function isSafe(run: RunView): boolean {
-  return SAFETY.every((promise) => run.held(promise));
+  return SAFETY.every((invariantId) => run.held(invariantId));
 }
 
 /** Sum of a metric over some servers. */
@@ -34,10 +34,10 @@ function others(...left: readonly string[]): string[] {
   return SERVERS.filter((id) => !left.includes(id));
 }
 
-/** A promise breaks, and is kept in the run beside. */
-function breaks(promise: string, broken: string, kept: string): Claim {
+/** An invariant breaks, and is kept in the run beside. */
+function breaks(invariantId: string, broken: string, kept: string): Claim {
   return (run, other) => {
-    const [own, beside] = [run, other].map((view) => (view.held(promise) ? kept : broken));
+    const [own, beside] = [run, other].map((view) => (view.held(invariantId) ? kept : broken));
     return { held: own === broken && beside === kept, says: `${own}; in the run beside, ${beside}.` };
   };
 }

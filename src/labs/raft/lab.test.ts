@@ -22,7 +22,7 @@ import { experimentOf, problemsOf, runFor, sessionOf, worldOf } from '../testing
 import { brokenRules } from './broken-rules';
 import { claims } from './claims';
 import { lab } from './lab';
-import { SAFETY } from './promises';
+import { SAFETY } from './invariants';
 import story from './story.md?raw';
 
 await testLab('raft');
@@ -76,7 +76,7 @@ function changes(session: Session): (ModeChange & { server: string })[] {
     });
 }
 
-/** The result of a promise: the time at which it broke, in seconds, or −1, and its explanation. */
+/** The result of an invariant: the time at which it broke, in seconds, or −1, and its explanation. */
 function verdict({ sim }: Session, id: string): { brokenAtSec: number; says: string } {
   const { brokenAtUs, says } = standings(sim)[lab.invariants.indexOf(id)];
   return { brokenAtSec: brokenAtUs < 0 ? -1 : brokenAtUs / US_PER_S, says };
@@ -265,11 +265,11 @@ describe('over other seeds', BUSY, () => {
   });
 
   it.each(lab.experiments.filter((one) => !brokenRules.includes(one) && one.beside === undefined))(
-    '$title: no promise of safety breaks',
+    '$title: no invariant of safety breaks',
     ({ id }) => {
       for (const seed of SEEDS) {
         const session = runOf(id, seed);
-        expect(broken(session).filter((promise) => SAFETY.includes(promise))).toEqual([]);
+        expect(broken(session).filter((invariantId) => SAFETY.includes(invariantId))).toEqual([]);
         expect(problemsOf(session)).toEqual([]);
       }
     },
@@ -288,14 +288,14 @@ describe('broken rules', BUSY, () => {
     for (const target of targets) expect(used).toContain(target);
   });
 
-  it('each turns its promise red in the run with seed 7, as the story says, and none does by the rule', () => {
+  it('each turns its invariant red in the run with seed 7, as the story says, and none does by the rule', () => {
     expect(lab.scenario.seed).toBe(7);
     const titles = new Map(runFor(lab, 0).model.invariants.map(({ id, title }) => [id, title]));
     const rows = [...story.matchAll(/^\| \[[^\]]*\]\(#experiment:([a-z0-9-]+)\) \| (.+) \|$/gm)];
     expect(rows.map(([, id]) => id)).toEqual(brokenRules.map(({ id }) => id));
     for (const [, id, title] of rows) {
-      const promise = lab.invariants.find((one) => titles.get(one) === title) ?? title;
-      const { brokenAtSec, says } = verdict(sharedRun(lab, experiment(id)), promise);
+      const invariantId = lab.invariants.find((one) => titles.get(one) === title) ?? title;
+      const { brokenAtSec, says } = verdict(sharedRun(lab, experiment(id)), invariantId);
       expect(brokenAtSec, `${id}: ${says}`).toBeGreaterThan(0);
       expect(broken(sharedRun(lab, experiment(id), true)), `${id}, by the rule`).toEqual([]);
     }

@@ -1,7 +1,7 @@
 import type { Lab, LabKnob, ScenarioLink, ScenarioNode } from '../../scenario/types';
 import { sideBySide } from '../side-by-side';
 import { experiments } from './experiments';
-import { SAFETY } from './promises';
+import { SAFETY } from './invariants';
 import { FIGURE_7 } from './setups';
 
 /** Corners of a ring, clockwise from the top, for the five servers that are present. The others stand between them. */

@@ -168,7 +168,7 @@ describe('figures of the story', BUSY, () => {
     ['split-brain', 0, '*One primary at a time* breaks at'],
     ['too-early', 0, 'it breaks at'],
     ['anyone', 1, '*No acknowledged write is lost* breaks at'],
-  ])('%s breaks its promise when it says, with the seed of the lab', (id, promise, words) => {
+  ])('%s breaks its invariant when it says, with the seed of the lab', (id, promise, words) => {
     const { brokenAtUs } = standings(sharedRun(lab, experimentOf(lab, id)).sim)[promise];
     expect(lab.scenario.seed).toBe(7);
     expect(brokenAtUs).toBeGreaterThan(0);

@@ -142,7 +142,7 @@ describe('figures of the story', BUSY, () => {
   it.each([
     ['no-catch-up', 1, '*The owner has all acknowledged writes* breaks at'],
     ['old-owner', 0, '*One owner per key* breaks at'],
-  ])('%s breaks its promise when it says, with the seed of the lab', (id, promise, words) => {
+  ])('%s breaks its invariant when it says, with the seed of the lab', (id, promise, words) => {
     const one = lab.experiments.find((experiment) => experiment.id === id);
     if (!one) throw new Error(`There is no experiment called ${id}.`);
     const { brokenAtUs } = standings(sharedRun(lab, one).sim)[promise];

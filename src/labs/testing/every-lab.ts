@@ -1,8 +1,8 @@
-/** The tests that every lab must pass: completeness, honest texts, activity, broken promises, repeatable runs. */
+/** The tests that every lab must pass: completeness, honest texts, activity, broken invariants, repeatable runs. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { invariants } from '../../nodes/promises';
+import { invariants } from '../../nodes/invariants';
 import type { MetricSpec } from '../../kernel/contract';
 import { standings } from '../../kernel/invariant';
 import { paramProblem } from '../../kernel/params';
@@ -187,19 +187,19 @@ function testOutcomes({ lab }: OpenedLab): void {
     }
   });
 
-  it('can be looked for, each promise included; without a fault no promise breaks and no other is always there', () => {
-    const { scenario, invariants: promises } = lab;
+  it('can be looked for, each invariant included; without a fault no invariant breaks and no other is always there', () => {
+    const { scenario, invariants: invariantIds } = lab;
     const rules = { untilUs: 10 * US_PER_S, maxFaults: 0, healed: true };
     const seeds = [1, 2, 3];
-    const model = buildModel(builtIn, scenario, {}, scenario.seed, promises);
-    // One run per seed checks all promises.
+    const model = buildModel(builtIn, scenario, {}, scenario.seed, invariantIds);
+    // One run per seed checks all invariants.
     for (const seed of seeds) {
       const sim = new Simulation(model, { seed });
       sim.advance(rules.untilUs);
       expect(standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0)).toEqual([]);
     }
     for (const outcome of outcomesOf(declared, model.invariants)) {
-      expect(outcomeProblem(outcome, model, promises)).toBeNull();
+      expect(outcomeProblem(outcome, model, invariantIds)).toBeNull();
       const searcher = new Searcher(builtIn, { scenario, knobs: {}, outcome, ...rules });
       if ('invariant' in outcome.when) continue;
       expect(
@@ -281,7 +281,7 @@ function testRest({ lab }: OpenedLab): void {
     expect(viewOf(runFor(lab, 1)).count('requests.completed')).toBeGreaterThan(0);
   });
 
-  it('is healthy: no errors and every promise kept', () => {
+  it('is healthy: no errors and every invariant kept', () => {
     const session = runFor(lab, 10);
     const view = viewOf(session);
     expect(view.count('errorsPerSec')).toBe(0);

@@ -16,7 +16,7 @@ export interface Schedules {
   lab: Lab;
   /** The seeds take these settings in turn. */
   settings: readonly KnobValues[];
-  promises: readonly string[];
+  invariants: readonly string[];
   faultsEndMs: number;
   /** Inputs that every run has, in the words of the command line. */
   more?: readonly string[];
@@ -41,7 +41,7 @@ function badLinks({ nodes }: Model, seed: number, untilMs: number) {
 /** Makes the run of a seed, with its faults, before its first event. */
 export function scheduledRuns(plan: Schedules): (seed: number, hasHash?: boolean) => Simulation {
   const { lab, faultsEndMs } = plan;
-  const models = plan.settings.map((knobs) => buildModel(builtIn, lab.scenario, knobs, 1, plan.promises));
+  const models = plan.settings.map((knobs) => buildModel(builtIn, lab.scenario, knobs, 1, plan.invariants));
   // Faults of nodes come first in a menu. They count three times, because crashes find the most.
   const menus = models.map((model) => faultMenu(model, false)).map((menu) => [menu[0], menu[0], ...menu]);
   const rules = { untilUs: faultsEndMs * US_PER_MS, maxFaults: 12, healed: false };
@@ -56,7 +56,7 @@ export function scheduledRuns(plan: Schedules): (seed: number, hasHash?: boolean
   };
 }
 
-/** The first problems that the schedules find, in words: broken promises, and clusters that do not recover. */
+/** The first problems that the schedules find, in words: broken invariants, and clusters that do not recover. */
 export function troubleIn(plan: Plan, schedules = SCHEDULES): string[] {
   const runOf = scheduledRuns(plan);
   const found: string[] = [];

@@ -1,7 +1,7 @@
 /** The data of this version that users may have saved: scenarios of labs, and all names. */
 import { ACTIONS } from '../../kernel/input';
 import { defaultParams, type ParamSpec, type ParamSpecs } from '../../kernel/params';
-import { invariantIds } from '../../nodes/promises';
+import { invariantIds } from '../../nodes/invariants';
 import { nodeKinds, policyKinds } from '../../nodes/index';
 import type { Lab } from '../../scenario/types';
 import type { ReleasedLab } from '../released';
@@ -18,7 +18,7 @@ export function releasedLab({ scenario, invariants }: Lab): ReleasedLab {
   return { scenario: { ...scenario, nodes }, invariants };
 }
 
-/** Names of all kinds, parameters, options, actions, metrics and promises, one per line. */
+/** Names of all kinds, parameters, options, actions, metrics and invariants, one per line. */
 export function namesOfParts(): string[] {
   const kinds = [...nodeKinds.values()].flatMap(({ kind, params, actions, metrics, runMetrics }) => [
     `kind ${kind}`,

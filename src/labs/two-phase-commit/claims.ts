@@ -17,7 +17,7 @@ function all(run: RunView, metric: string): number {
   return ['coordinator', ...PARTICIPANTS].reduce((sum, id) => sum + run.count(`${id}.${metric}`), 0);
 }
 
-/** The promise *All or none* is broken in this run and kept in the run beside. */
+/** The invariant *All or none* is broken in this run and kept in the run beside. */
 function breaksAlone(run: RunView, other: RunView): boolean {
   return !run.held('all-or-none') && other.held('all-or-none');
 }

@@ -77,7 +77,7 @@ function runOne(
   const view = viewOf(session);
   expect(view.count('coordinator.begun')).toBe(begun);
   expect(problemsOf(session)).toEqual([]);
-  for (const promise of lab.invariants) expect(view.held(promise)).toBe(true);
+  for (const invariantId of lab.invariants) expect(view.held(invariantId)).toBe(true);
   const ids = ['coordinator', ...names(participants)];
   // The client sends its request at 1 s, and its link takes a millisecond.
   const beganMs = 1001;

@@ -1,11 +1,11 @@
 import type { Matrix } from '../../nodes/serving/shown';
 import type { Claim, Claims, RunView } from '../../scenario/types';
-import { SAFETY } from './promises';
+import { SAFETY } from './invariants';
 
 const SERVERS = ['s1', 's2', 's3', 's4', 's5'];
 
 function isSafe(run: RunView): boolean {
-  return SAFETY.every((promise) => run.held(promise));
+  return SAFETY.every((invariantId) => run.held(invariantId));
 }
 
 function sum(run: RunView, metric: string, fromSec = 0): number {
@@ -19,10 +19,10 @@ function applied(run: RunView, server: string): number {
   return Math.round(run.mean(`${server}.delivered`, run.untilSec - 0.1, run.untilSec));
 }
 
-/** A promise breaks, and all are kept in the run beside. */
-function breaks(promise: string, broken: string, kept: string): Claim {
+/** An invariant breaks, and all are kept in the run beside. */
+function breaks(invariantId: string, broken: string, kept: string): Claim {
   return (run, other) => {
-    const [own, beside] = [run, other].map((view) => (view.held(promise) ? kept : broken));
+    const [own, beside] = [run, other].map((view) => (view.held(invariantId) ? kept : broken));
     return { held: own === broken && isSafe(other), says: `${own}; in the run beside, ${beside}.` };
   };
 }

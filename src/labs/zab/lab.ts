@@ -2,7 +2,7 @@ import type { ChartSeries, Lab, LabKnob } from '../../scenario/types';
 import { clusterOf } from '../clusters';
 import { sideBySide } from '../side-by-side';
 import { experiments } from './experiments';
-import { SAFETY } from './promises';
+import { SAFETY } from './invariants';
 
 const SERVERS = ['s1', 's2', 's3', 's4', 's5', 's6', 's7'];
 

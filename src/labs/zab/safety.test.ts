@@ -1,4 +1,4 @@
-/** Random schedules with real servers: no promise breaks, and after the faults the cluster works again. */
+/** Random schedules with real servers: no invariant breaks, and after the faults the cluster works again. */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';

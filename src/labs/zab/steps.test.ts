@@ -333,7 +333,7 @@ it('every step is true to the state, in random schedules and with broken rules',
     runOf: scheduledRuns({
       lab,
       settings,
-      promises: [],
+      invariants: [],
       faultsEndMs: 700,
       more: ['950ms do s1 forceTimeout'],
     }),

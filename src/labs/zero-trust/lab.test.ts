@@ -61,7 +61,7 @@ describe('wrong requests', BUSY, () => {
     ['checksIssuer', 'otherIssuer'],
     ['checksAudience', 'otherAudience'],
     ['checksExpiry', 'expired'],
-  ])('without %s, only the one for %s is served, and that breaks the promise', (check, cause) => {
+  ])('without %s, only the one for %s is served, and that breaks the invariant', (check, cause) => {
     const sim = wrong({ [`gateway.${check}`]: false });
     expect(causesIn(answersIn(sim))).toEqual(ALL.filter((one) => one !== cause));
     expect(brokenIn(sim)).toEqual(['nobody-beyond-rights']);

@@ -1,4 +1,4 @@
-/** The verdicts of gateways and counter stores, for the page and for promises. */
+/** The verdicts of gateways and counter stores, for the page and for invariants. */
 import type { Face, Plain, SeenNode, Shared, Tone } from '../../kernel/index';
 import type { Decision, LimiterSettings } from '../../patterns/rate-limiting/index';
 import { senderOf } from '../serving/senders';

@@ -25,7 +25,7 @@ export type Sketch = {
   faults: readonly string[];
 };
 
-/** What the promise `own-verdict` has found. */
+/** What the invariant `own-verdict` has found. */
 export type CodeVerdict = {
   name: 'own-verdict';
   ask: null;

@@ -173,7 +173,7 @@ export type ShownExchange = {
   status: number | 'under way' | 'no answer';
 };
 
-/** A table of rows by columns, such as routes by statuses. A node or a promise draws it for the view `matrix`. */
+/** A table of rows by columns, such as routes by statuses. A node or an invariant draws it for the view `matrix`. */
 export type Matrix = { name: 'matrix'; ask: null; picture: MatrixPicture };
 
 export type MatrixPicture = {

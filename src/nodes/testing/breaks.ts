@@ -1,4 +1,4 @@
-/** Runs in which promises break. A promise that cannot break proves nothing. */
+/** Runs in which invariants break. An invariant that cannot break proves nothing. */
 
 /** An experiment of a lab, or the run beside it. */
 export interface BreakingExperiment {
@@ -8,6 +8,6 @@ export interface BreakingExperiment {
 }
 
 /**
- * For each promise, an experiment in which it breaks, or a separate run that returns whether the promise has broken.
+ * For each invariant, an experiment in which it breaks, or a separate run that returns whether the invariant has broken.
  */
 export type Breaks = Readonly<Partial<Record<string, BreakingExperiment | (() => boolean)>>>;

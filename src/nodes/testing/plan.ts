@@ -59,7 +59,7 @@ function callerOf(asks: readonly Ask[], told: Told[], standard: string): AnyNode
       if (type === 'write' && found !== null) state.acknowledged.set(key, Number(found.version));
     },
   });
-  // Promises treat the caller as a source of traffic.
+  // Invariants treat the caller as a source of traffic.
   return { ...caller, kind: TRAFFIC_SOURCE };
 }
 

@@ -19,7 +19,7 @@ const DEARER = 1.2;
 
 type Result = Pick<Played, 'value' | 'broken'>;
 
-/** Promises of progress break by design while a protocol stands still. */
+/** Invariants of progress break by design while a protocol stands still. */
 function isSafe({ broken }: Result): boolean {
   return broken.every((id) => id.endsWith('-in-time'));
 }

@@ -22,7 +22,7 @@ export interface Played {
   /** The time at which the trouble began, and its inputs with the names of nodes in place of roles. */
   atUs: number;
   inputs: readonly string[];
-  /** Ids of the promises that have broken before the press, and up to the end. */
+  /** Ids of the invariants that have broken before the press, and up to the end. */
   brokenBefore: readonly string[];
   broken: readonly string[];
   /** Sentences of inputs without an effect. */

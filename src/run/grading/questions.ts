@@ -75,11 +75,11 @@ function between(before: Seen, now: Seen, session: Session): AskedQuestion[] {
       { text: 'No', when: [{ ...errors, atMost: 0 }] },
     ],
   }).filter(({ right }) => (right === 0) === now.failed > before.failed && now.failed + now.answered > 0);
-  const promises = before.held.map(({ id, title }) => ({
+  const invariants = before.held.map(({ id, title }) => ({
     asks: `Will “${title}” hold?`,
     answers: [true, false].map((held) => ({ text: held ? 'Yes' : 'No', when: [{ promise: id, held }] })),
   }));
-  return [...failing, ...[...ofRoles(now), ...ofMachines(before, now), ...promises].flatMap(judged)];
+  return [...failing, ...[...ofRoles(now), ...ofMachines(before, now), ...invariants].flatMap(judged)];
 }
 
 /** Tells whether a machine is the state of its node, and not of another node, a policy or one case of many. */

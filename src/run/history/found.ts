@@ -1,4 +1,4 @@
-/** The case that a promise has found in a run. It stays known when the user goes back from it. */
+/** The case that an invariant has found in a run. It stays known when the user goes back from it. */
 import type { Finding } from '../../kernel/finding';
 import { findingIn, type Blamed } from '../../kernel/invariant';
 import { createRecorder } from '../../kernel/trace';
@@ -13,7 +13,7 @@ export function isKeyEvent(found: FoundFailure | null, event: number): boolean {
   return found !== null && [found.event, ...found.blamed, found.sentIn].includes(event);
 }
 
-/** By the mark of the broken promise, which goes when the past before it is changed. */
+/** By the mark of the broken invariant, which goes when the past before it is changed. */
 const known = new WeakMap<Mark, FoundFailure | null>();
 
 export function foundIn(traced: Traced): FoundFailure | null {

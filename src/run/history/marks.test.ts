@@ -13,7 +13,7 @@ const write = (recorder: Recorder, code: number, event: number, subject: unknown
 };
 
 describe('marks', () => {
-  it('are changes of modes, lives of nodes, news in notes and broken promises', () => {
+  it('are changes of modes, lives of nodes, news in notes and broken invariants', () => {
     const recorder = createRecorder(64);
     write(recorder, ENTRY.node, 0, { change: 'starts', what: 'starts' });
     write(recorder, ENTRY.timer, 1, {});
@@ -75,7 +75,7 @@ describe('marks', () => {
     expect([fork.marks.map(({ event }) => event), fork.upTo]).toEqual([[1, 2], 2]);
   });
 
-  it('beyond 2000 every second of the older half goes, but no broken promise', () => {
+  it('beyond 2000 every second of the older half goes, but no broken invariant', () => {
     const recorder = createRecorder(4_096);
     const list = createMarks();
     for (let event = 1; event <= 2_001; event++) {
@@ -114,7 +114,7 @@ describe('marks', () => {
     expect(session.marks).toEqual(marks);
   });
 
-  it('get fewer all along the run, but for broken promises', () => {
+  it('get fewer all along the run, but for broken invariants', () => {
     const marks = Array.from({ length: 100 }, (_, i): Mark => {
       return { atUs: i, event: i, kind: i === 33 ? 'broken' : 'mode', node: 'a', text: '' };
     });

@@ -1,4 +1,4 @@
-/** The marks of the timeline: mode changes, crashes and restarts of nodes, broken promises. Each branch has its own. */
+/** The marks of the timeline: mode changes, crashes and restarts of nodes, broken invariants. Each branch has its own. */
 import type { ModeChange } from '../../kernel/contract';
 import type { LifeChange, LifeEntry } from '../../kernel/lifecycle';
 import { ENTRY, type Note, type Recorder } from '../../kernel/trace';
@@ -64,7 +64,7 @@ export function marksBefore(list: MarkList, us: number): MarkList {
   return { marks, upTo: Math.min(list.upTo, us === Infinity ? list.upTo : (marks.at(-1)?.event ?? 0)) };
 }
 
-/** Reduces the marks to at most `most`, spread over the whole run. Every broken promise stays. */
+/** Reduces the marks to at most `most`, spread over the whole run. Every broken invariant stays. */
 export function fewerMarks(list: MarkList, most: number): MarkList {
   const { marks, upTo } = list;
   if (marks.length <= most) return list;

@@ -1,6 +1,6 @@
 /** The data of a finished run for claims and tables. */
 import { quantile } from '../../kernel/histogram';
-import { showPromise } from '../../kernel/invariant';
+import { viewOfInvariant } from '../../kernel/invariant';
 import { lastCountUs, totalsOf } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 import type { RunView } from '../../scenario/types';
@@ -61,7 +61,7 @@ export function viewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>): 
     picture: (name) => {
       const index = model.invariants.findIndex(({ picture }) => picture?.name === name);
       const shown =
-        index < 0 ? undefined : showPromise(model.invariants[index], sim.world.invariants[index].memo);
+        index < 0 ? undefined : viewOfInvariant(model.invariants[index], sim.world.invariants[index].memo);
       if (shown === undefined) throw new Error(`No promise of the run gives the picture ${name}.`);
       return shown.picture;
     },

@@ -141,8 +141,8 @@ export function endedBy(answers: readonly Answered[], lastLostUs: number): Answe
   return answers.find((one) => !one.isNote && near(one)) ?? null;
 }
 
-/** The promise that the loss of this node has put at risk, when it has held. */
-export function keptPromise(look: Look): ToldPart[] | null {
+/** The invariant that the loss of this node has put at risk, when it has held. */
+export function keptInvariant(look: Look): ToldPart[] | null {
   const risks = look.victim && tellsOf(look, look.victim)?.leads?.risks;
   const { invariants } = look.session.model;
   const index = invariants.findIndex(({ id }) => id === risks);

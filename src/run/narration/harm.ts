@@ -169,21 +169,21 @@ function countedUp(look: Look, metrics: readonly string[], { stays }: Harm): Exc
     : { now, usual, goesOn };
 }
 
-/** The promise that broke last since the deed, with the first sentence of what it says; null when none broke. */
+/** The invariant that broke last since the deed, with the first sentence of what it says; null when none broke. */
 export function newestBreak({
   world,
   session,
   atUs,
 }: Look): { id: string; parts: ToldPart[]; atUs: number; event: number } | null {
   const broken = world.invariants
-    .map((state, index) => ({ ...state, promise: session.model.invariants[index] }))
+    .map((state, index) => ({ ...state, invariant: session.model.invariants[index] }))
     .filter(({ brokenAtUs }) => brokenAtUs >= atUs)
     .sort((a, b) => b.brokenAtUs - a.brokenAtUs)
     .at(0);
   if (!broken) return null;
-  const [first] = broken.promise.says(broken.memo).split(/(?<=\.) (?=[A-Z])/);
+  const [first] = broken.invariant.says(broken.memo).split(/(?<=\.) (?=[A-Z])/);
   return {
-    id: broken.promise.id,
+    id: broken.invariant.id,
     parts: say`${first.replace(/\.$/, '')}`,
     atUs: broken.brokenAtUs,
     event: broken.brokenAtEvent,

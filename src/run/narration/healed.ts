@@ -11,7 +11,7 @@ import { olderHarm } from './older';
 import { node, say, textOf } from './parts';
 import { countWords } from './quantities';
 import { retryLoad } from './retries';
-import { brokenPromise } from './rules';
+import { brokenInvariant } from './rules';
 import { errorRateWords } from './signal-words';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
@@ -72,7 +72,7 @@ function unproven({ look, fate: { since, silent, wasCalm } }: Facts): ToldPart[]
 /** The words about a deed that has been undone, and about its cost. They say nothing more while that is not known. */
 export function afterwards(facts: Facts): Said | null {
   const { look } = facts;
-  const broken = brokenPromise(facts);
+  const broken = brokenInvariant(facts);
   if (broken) return broken;
   const open = look.deed.alsoOpen.length > 0 ? alsoWords(look.deed.alsoOpen) : null;
   if (look.sinceUs < Math.max(US_PER_S, look.patienceUs))
@@ -105,7 +105,7 @@ export function afterwards(facts: Facts): Said | null {
   return recovered(facts, loss);
 }
 
-/** Requests are answered again. That is not all well where a promise broke, or something was lost for good. */
+/** Requests are answered again. That is not all well where an invariant broke, or something was lost for good. */
 function recovered(facts: Facts, loss: ToldPart[] | null): Said {
   const { look, fate } = facts;
   const lost = fate.since.givenUp > 0 ? lossWords(facts) : null;

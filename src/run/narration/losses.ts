@@ -3,7 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
 import { formatLatency } from '../../scenario/signal-format';
 import { firstInputUs } from '../metrics/lesson';
-import { endedBy, keptPromise, newLeader } from './answers';
+import { endedBy, keptInvariant, newLeader } from './answers';
 import { alsoWords, deedNoun } from './deed-words';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
@@ -167,7 +167,11 @@ export function ended(facts: Facts): Said | null {
   const spare = by && look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.spare : undefined;
   const why = spare === undefined ? slowness(look) : say`since then all are answered: ${spare}`;
   const addition =
-    newestBreak(look)?.parts ?? keptPromise(look) ?? harmOf(look) ?? why ?? say`since then all are answered`;
+    newestBreak(look)?.parts ??
+    keptInvariant(look) ??
+    harmOf(look) ??
+    why ??
+    say`since then all are answered`;
   return by
     ? { rule: 'until', tone: 'warn', parts: say`${lost} until ${by.parts}`, addition }
     : {

@@ -22,13 +22,13 @@ import { chartedClients, higherLatencyWords } from './signal-words';
 import { FEWEST_ANSWERS, slowness } from './slowness';
 import type { ToldPart } from './told';
 
-/** A broken promise speaks for so long. Then a badge shows it, and the line goes on. */
-const PROMISE_US = 6 * US_PER_S;
+/** A broken invariant speaks for so long. Then a badge shows it, and the line goes on. */
+const INVARIANT_US = 6 * US_PER_S;
 
 type Rule = (facts: Facts) => Said | null;
 
 export const RULES: readonly Rule[] = [
-  brokenPromise,
+  brokenInvariant,
   olderHarm,
   acted,
   crashedSource,
@@ -51,19 +51,19 @@ export const RULES: readonly Rule[] = [
   unnoticed,
 ];
 
-/** A promise that broke since the deed, and not long ago. A single case is told whole, and stays. */
-export function brokenPromise(facts: Facts): Said | null {
+/** An invariant that broke since the deed, and not long ago. A single case is told whole, and stays. */
+export function brokenInvariant(facts: Facts): Said | null {
   const { look } = facts;
   const found = findingIn({ model: look.session.model, world: look.world });
   if (found && found.atUs >= look.atUs) {
     const parts = say`${found.says.replace(/\.$/, '')} ${link('(see why)', { event: found.event })}`;
-    return { rule: 'promise', tone: 'bad', parts };
+    return { rule: 'invariant', tone: 'bad', parts };
   }
   const broken = newestBreak(look);
-  if (!broken || look.nowUs - broken.atUs >= PROMISE_US) return null;
+  if (!broken || look.nowUs - broken.atUs >= INVARIANT_US) return null;
   const parts = say`${broken.parts} ${link('(see the first case)', { event: broken.event })}`;
   const { alsoOpen, healedUs } = look.deed;
-  const said = { rule: 'promise', tone: 'bad', parts } as const;
+  const said = { rule: 'invariant', tone: 'bad', parts } as const;
   if (alsoOpen.length === 0) return { ...said, addition: explanation(look) ?? lostSoFar(facts) };
   const there = healedUs === null ? facts.there() : null;
   const open = alsoWords(alsoOpen);

@@ -17,11 +17,11 @@ export interface ToldPart {
 
 /**
  * The rule that spoke. Two lines of one rule are the same news with other numbers.
- * - `promise`, `outage`: too important to wait until the line before has been read.
+ * - `invariant`, `outage`: too important to wait until the line before has been read.
  */
 export type ToldRule =
   | 'beat'
-  | 'promise'
+  | 'invariant'
   | 'action'
   | 'source'
   | 'unaffected'

@@ -64,10 +64,10 @@ export function spreadOf({ notNeededBy }: Part, runs: readonly Compared[]): Fail
 /** Chance changes a small count by a larger factor. */
 const farAbove = (count: number): number => Math.min(3 * (count + 1), 1.25 * count + 50);
 
-/** A promise that only this run breaks, or another harm that is far above the calm one. @param times the load */
+/** An invariant that only this run breaks, or another harm that is far above the calm one. @param times the load */
 export function alsoOf({ tried, calm }: Compared, times = 1): string | null {
-  const promise = tried.broken.find((title) => !calm.broken.includes(title));
-  if (promise !== undefined) return `The promise “${promise}” breaks`;
+  const invariantId = tried.broken.find((title) => !calm.broken.includes(title));
+  if (invariantId !== undefined) return `The promise “${invariantId}” breaks`;
   for (const [words, count] of tried.others)
     if (count > times * farAbove(calm.others.get(words) ?? 0))
       return counted(Math.round(count), words, words);

@@ -11,7 +11,7 @@ import { rescuesOf } from './rescues';
 
 /** Rescues are tried this far back at most. */
 const LOOKS_BACK_US = 60 * US_PER_S;
-/** An outage is followed for at least this long after the last input. A promise must hold this much longer. */
+/** An outage is followed for at least this long after the last input. An invariant must hold this much longer. */
 const AFTER_US = 5 * US_PER_S;
 /** After the last rescue a system has this time to recover. Then its requests are judged for a while. */
 const RECOVERS_US = 10 * US_PER_S;
@@ -45,12 +45,15 @@ function startOf({ plan }: Ground, toUs: number): number {
   return us - (us % (US_PER_S / 10));
 }
 
-export function findTrouble(ground: Ground, { nowUs, promise }: JobOf<'trouble'>): Sliced<Trouble | string> {
-  return promise === null ? findOutage(ground, nowUs) : findBreak(ground, nowUs, promise);
+export function findTrouble(
+  ground: Ground,
+  { nowUs, promise: invariantId }: JobOf<'trouble'>,
+): Sliced<Trouble | string> {
+  return invariantId === null ? findOutage(ground, nowUs) : findBreak(ground, nowUs, invariantId);
 }
 
-function* findBreak(ground: Ground, nowUs: number, promise: string): Sliced<Trouble | string> {
-  const index = ground.model.invariants.findIndex(({ id }) => id === promise);
+function* findBreak(ground: Ground, nowUs: number, invariantId: string): Sliced<Trouble | string> {
+  const index = ground.model.invariants.findIndex(({ id }) => id === invariantId);
   const sim = ground.start(true);
   yield* runTo(sim, nowUs);
   const toUs = sim.world.invariants[index].brokenAtUs;
@@ -60,7 +63,7 @@ function* findBreak(ground: Ground, nowUs: number, promise: string): Sliced<Trou
     fromUs,
     toUs,
     endUs: toUs + AFTER_US,
-    goal: { promise, title: ground.model.invariants[index].title },
+    goal: { promise: invariantId, title: ground.model.invariants[index].title },
     rescues: rescuesOf(sim, ground.plan.inputs, fromUs, toUs),
     eventsPerSec: (sim.world.events * US_PER_S) / Math.max(1, nowUs),
   };

@@ -40,8 +40,8 @@ export class Ground {
   }
 
   /** A run at its start. It closes no windows, so its counters count from there. */
-  start(checksPromises: boolean, seed = this.plan.seed): Simulation {
-    const without = ['windows', 'hash', ...(checksPromises ? [] : (['invariants'] as const))] as const;
+  start(checksInvariants: boolean, seed = this.plan.seed): Simulation {
+    const without = ['windows', 'hash', ...(checksInvariants ? [] : (['invariants'] as const))] as const;
     const sim = new Simulation(this.model, { seed, without });
     sim.setInputs(this.plan.inputs);
     return sim;
@@ -50,12 +50,12 @@ export class Ground {
   /** A run just before a time. The way there is computed once. @param early in place of the plan's inputs */
   *before(
     us: number,
-    checksPromises: boolean,
+    checksInvariants: boolean,
     seed = this.plan.seed,
     early: readonly Input[] = [],
   ): Sliced<Simulation> {
-    const sim = this.start(checksPromises, seed);
-    const key = `${seed} ${us} ${String(checksPromises)} ${JSON.stringify(early)}`;
+    const sim = this.start(checksInvariants, seed);
+    const key = `${seed} ${us} ${String(checksInvariants)} ${JSON.stringify(early)}`;
     if (early.length > 0) sim.setInputs(early);
     if (!this.kept.has(key)) yield* runTo(sim, us - 1);
     const world = this.kept.get(key) ?? sim.world;

@@ -72,7 +72,7 @@ export interface Trial {
   mostEvents: number;
   /** The autoscalers start all their servers at the beginning. */
   isScaled?: true;
-  /** It runs in place of the scenario and the knobs of the plan, without promises. */
+  /** It runs in place of the scenario and the knobs of the plan, without invariants. */
   changed?: Scenario;
 }
 
@@ -126,7 +126,7 @@ export interface Tried extends Tally {
   strains: Strain[];
   /** The one that grows fastest; null when all workers keep up. */
   backlog: Backlog | null;
-  /** Harm that requests do not show, by the words after its number, and the titles of broken promises. */
+  /** Harm that requests do not show, by the words after its number, and the titles of broken invariants. */
   others: Map<string, number>;
   broken: string[];
 }
@@ -148,7 +148,7 @@ export interface Trouble {
   fromUs: number;
   toUs: number;
   endUs: number;
-  /** A good end: the promise holds, or requests are answered again in the last seconds. */
+  /** A good end: the invariant holds, or requests are answered again in the last seconds. */
   goal: { promise: string; title: string } | { mostFailing: number; leastAnswered: number };
   rescues: Rescue[];
   eventsPerSec: number;

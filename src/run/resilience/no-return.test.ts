@@ -18,20 +18,22 @@ function ofOutage(scenario: Scenario, inputs: string[], nowSec: number) {
   return findNoReturn(plan, { nowUs: nowSec * 1e6, promise: null }, askOf(plan), EFFORT);
 }
 
-async function ofPromise(
+async function ofInvariant(
   { scenario }: Lab,
-  promise: string,
+  invariantId: string,
   { inputs = [], ...rest }: RunParts,
   nowSec: number,
   effort = {},
 ) {
-  const plan = planOf(scenario, { ...rest, inputs: inputsOf(inputs), invariants: [promise] });
-  return resultOf(await findNoReturn(plan, { nowUs: nowSec * 1e6, promise }, askOf(plan), effort));
+  const plan = planOf(scenario, { ...rest, inputs: inputsOf(inputs), invariants: [invariantId] });
+  return resultOf(
+    await findNoReturn(plan, { nowUs: nowSec * 1e6, promise: invariantId }, askOf(plan), effort),
+  );
 }
 
 /** A whole run from its start, as the page makes it. */
-function holds(lab: Lab, promise: string, seconds: number, parts: RunParts): boolean {
-  return runFor({ ...lab, invariants: [promise] }, seconds, parts).sim.world.invariants[0].brokenAtUs < 0;
+function holds(lab: Lab, invariantId: string, seconds: number, parts: RunParts): boolean {
+  return runFor({ ...lab, invariants: [invariantId] }, seconds, parts).sim.world.invariants[0].brokenAtUs < 0;
 }
 
 function pointsOf({ curves }: NoReturn, title: string) {
@@ -69,10 +71,10 @@ describe('the point of no return', BUSY, () => {
   });
 
   it('lost writes: healing helps until just before the crash, and a restart for a short time after it', async () => {
-    const promise = 'primary-has-acknowledged-writes';
+    const invariant = 'primary-has-acknowledged-writes';
     const inputs = ['8s cut db1<->db2', '8s cut db1<->db3', '14s crash db1'];
     const { knobs } = experimentOf(replication, 'falls-back');
-    const found = await ofPromise(replication, promise, { knobs, inputs }, 22, EFFORT);
+    const found = await ofInvariant(replication, invariant, { knobs, inputs }, 22, EFFORT);
     const { says, adds } = noReturnWords(found);
     expect(says).toMatch(
       /^Healing the links would have saved it until 13\.\d s, restarting db1 from 14\.1 s until 15[.\d]* s\.$/,
@@ -85,20 +87,20 @@ describe('the point of no return', BUSY, () => {
       for (const { atUs, isOwnWell } of pointsOf(found, title)) {
         const acts = act.map((words) => `${atUs / 1000}ms ${words}`);
         expect(
-          holds(replication, promise, found.trouble.endUs / 1e6, { knobs, inputs: [...inputs, ...acts] }),
+          holds(replication, invariant, found.trouble.endUs / 1e6, { knobs, inputs: [...inputs, ...acts] }),
         ).toBe(isOwnWell);
       }
     }
   });
 
   it('split votes are luck: at first as many futures end well as other seeds do, and at last none', async () => {
-    const promise = 'raft-leader-in-time';
+    const invariant = 'raft-leader-in-time';
     const parts = {
       knobs: { 'servers.electionTimeoutMaxMs': 330 },
       inputs: ['0.1s do s1 forceTimeout', '5s crash s1'],
     };
-    const held = Array.from({ length: 40 }, (_, seed) => holds(raft, promise, 10, { ...parts, seed }));
-    const found = await ofPromise(raft, promise, { ...parts, seed: held.indexOf(false) }, 10);
+    const held = Array.from({ length: 40 }, (_, seed) => holds(raft, invariant, 10, { ...parts, seed }));
+    const found = await ofInvariant(raft, invariant, { ...parts, seed: held.indexOf(false) }, 10);
     // Two standard errors of the difference between 20 and 40 runs.
     expect(Math.abs(found.luck[0].well - held.filter(Boolean).length / 40)).toBeLessThan(0.28);
     expect(found.luck.some(({ isOwnWell }) => isOwnWell)).toBe(false);

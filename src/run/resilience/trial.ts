@@ -19,7 +19,7 @@ export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
   const isLoad = fault?.action === 'spike';
   const isLess = isLoad && fault.factor < 1;
   const early = isLess ? lessLoad(ground, fault.factor) : trial.isScaled ? scalingInputs(ground.model) : [];
-  // Under load, some promises take longer to check than the run itself.
+  // Under load, some invariants take longer to check than the run itself.
   const sim = yield* ground.before(fromUs, !isLoad, seed, early);
   const hit = isLess ? [] : targetsOf(ground, sim, trial);
   const hitLeader = hit.length === 1 && leads(sim, hit[0]);

@@ -14,7 +14,7 @@ const LATEST_US = 1_000 * US_PER_MS;
 /** A clock that is ahead jumps back when its fault ends. Code that waits by the clock must recover from that too. */
 const MOST_AHEAD_US = 1_000 * US_PER_MS;
 
-/** Runs up to the last move, or until a promise breaks. @returns the inputs, which the run has been given */
+/** Runs up to the last move, or until an invariant breaks. @returns the inputs, which the run has been given */
 export function playMoves(sim: Simulation, aim: Aim, moves: readonly Move[]): Input[] {
   const lookout = new Lookout(sim, aim);
   const inputs: Input[] = [];

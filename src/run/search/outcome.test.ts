@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../../kernel/input';
-import { defineInvariant } from '../../kernel/invariant';
+import { defineRawInvariant } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import {
   at,
@@ -67,7 +67,7 @@ function first(
 }
 
 describe('a promise', () => {
-  const quiet = defineInvariant<{ words: number }>({
+  const quiet = defineRawInvariant<{ words: number }>({
     id: 'quiet',
     title: 'Quiet',
     explain: 'Nobody says anything.',

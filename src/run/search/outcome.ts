@@ -7,7 +7,7 @@ import { DERIVED } from '../metrics/metrics-of';
 
 /** Observes one run. Both functions return the time at which the outcome first occurred, or −1. */
 export interface Detector {
-  /** Only a change of a mode or a broken promise can cause the outcome. */
+  /** Only a change of a mode or a broken invariant can cause the outcome. */
   atChanges?: true;
   /** Called after each event, or after each such change. */
   look: (sim: Simulation) => number;
@@ -38,16 +38,18 @@ const STEP_US = 100_000;
 
 /**
  * The problem with an outcome for a model, in a sentence, or null.
- * @param promises ids of the invariants of the lab
+ * @param invariantIds ids of the invariants of the lab
  */
 export function outcomeProblem(
   { id, when }: Outcome,
   model: Model,
-  promises: readonly string[],
+  invariantIds: readonly string[],
 ): string | null {
   const say = (what: string): string => `The outcome ${id} ${what}.`;
   if ('invariant' in when) {
-    return promises.includes(when.invariant) ? null : say(`watches no promise of the lab: ${when.invariant}`);
+    return invariantIds.includes(when.invariant)
+      ? null
+      : say(`watches no promise of the lab: ${when.invariant}`);
   }
   if ('mode' in when) {
     const size = model.groups.get(when.of)?.length ?? 0;

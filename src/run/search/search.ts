@@ -7,7 +7,7 @@ import type { Model } from '../../kernel/model';
 import { Simulation, type SimulationOptions } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
-import { promisesOf, type Outcome } from '../../scenario/outcome';
+import { invariantsOf, type Outcome } from '../../scenario/outcome';
 import type { Scenario } from '../../scenario/types';
 import { playMoves } from './aimed';
 import { drawMoves } from './moves';
@@ -43,12 +43,12 @@ export class Searcher {
     // An outcome that must outlast the faults can only occur in runs whose faults end.
     const healed = plan.healed || ('metric' in outcome.when && outcome.when.onceHealed === true);
     this.plan = { ...plan, healed };
-    const promises = promisesOf(outcome);
-    this.model = buildModel(catalogue, scenario, knobs, scenario.seed, promises);
-    const problem = outcomeProblem(outcome, this.model, promises);
+    const invariantIds = invariantsOf(outcome);
+    this.model = buildModel(catalogue, scenario, knobs, scenario.seed, invariantIds);
+    const problem = outcomeProblem(outcome, this.model, invariantIds);
     if (problem !== null) throw new ScenarioProblem(problem);
     this.menu = faultMenu(this.model, healed);
-    this.without = promises.length > 0 ? ['windows', 'hash'] : ['windows', 'hash', 'invariants'];
+    this.without = invariantIds.length > 0 ? ['windows', 'hash'] : ['windows', 'hash', 'invariants'];
   }
 
   /** The time at which the outcome first occurs in the run of a seed with these inputs, or −1. */

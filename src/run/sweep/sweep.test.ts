@@ -64,7 +64,7 @@ describe('a sweep', () => {
     for (const run of [11, 0, 5, 11, 4, 3, 0]) expect(other.run(run).summary).toEqual(all[run]);
   });
 
-  it('measures the same when hash and promises are left out', () => {
+  it('measures the same when hash and invariants are left out', () => {
     const bare = new Sweeper(builtIn, plan, ['hash', 'invariants']);
     for (const run of [0, 7]) expect(bare.run(run).summary.metrics).toEqual(all[run].metrics);
   });

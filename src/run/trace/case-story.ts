@@ -1,4 +1,4 @@
-/** The few entries that explain a failure which a promise has traced to earlier events. */
+/** The few entries that explain a failure which an invariant has traced to earlier events. */
 import type { TraceEntry } from '../../kernel/trace';
 import { foundIn, isKeyEvent } from '../history/found';
 import type { PastTrace } from '../history/past';
@@ -7,7 +7,7 @@ import { blamedEntry } from './reasons';
 interface Told {
   entry: TraceEntry;
   part: 'next';
-  /** What the promise knows better than the entry. */
+  /** What the invariant knows better than the entry. */
   said?: { text?: string; node?: string | null };
 }
 

@@ -10,7 +10,7 @@ import type {
   OpenOperation,
   OperationRecord,
 } from '../../nodes/serving/client-history';
-import { operationsOf, type Recorded } from '../../nodes/serving/promises/support/histories';
+import { operationsOf, type Recorded } from '../../nodes/serving/invariants/support/histories';
 import {
   checkHistory,
   keyValueModel,

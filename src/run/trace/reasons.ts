@@ -29,13 +29,13 @@ function list(entry: TraceEntry | null | undefined): TraceEntry[] {
   return entry ? [entry] : [];
 }
 
-/** The other events that took part in breaking a promise. */
+/** The other events that took part in breaking an invariant. */
 function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { model, sim } = past.traced;
   const { id } = entry.subject as { id: string };
   const index = model.invariants.findIndex((invariant) => invariant.id === id);
   const blamed = model.invariants[index]?.blames?.(sim.world.invariants[index].memo) ?? [];
-  // A promise about sending means the message that an event has sent: its receiver took part too.
+  // An invariant about sending means the message that an event has sent: its receiver took part too.
   const entryOf = (event: number): TraceEntry | undefined => {
     const entries = past.entriesOf(event);
     return (

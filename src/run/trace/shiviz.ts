@@ -49,7 +49,7 @@ export class ShivizWriter {
 
   take(entry: TraceEntry): void {
     const { kind, event, subject } = entry;
-    // A loss and a broken promise do not happen at a host.
+    // A loss and a broken invariant do not happen at a host.
     if (kind === 'drop' || kind === 'invariant') return;
     const row = rowOf(this.model, entry);
     if (row === null || row.kind === 'refusal') return;

@@ -35,7 +35,7 @@ export function replayOf(traced: Traced, ask: ReplayAsk): Replay | null {
 
 function replayOfUser(traced: Traced, ask: ReplayAsk): Replay | null {
   const { untilUs, about, not = [], isAnswered = false } = ask;
-  // The case of a promise is no single request: its chains of causes tell it.
+  // The case of an invariant is no single request: its chains of causes tell it.
   if (about?.about === 'event' && findingIn(traced.sim)) return null;
   const { events, nowUs } = traced.sim.world;
   const earliestUs = Math.max(

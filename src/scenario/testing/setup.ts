@@ -1,4 +1,4 @@
-/** Loads all kinds and promises in advance, so that tests can build any model at once. */
+/** Loads all kinds and invariants in advance, so that tests can build any model at once. */
 import { loadAllParts } from '../parts';
 
 await loadAllParts();

@@ -7,7 +7,7 @@ import { isRecording } from '../recording';
 import { LIMITS } from '../schema';
 import { kindsIn, readScenario } from './read';
 
-type Load = (named: { nodes: readonly { kind: string }[] }, promises: []) => Promise<unknown> | null;
+type Load = (named: { nodes: readonly { kind: string }[] }, invariants: []) => Promise<unknown> | null;
 
 /** @param load brings kinds into the catalogue */
 export async function readWithKinds(

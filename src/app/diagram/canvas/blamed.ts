@@ -1,5 +1,5 @@
 /**
- * The nodes and links that took part in breaking a promise.
+ * The nodes and links that took part in breaking an invariant.
  * They are lit while somebody points at it, in the line or on its badge: lit unasked, they look broken.
  */
 import { useEffect } from 'react';

@@ -24,8 +24,8 @@ export interface Sight {
   clips: Clip[];
   /** The data `V` of a `shown.ts`, from all nodes that give it. */
   pictures: <V extends Shown>(name: V['name'], ask: V['ask']) => readonly Glance<V>[];
-  /** The same from a promise; null when none gives it. */
-  promised: <V extends Shown>(name: V['name']) => V['picture'] | null;
+  /** The same from an invariant; null when none gives it. */
+  invariantView: <V extends Shown>(name: V['name']) => V['picture'] | null;
 }
 
 export interface Part {

@@ -71,13 +71,13 @@ function tool(id: 'bookmarks' | 'branches', title: string, keywords: readonly st
 /** The most common conditions of *Run until* as commands without a form. */
 function untilCommands({ selection, opened }: LabState): Command[] {
   const node = selection?.kind === 'node' ? selection.id : null;
-  const promises = (opened?.invariants.length ?? 0) > 0;
+  const invariants = (opened?.invariants.length ?? 0) > 0;
   const until = (id: string, words: string, ...[wanted]: [Parameters<typeof runUntil>[0]]): Command =>
     make(`until ${id}`, `Run until ${words}`, () => void runUntil(wanted, words));
   return [
     until('mode', 'the next change of mode', { kind: 'event', what: 'mode' }),
     until('loss', 'a message is lost', { kind: 'event', what: 'loss' }),
-    ...(promises ? [until('broken', 'a promise is broken', { kind: 'broken', invariant: null })] : []),
+    ...(invariants ? [until('broken', 'a promise is broken', { kind: 'broken', invariant: null })] : []),
     ...(node === null ? [] : [until('message', `${node} gets a message`, { kind: 'message', node })]),
   ];
 }

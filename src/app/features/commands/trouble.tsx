@@ -19,8 +19,8 @@ const MOST_FAULTS = 10;
 export function Trouble() {
   const labId = useLab((state) => state.labId);
   const declared = useLab((state) => state.lab?.outcomes) ?? NONE;
-  const promises = useLab((state) => state.opened?.invariants) ?? NONE;
-  const outcomes = outcomesOf(declared, promises);
+  const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
+  const outcomes = outcomesOf(declared, invariants);
   const [chosen, setChosen] = useState(useDialogs.getState().outcome);
   const [runs, setRuns] = useState(RUNS);
   const [maxFaults, setMaxFaults] = useState(FAULTS);

@@ -25,8 +25,8 @@ function harmOf(beats: Beats | null): Aim[] {
 
 /** All that a goal can be about, without bounds. One run measures them. */
 export function aimsOf(beats: Beats | null, invariants: Opened['invariants']): Aim[] {
-  const promises = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
-  return [FAILED, ANSWERS, TIME, ...harmOf(beats), ...promises];
+  const allInvariants = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
+  return [FAILED, ANSWERS, TIME, ...harmOf(beats), ...allInvariants];
 }
 
 export interface Offer {

@@ -140,7 +140,7 @@ function OnTheWay({ guide, index, stop }: AtStop) {
 /** The words of the line that speaks. Nothing in them can be clicked, so offers to click are left out. */
 function Told() {
   const told = useHeldLine(({ held }) => held?.told);
-  const isSecret = useGuide(awaitsGuess) && told?.rule === 'promise';
+  const isSecret = useGuide(awaitsGuess) && told?.rule === 'invariant';
   // A guide stops the clients only to count what they have done.
   const isAside = useLab(({ clips }) =>
     clips.some(

@@ -40,11 +40,11 @@ it('changes numbers in place, at once', () => {
   expect(shown([0, lost(1)], [100, lost(2)])).toEqual(['1 are lost.', '2 are lost.']);
 });
 
-it('says at once that a promise is broken, that nobody is answered, and what was done next', () => {
-  const promise = line('promise', 'A promise is broken.');
+it('says at once that an invariant is broken, that nobody is answered, and what was done next', () => {
+  const invariant = line('invariant', 'A promise is broken.');
   const outage = line('outage', 'Nobody gets an answer.');
   const next = line('early', 'Something else.', 'i2');
-  expect(shown([0, early], [100, promise], [200, outage], [300, next])).toEqual([
+  expect(shown([0, early], [100, invariant], [200, outage], [300, next])).toEqual([
     'Nobody has noticed.',
     'A promise is broken.',
     'Nobody gets an answer.',

@@ -9,10 +9,10 @@ const CALMED_MS = 3_000;
 const ALOUD_MS = 1_000;
 
 /** News that does not wait. */
-const URGENT: readonly Told['rule'][] = ['promise', 'outage', 'healing', 'beat'];
+const URGENT: readonly Told['rule'][] = ['invariant', 'outage', 'healing', 'beat'];
 const LOSSES: readonly Told['rule'][] = ['loses', 'waits', 'outage'];
 const CALM: readonly Told['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
-const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', 'promise'];
+const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', 'invariant'];
 
 /** The line on the screen. */
 export interface Held {

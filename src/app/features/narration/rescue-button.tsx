@@ -9,7 +9,7 @@ import styles from './speaking-line.module.css';
 
 const OUTAGES: readonly Told['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
 
-/** Asks for the point of no return, while requests fail or a promise is broken. */
+/** Asks for the point of no return, while requests fail or an invariant is broken. */
 export function RescueButton({ told, isSmall }: { told: Told; isSmall: boolean }) {
   const isBroken = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
   const wide = useMedia(WIDE);

@@ -20,7 +20,7 @@ export interface Question extends Work<NoReturn> {
 /** The question whose rescue was played last. */
 let played: Question | null = null;
 
-/** The newest broken promise, unless requests fail after a later input. On a rescue, the question behind it. */
+/** The newest broken invariant, unless requests fail after a later input. On a rescue, the question behind it. */
 export function questionNow(): Question | null {
   const state = useLab.getState();
   if (useOpenedRun.getState().opened?.from === 'rescue' && isOnScreen(state)) return played;
@@ -34,13 +34,13 @@ export function questionNow(): Question | null {
     .sort((a, b) => a.brokenAtUs - b.brokenAtUs)
     .at(-1);
   const isFailing = state.told?.rule === 'outage' || state.told?.rule === 'loses';
-  const promise =
+  const invariantId =
     !broken || (isFailing && inputs.some(({ atUs }) => atUs > broken.brokenAtUs)) ? null : broken.id;
   const plan = { ...spec, inputs };
   return {
     plan,
     branch: log.current,
-    lead: (ask, onProgress) => findNoReturn(plan, { nowUs, promise }, ask, { onProgress }),
+    lead: (ask, onProgress) => findNoReturn(plan, { nowUs, promise: invariantId }, ask, { onProgress }),
   };
 }
 

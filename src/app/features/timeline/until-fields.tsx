@@ -45,7 +45,7 @@ export function UntilFields({ answers, lines, change }: FieldsProps & { lines: r
         </>
       );
     case 'broken':
-      return <PromiseChoice answers={answers} change={change} />;
+      return <InvariantChoice answers={answers} change={change} />;
     case 'metric':
       return <MetricFields answers={answers} change={change} lines={lines} />;
   }
@@ -99,7 +99,7 @@ function ModeChoice({ answers, change }: FieldsProps) {
   );
 }
 
-function PromiseChoice({ answers, change }: FieldsProps) {
+function InvariantChoice({ answers, change }: FieldsProps) {
   const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
   if (invariants.length === 0) return <p className={styles.help}>This lab makes no promises.</p>;
   return (

@@ -38,7 +38,7 @@ const answers: UntilAnswers = {
 const until = (some: Partial<UntilAnswers>) => untilOf({ ...answers, ...some }, lines);
 
 describe('what a run is to go on to', () => {
-  it('an event, a message, a promise', () => {
+  it('an event, a message, an invariant', () => {
     expect(until({})).toEqual({ until: { kind: 'event', what: 'loss' }, words: 'a message is lost' });
     expect(until({ kind: 'message' })).toEqual({
       until: { kind: 'message', node: 's1' },

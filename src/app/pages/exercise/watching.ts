@@ -69,12 +69,12 @@ export function isUntouched(failure: Finding): boolean {
 
 /** The failure that the run has had up to its playhead. */
 export function findingIn({
-  invariants: [promise],
+  invariants: [invariant],
   spec,
   log,
 }: Pick<LabState, 'invariants' | 'spec' | 'log'>): Finding | null {
-  if (!promise?.shows || promise.brokenAtUs < 0 || !spec) return null;
-  const { says, nodes, line, cause, sketch } = promise.shows.picture as CodeVerdict['picture'];
+  if (!invariant?.shows || invariant.brokenAtUs < 0 || !spec) return null;
+  const { says, nodes, line, cause, sketch } = invariant.shows.picture as CodeVerdict['picture'];
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   return {
     seed: spec.seed,
@@ -84,8 +84,8 @@ export function findingIn({
     line,
     cause: cause ?? undefined,
     sketch: sketch ?? undefined,
-    atUs: promise.brokenAtUs,
-    events: promise.brokenAtEvent,
+    atUs: invariant.brokenAtUs,
+    events: invariant.brokenAtEvent,
   };
 }
 

@@ -8,8 +8,8 @@ import styles from './sidebar.module.css';
 /** Outcomes worth finding in the open lab. */
 export function Outcomes({ onLeave }: { onLeave?: () => void }) {
   const declared = useLab((state) => state.lab?.outcomes) ?? NONE;
-  const promises = useLab((state) => state.opened?.invariants) ?? NONE;
-  if (outcomesOf(declared, promises).length === 0) return null;
+  const invariants = useLab((state) => state.opened?.invariants) ?? NONE;
+  if (outcomesOf(declared, invariants).length === 0) return null;
   const open = (outcome: string | null) => () => {
     onLeave?.();
     openTrouble(outcome);

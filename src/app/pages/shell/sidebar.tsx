@@ -93,7 +93,7 @@ function OpenLab({ onLeave }: { onLeave?: () => void }) {
     <div ref={own} className={styles.open}>
       <Presets onLeave={onLeave} />
       <Outcomes onLeave={onLeave} />
-      <Promises />
+      <Invariants />
     </div>
   );
 }
@@ -139,10 +139,10 @@ function Presets({ onLeave }: { onLeave?: () => void }) {
 }
 
 /**
- * The promises of the lab. A broken promise links to its moment. For the others, the user can search for a run that
+ * The invariants of the lab. A broken invariant links to its moment. For the others, the user can search for a run that
  * breaks them.
  */
-function Promises() {
+function Invariants() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;
   const states = useLab((state) => state.invariants);
   if (known.length === 0) return null;

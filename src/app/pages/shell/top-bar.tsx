@@ -8,7 +8,7 @@ import { isInLab } from '../../features/share/title';
 import { enterStage } from '../../state/stage';
 import type { ToolId } from '../../state/tools';
 import { ArrivalLine } from '../../features/share/moment-bar';
-import { PromiseBadge } from '../../views/promise-badge';
+import { InvariantBadge } from '../../views/invariant-badge';
 import { BrandMark } from './brand-mark';
 import { focusMainButton } from './keep-focus';
 import { LabsMenu } from './labs-menu';
@@ -52,7 +52,7 @@ export function TopBar({ labId, title, own }: { labId: string; title: string; ow
       <Notices>
         {!own && <ArrivalLine />}
         <Lacks />
-        {!own?.steps && <PromiseBadge />}
+        {!own?.steps && <InvariantBadge />}
       </Notices>
       {wide ? (
         <>

@@ -31,7 +31,7 @@ export function Caption() {
   const newPart = useTalk(newPartOf);
   const part = newPart !== '' && <b className={styles.part}>{newPart}</b>;
   const told = useHeldLine(({ held }) => held?.told);
-  const isSecret = useGuide(awaitsGuess) && told?.rule === 'promise';
+  const isSecret = useGuide(awaitsGuess) && told?.rule === 'invariant';
   const title = useLab(({ lab }) => lab?.scenario.title);
   const invitation = useInvitation()?.is ?? title;
   const failure = useLab(codeFailure);
@@ -41,7 +41,7 @@ export function Caption() {
     if (stop && phase === 'playing') return onTheWay(stop, told && !isSecret ? textOf(told) : '');
     // At a stop its caption stands until the speaker takes a step.
     if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
-    if (!stop && failure && (!told || told.rule === 'promise')) return plain(failure);
+    if (!stop && failure && (!told || told.rule === 'invariant')) return plain(failure);
     if (!stop)
       return told ? { ...plain(textOf(told)), main: <Marked {...told} /> } : plain(invitation ?? '', part);
     const asked = stop.run ? undefined : guide?.stops[index - 1]?.question;

@@ -1,5 +1,5 @@
 /**
- * In every step, the top bar tells the promise that the step is about, in the lab's own words.
+ * In every step, the top bar tells the invariant that the step is about, in the lab's own words.
  * @module-tag slow
  */
 import { expect, it } from 'vitest';
@@ -12,7 +12,7 @@ import { builtIn } from '../../../scenario/parts';
 import { alarmsOf } from './alarms';
 
 it.each(testedLabs)(
-  'the steps of $id name the promises that they break',
+  'the steps of $id name the invariants that they break',
   async ({ id }) => {
     const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
     if (!beats) throw new Error(`The lab ${id} has no beats.`);

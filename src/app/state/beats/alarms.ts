@@ -1,4 +1,4 @@
-/** The broken promises that the top bar tells, and their words. */
+/** The broken invariants that the top bar tells, and their words. */
 import { beatsOf, type Beats } from '../../../scenario/beats';
 
 interface Standing {

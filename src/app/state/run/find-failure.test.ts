@@ -5,8 +5,8 @@ import { formatInput } from '../../../scenario/words';
 import { HostWorker } from './testing/host-worker';
 
 const BROKEN = { 'app.updatesInsteadOfDeleting': true };
-const promise = { id: 'no-stale-read', title: 'No stale read', explain: 'Reads return what was written.' };
-const [broken] = outcomesOf([], [promise]);
+const invariant = { id: 'no-stale-read', title: 'No stale read', explain: 'Reads return what was written.' };
+const [broken] = outcomesOf([], [invariant]);
 const never: Outcome = { id: 'never', title: 'A miracle', help: '', when: { metric: 'reads', above: 1e9 } };
 
 /** The page with the caching lab, paused, and with a deliberate mistake in its rule. */

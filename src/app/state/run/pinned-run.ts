@@ -13,7 +13,7 @@ interface PinnedRunState {
 
 const NOTHING: PinnedRunState = { us: 0, faces: {}, invariants: [] };
 
-/** The readings and the broken promises of the pinned run. */
+/** The readings and the broken invariants of the pinned run. */
 export const usePinnedRun = create<PinnedRunState>(() => NOTHING);
 
 export class PinnedRun {

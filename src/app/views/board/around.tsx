@@ -16,7 +16,7 @@ interface Drawn {
   layout: Layout;
 }
 
-/** Rows that break a promise, columns of nodes that are down, and the wall behind the first side of a partition. */
+/** Rows that break an invariant, columns of nodes that are down, and the wall behind the first side of a partition. */
 export function Faults({ table: { frame, rows }, layout, side }: Drawn & { side: readonly string[] }) {
   const { left, top, cellW, cellH } = layout;
   // A node with a fault of its own that has no mark in the newest row takes no part either.

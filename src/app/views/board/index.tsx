@@ -4,7 +4,7 @@ import { useSize } from '../../../ui/use-size';
 import { openClips } from '../../state/run/open-clips';
 import { NONE, select, useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
-import { usePromisePicture } from '../cluster/use-promise-picture';
+import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, KeyList, Loading } from '../frame';
 import { AnswerRow } from './answer-row';
 import { Faults, Feeds, Splitter, Verdict } from './around';
@@ -28,9 +28,9 @@ import { Words } from './words';
 /** With the time that an answer takes, nodes are asked about once in a frame. */
 const EVERY_MS = 10;
 
-/** Rows and columns of marks: the board that a promise draws, else the rows that nodes draw. */
+/** Rows and columns of marks: the board that an invariant draws, else the rows that nodes draw. */
 export function View() {
-  const promised = usePromisePicture<Board>('board');
+  const promised = useInvariantView<Board>('board');
   const glances = usePictures<Board>('board', null, promised ? [] : null, EVERY_MS);
   // The last step of a case follows none any more.
   const of = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);

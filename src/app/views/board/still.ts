@@ -93,7 +93,7 @@ function nameMarks({ sight, table }: Sheet, { left, cellW }: Layout): Mark[] {
   });
 }
 
-/** A tint behind a row that takes part in breaking a promise. */
+/** A tint behind a row that takes part in breaking an invariant. */
 function brokenMarks({ table, width }: Sheet, row: BoardRow, y: number, height: number): Mark[] {
   const isBroken = table.rows.some(
     ({ edge, inFull }) => edge?.tone === 'bad' && inFull?.name === row.inFull?.name,
@@ -158,7 +158,7 @@ function narrowMarks(sheet: Sheet, wide: Layout): Mark[] {
 }
 
 export const boardStill: ViewStill = (sight, width) => {
-  const promised = sight.promised<Board>('board');
+  const promised = sight.invariantView<Board>('board');
   const all = tableOf(
     promised ? [{ id: '', up: true, picture: promised }] : sight.pictures<Board>('board', null),
   );

@@ -1,7 +1,7 @@
 import type { Matrix } from '../../../nodes/serving/shown';
 import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
-import { usePromisePicture } from '../cluster/use-promise-picture';
+import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
 import { Filled } from './filled';
 import styles from './matrix.module.css';
@@ -13,9 +13,9 @@ export function View() {
   return lab?.matrix ? <Filled lab={lab} matrix={lab.matrix} /> : <Drawn />;
 }
 
-/** The table that a promise draws, else those that nodes draw. */
+/** The table that an invariant draws, else those that nodes draw. */
 function Drawn() {
-  const promised = usePromisePicture<Matrix>('matrix');
+  const promised = useInvariantView<Matrix>('matrix');
   const glances = usePictures<Matrix>('matrix', null, promised ? [] : null);
   if (!promised && !glances) return <Loading />;
   const drawn = promised ? [{ id: '', picture: promised }] : (glances ?? []);

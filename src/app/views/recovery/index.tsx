@@ -1,5 +1,5 @@
 import type { Recovery, RecoveryPicture, RegionLoss, WriteOrder } from '../../../nodes/replication/shown';
-import { usePromisePicture } from '../cluster/use-promise-picture';
+import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
 import styles from './recovery.module.css';
 
@@ -34,7 +34,7 @@ function promotionHelp({ loss, droppedWrites }: RecoveryPicture): string | null 
 
 /** The loss of a region as one bar of four steps, and the writes that it has cost. */
 export function View() {
-  const picture = usePromisePicture<Recovery>('recovery');
+  const picture = useInvariantView<Recovery>('recovery');
   if (!picture) return <Empty label="Recovery">This lab has no regions.</Empty>;
   const { loss, regions, droppedWrites } = picture;
   const steps = loss?.stepsSec ?? [];
@@ -85,7 +85,7 @@ function Figures({
   picture: RecoveryPicture;
   totalSec: number;
 }) {
-  const inversions = usePromisePicture<WriteOrder>('write-order')?.inversions ?? 0;
+  const inversions = useInvariantView<WriteOrder>('write-order')?.inversions ?? 0;
   const counts: [title: string, count: number | null][] =
     droppedWrites === null
       ? [['Lost writes', loss?.lostWrites ?? null]]

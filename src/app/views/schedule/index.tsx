@@ -1,14 +1,14 @@
 import type { CSSProperties } from 'react';
 import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
 import { counted } from '../../../scenario/wording';
-import { usePromisePicture } from '../cluster/use-promise-picture';
+import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
 import { bracketsOf, CATCH_UP, FATES, leadSpans, sayDaily } from './words';
 
 /** The schedule board: a row for each job, a column for each minute, and above them who led. */
 export function View() {
-  const board = usePromisePicture<Schedule>('schedule');
+  const board = useInvariantView<Schedule>('schedule');
   if (!board) return <Empty label="Schedule">There is no schedule to show yet.</Empty>;
   const { clock, minutes, now, rows, catchUp } = board;
   return (

@@ -38,7 +38,7 @@ function wordsOf({ fate, lateMin }: NonNullable<ScheduleRow['cells'][number]>): 
 }
 
 export const scheduleStill: ViewStill = (sight, width) => {
-  const board = sight.promised<Schedule>('schedule');
+  const board = sight.invariantView<Schedule>('schedule');
   if (!board) return null;
   const rows = board.rows.filter(({ cells }) => cells.some(Boolean));
   const left = Math.max(50, ...rows.map(({ job }) => widthOf(job, NAME))) + 8;

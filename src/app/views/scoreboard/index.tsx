@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/shown';
 import { useBeatAbout } from '../../state/beats/about';
 import { NONE, useLab } from '../../state/run/store';
-import { usePromisePicture } from '../cluster/use-promise-picture';
+import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
 import styles from './scoreboard.module.css';
 import { sayAvailable, sayConsistent, sayCount, saySide, wasSplit, type Said } from './scores';
@@ -16,7 +16,7 @@ const MARKS = { good: Check, bad: X, warn: null, muted: null };
  */
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
-  const scores = usePromisePicture<Scoreboard>('scoreboard');
+  const scores = useInvariantView<Scoreboard>('scoreboard');
   const groups = useMemo(() => [...new Set(nodes?.map(({ group }) => group) ?? NONE)], [nodes]);
   if (!nodes) return <Loading />;
   const stores = groups.flatMap((group) => scores?.find(({ store }) => store === group) ?? []);

@@ -6,7 +6,7 @@ import { useLab } from '../../state/run/store';
 import styles from './run-caption.module.css';
 import { knobDifferences } from '../comparison/knob-differences';
 
-/** The caption of a canvas: the name of its run, the different settings, and the broken promise. */
+/** The caption of a canvas: the name of its run, the different settings, and the broken invariant. */
 export function RunCaption({ side }: { side: Side }) {
   const own = side === 'own';
   const pinned = useLab((state) => state.baseline !== null);

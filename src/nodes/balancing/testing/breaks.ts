@@ -1,5 +1,5 @@
-/** Runs in which the promises of this room break. */
-import { invariant } from '../promises/no-request-to-removed';
+/** Runs in which the invariants of this room break. */
+import { invariant } from '../invariants/no-request-to-removed';
 import { judge, sendTo, worldAfter } from './dispatch';
 import type { Breaks } from '../../testing/breaks';
 

@@ -1,4 +1,4 @@
-/** A balancer in the middle of a run, and messages that it might send, for tests of its promises. */
+/** A balancer in the middle of a run, and messages that it might send, for tests of its invariants. */
 import type { AnyInvariant } from '../../../kernel/invariant';
 import type { Message } from '../../../kernel/message';
 import type { TraceEntry } from '../../../kernel/trace';

@@ -1,4 +1,4 @@
-/** Runs of real nodes under one promise about data, by a plan. */
+/** Runs of real nodes under one invariant about data, by a plan. */
 import { expect } from 'vitest';
 import { standings, type AnyInvariant } from '../../../kernel/invariant';
 import type { ParamValue } from '../../../kernel/params';

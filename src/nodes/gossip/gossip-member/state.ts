@@ -8,7 +8,7 @@ export type MemberContext = Context<typeof memberParams, GossipMessages>;
 export type MemberParams = MemberContext['params'];
 
 export type MemberState = Member & {
-  /** All other members that the group can have, also absent ones. Views and promises read it; the protocol does not. */
+  /** All other members that the group can have, also absent ones. Views and invariants read it; the protocol does not. */
   addresses: readonly string[];
   /** Gossip and requests wait here for the member's one worker. */
   inbox: Station<Received<GossipMessages>>;

@@ -10,7 +10,7 @@ import { LISTS, loadOf, schemas } from './schema';
 const USUAL: Settings = { batches: true, caches: true, trustsOrder: false, depthLimit: 10, nodeLimit: 5000 };
 const VIEWER = 2;
 
-/** Runs a query once, with promises, as a usual server does. */
+/** Runs a query once, with invariants, as a usual server does. */
 async function withDataLoader(source: string, { batches, caches }: Settings): Promise<[string, string[]]> {
   const sent: string[] = [];
   const select = (from: Source, keys: readonly number[]): Promise<Row[][]> => {

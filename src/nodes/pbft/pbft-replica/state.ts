@@ -16,6 +16,6 @@ export type ReplicaState = Replica & {
   roleStep: Stepped;
   /** The phase of the newest number. */
   phaseStep: Stepped & { seq: number };
-  /** What it did in its last event, for promises. */
+  /** What it did in its last event, for invariants. */
   news: News[];
 };

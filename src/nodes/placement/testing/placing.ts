@@ -1,4 +1,4 @@
-/** The consistent hashing lab under one promise: for tests of promises about placement. */
+/** The consistent hashing lab under one invariant: for tests of invariants about placement. */
 import { standings, type AnyInvariant } from '../../../kernel/invariant';
 import type { TraceEntry } from '../../../kernel/trace';
 import { nodeOf, type World } from '../../../kernel/world';
@@ -12,7 +12,7 @@ export function placedWorld(seconds: number, knobs: KnobValues = {}, inputs: rea
   return runFor(lab, seconds, { knobs, inputs }).sim.world;
 }
 
-/** The state of a promise of the lab at that time. */
+/** The state of an invariant of the lab at that time. */
 export function standingAfter(
   id: string,
   seconds: number,
@@ -31,7 +31,7 @@ export function routerIn(world: World): HashRouterState {
   return nodeOf(world, 'router')?.state as HashRouterState;
 }
 
-/** Shows a promise a request that the router sends now. */
+/** Shows an invariant a request that the router sends now. */
 export function judgeSent(
   invariant: AnyInvariant,
   world: World,

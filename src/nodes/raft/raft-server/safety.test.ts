@@ -1,7 +1,7 @@
-/** Random schedules with real servers: no promise breaks, and after the faults the cluster works again. */
+/** Random schedules with real servers: no invariant breaks, and after the faults the cluster works again. */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../../kernel/invariant';
-import { invariants } from '../../promises';
+import { invariants } from '../../invariants';
 import { Simulation } from '../../../kernel/simulation';
 import { at, MS, nodeIn } from '../../../kernel/testing/tiny';
 import type { ClientState } from '../raft-client/index';
@@ -13,11 +13,11 @@ import type { Input } from '../../../kernel/input';
 const FAULTS_END_MS = 1500;
 const GOAL_BY_MS = FAULTS_END_MS + 10 * 300;
 
-const PROMISES = [...invariants.values()].filter(({ id }) => id.startsWith('raft-'));
+const INVARIANTS = [...invariants.values()].filter(({ id }) => id.startsWith('raft-'));
 
 /** The problems of a run, in words; empty when there is none. */
 function trouble(parts: ClusterParts, inputs: readonly Input[]): string {
-  const model = clusterModel({ ...parts, invariants: PROMISES });
+  const model = clusterModel({ ...parts, invariants: INVARIANTS });
   const sim = new Simulation(model, { without: ['windows', 'hash'] });
   sim.setInputs([...inputs, at(FAULTS_END_MS, 'heal')]);
   sim.advance(FAULTS_END_MS * MS);

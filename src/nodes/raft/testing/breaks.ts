@@ -1,6 +1,6 @@
-/** Runs in which the promises of this room break. */
-import { invariant } from '../promises/raft-leader-append-only';
-import { searchSchedules } from './promises';
+/** Runs in which the invariants of this room break. */
+import { invariant } from '../invariants/raft-leader-append-only';
+import { searchSchedules } from './invariants';
 import type { Breaks } from '../../testing/breaks';
 
 export const breaks: Breaks = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { invariants } from '../../promises';
+import { invariants } from '../../invariants';
 import type { Context } from '../../../kernel/contract';
 import type { Input } from '../../../kernel/input';
 import type { AnyInvariant } from '../../../kernel/invariant';

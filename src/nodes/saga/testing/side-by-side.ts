@@ -14,7 +14,7 @@ type Run = {
   inputs?: readonly string[];
 };
 
-/** The explanation of each promise after the run, and the number of the event at which it broke, or −1. */
+/** The explanation of each invariant after the run, and the number of the event at which it broke, or −1. */
 export function watchTogether(
   scenario: Scenario,
   invariants: readonly AnyInvariant[],

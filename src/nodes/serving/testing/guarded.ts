@@ -70,7 +70,7 @@ export type GuardedRun = {
 };
 
 /**
- * Runs the scenario for ten seconds with one promise. @returns the result of the promise, and the time of each call
+ * Runs the scenario for ten seconds with one invariant. @returns the result of the invariant, and the time of each call
  */
 export function guardedRun(invariant: string, { inputs, params = {}, leaksWhile }: GuardedRun) {
   const knobs = Object.fromEntries(

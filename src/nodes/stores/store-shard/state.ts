@@ -17,7 +17,7 @@ export type Books = {
 
 export type StoreShardState = {
   station: Station<Request>;
-  /** The last booking, for the promise. */
+  /** The last booking, for the invariant. */
   latest: { number: number; database: string; request: number; amount: number } | null;
   durable: { books: Map<string, Books>; bookings: number };
 };

@@ -1,4 +1,4 @@
-/** The kind and the promise of `docs/adding-a-kind.md`. They show what the traits give to a kind that says little. */
+/** The kind and the invariant of `docs/adding-a-kind.md`. They show what the traits give to a kind that says little. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -21,7 +21,7 @@ const page = read('../../../../docs/adding-a-kind.md');
 const scenario = JSON.parse(/```json\n([^`]+)```/.exec(page)?.[1] ?? '') as Scenario;
 const catalogue: Catalogue = {
   kind: (name) => (name === kind.kind ? kind : builtIn.kind(name)),
-  promise: () => invariant,
+  invariant: () => invariant,
   inside: () => inside,
 };
 
@@ -39,7 +39,7 @@ it('the page shows these files, and the kind has fewer than 60 lines', () => {
   expect(read('example.ts').split('\n').length).toBeLessThan(60);
 });
 
-it('the disk keeps the sold seats through a crash, and only reservations keep the promise', () => {
+it('the disk keeps the sold seats through a crash, and only reservations keep the invariant', () => {
   const kept = viewOf(run(['2s..3s crash office'], { 'office.seats': 100 }));
   expect([kept.count('office.sold'), kept.held(invariant.id)]).toEqual([100, true]);
   expect(viewOf(run([], { 'office.seats': 100, 'office.reserves': false })).held(invariant.id)).toBe(false);

@@ -1,7 +1,7 @@
-import { changedNodes, definePromise, diskOf } from '../../../kernel/index';
+import { changedNodes, defineInvariant, diskOf } from '../../../kernel/index';
 import { BOX_OFFICE } from '../box-office/example';
 
-export const invariant = definePromise({
+export const invariant = defineInvariant({
   id: 'never-oversold',
   title: 'No seat is sold twice',
   explain: 'A box office never sells more seats than there are.',

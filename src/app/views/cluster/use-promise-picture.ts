@@ -1,9 +1,0 @@
-import type { Shown } from '../../../protocol/messages';
-import { useLab } from '../../state/run/store';
-
-/** The picture `V` of a `shown.ts` as a promise of the lab gives it. Null when none does. */
-export function usePromisePicture<V extends Shown>(name: V['name']): V['picture'] | null {
-  const shown = useLab((state) => state.invariants.find(({ shows }) => shows?.name === name)?.shows);
-  // The promise gives the picture of this name in the very type that `V` has.
-  return shown?.picture ?? null;
-}

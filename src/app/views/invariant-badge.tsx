@@ -1,0 +1,93 @@
+import { CircleAlert } from 'lucide-react';
+import { formatSince } from '../../ui/format';
+import { alarmsOf } from '../state/beats/alarms';
+import { beatOn, beatsFor } from '../state/beats/store';
+import { awaitsGuess, useGuide } from '../state/guide';
+import { pointing } from '../state/pointed';
+import { MenuButton } from '../state/loading/menus';
+import { controller } from '../state/run/controller';
+import { NONE, notify, useLab } from '../state/run/store';
+import { showChain } from '../state/why/store';
+import styles from './view-area.module.css';
+
+interface Moment {
+  brokenAtUs: number;
+  brokenAtEvent: number;
+}
+
+/** Goes to the moment at which an invariant broke, and lights all that took part. */
+async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
+  const { us } = useLab.getState().position;
+  notify('This is the moment at which the promise broke.', 'calm', {
+    title: `Back to ${formatSince(us)}`,
+    run: () => void controller.seek(us),
+  });
+  await controller.seek(brokenAtUs, brokenAtEvent);
+  await showChain({ about: 'event', event: brokenAtEvent });
+}
+
+/** Says that promises are broken, and shows how they broke. */
+export function InvariantBadge() {
+  const known = useLab((state) => state.opened?.invariants) ?? NONE;
+  const beats = useLab(beatsFor);
+  const step = useLab((state) => {
+    const staged = beatOn(state);
+    return staged && state.position.us <= staged.toldUs ? staged.index : null;
+  });
+  const standings = useLab((state) => state.invariants);
+  const broken = alarmsOf(standings, beats, step);
+  const isSecret = useGuide(awaitsGuess);
+  const main = broken.at(0);
+  if (!main || isSecret) return null;
+  const titleOf = (id: string): string => known.find((one) => one.id === id)?.title ?? id;
+  const wordsOf = (id: string): string => beats?.broken?.[id] ?? `“${titleOf(id)}”`;
+  const mark = <CircleAlert size={16} aria-hidden="true" />;
+  if (broken.length === 1) {
+    return (
+      <button
+        type="button"
+        className={styles.badge}
+        title={`${titleOf(main.id)}: ${main.says} Click to see how it broke.`}
+        onClick={() => void showBreak(main)}
+        {...pointing({ event: main.brokenAtEvent })}
+      >
+        {mark}{' '}
+        <span>
+          Promise broken
+          <span>
+            {/* The chart of a step shows when the harm was done. A check may find it later. */}
+            {step === null && ` at ${formatSince(main.brokenAtUs)}`}: {wordsOf(main.id)}
+          </span>
+        </span>
+      </button>
+    );
+  }
+  return (
+    <MenuButton
+      button={
+        <button type="button" className={styles.badge}>
+          {mark}{' '}
+          <span>
+            Promises broken
+            <span>
+              : {wordsOf(main.id)}, and {broken.length - 1} more
+            </span>
+          </span>
+        </button>
+      }
+      side="bottom"
+      align="end"
+      groups={() => [
+        {
+          title: 'See how it broke',
+          items: broken.map((one) => ({
+            id: one.id,
+            title: `${beats?.broken?.[one.id] ?? titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,
+            note: one.says,
+            run: () => void showBreak(one),
+          })),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,31 @@
+import { defineInvariant, type Message } from '../../../kernel/index';
+import { getsRequests } from '../../../patterns/health/index';
+import { counted } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
+import { dispatcherOf } from './support/fleet';
+
+/** A balancer's promise: a removed server gets no requests until it returns. */
+export const invariant = defineInvariant<{ sent: number; trail: Trail }>({
+  id: 'no-request-to-removed',
+  title: 'No request to a removed server',
+  explain:
+    'A server that the balancer has taken out gets no request until it is let in again. The exception: when too few servers are left, requests go to all of them.',
+  on: ['send', 'mode'],
+  init: () => ({ sent: 0, trail: createTrail() }),
+  observe: (memo, entry, world) => {
+    if (entry.kind === 'mode') {
+      mark(memo.trail, world, (entry.subject as { machine: string }).machine);
+      return;
+    }
+    const message = entry.subject as Message;
+    const fleet = dispatcherOf(world, message)?.fleet;
+    if (!fleet) return;
+    memo.sent++;
+    const health = fleet.health[fleet.candidates.findIndex(({ id }) => id === message.to)];
+    if (getsRequests(health, fleet.panic)) return;
+    memo.broken ||= `${message.from} sent a request to ${message.to}, which it held for ${health.mode}.`;
+    blame(memo.trail, world, message.to);
+  },
+  blames,
+  holds: ({ sent }) => `${counted(sent, 'request')} went to servers believed well.`,
+});

@@ -1,0 +1,59 @@
+import { defineInvariant, type Message } from '../../../kernel/index';
+import { clientFields } from '../../serving/client-fields';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
+import { dispatcherOf, standingOf } from './support/fleet';
+
+interface Memo {
+  /** The last server of each client, and the time, while the strategy ties clients to servers. */
+  servedBy: Map<number, string>;
+  servedAtUs: Map<number, number>;
+  strategy: string;
+  trail: Trail;
+}
+
+const INVARIANTS: readonly string[] = ['ipHash', 'moduloHash'];
+
+/** The invariant of IP hashing. A plain modulo breaks it when a server leaves. */
+export const invariant = defineInvariant<Memo>({
+  id: 'sticky-clients',
+  title: 'A client stays on its server',
+  explain:
+    'With IP hash, a client changes its server only when that server is taken out, or to return to one that is back. The other strategies do not promise this.',
+  on: ['send'],
+  init: () => ({
+    servedBy: new Map(),
+    servedAtUs: new Map(),
+    strategy: '',
+    trail: createTrail(),
+  }),
+  observe: (memo, entry, world) => {
+    const message = entry.subject as Message;
+    const dispatcher = dispatcherOf(world, message);
+    if (!dispatcher) return;
+    const strategy = String(dispatcher.node.params.strategy);
+    if (strategy !== memo.strategy) {
+      memo.servedBy.clear();
+      memo.strategy = strategy;
+    }
+    if (!INVARIANTS.includes(strategy)) return;
+    const { client = 0 } = clientFields(message);
+    const before = memo.servedBy.get(client);
+    const lastUs = memo.servedAtUs.get(client) ?? 0;
+    memo.servedBy.set(client, message.to);
+    memo.servedAtUs.set(client, entry.atUs);
+    if (before === undefined || before === message.to || memo.broken !== '') return;
+    const hasStayed = standingOf(dispatcher, before).inServiceSinceUs <= lastUs;
+    const hasReturned = standingOf(dispatcher, message.to).fullSinceUs > lastUs;
+    if (hasStayed && !hasReturned) {
+      memo.broken = `Client ${client} was moved from ${before}, which is well, to ${message.to}.`;
+      blameTimes(memo.trail, lastUs);
+    }
+  },
+  blames,
+  holds: ({ servedBy }) => saysOf(servedBy.size),
+});
+
+function saysOf(clients: number): string {
+  if (clients === 0) return 'No strategy in use ties clients to servers.';
+  return `Clients tied to servers: ${clients}. None was moved without need.`;
+}

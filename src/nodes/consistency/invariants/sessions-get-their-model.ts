@@ -1,0 +1,40 @@
+import { changedNodes, defineInvariant, diskOf, logItem } from '../../../kernel/index';
+import { promises, type Model } from '../../../patterns/consistency/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
+import { ROAMING_CLIENT } from '../kinds';
+import type { RoamingClientState } from '../roaming-client/state';
+
+interface Memo {
+  checked: number;
+  broken: string;
+  trail: Trail;
+}
+
+/** Sessions may see some anomalies, but never those that their model forbids. */
+export const invariant = defineInvariant<Memo>({
+  id: 'sessions-get-their-model',
+  title: 'Sessions get what the model promises',
+  explain:
+    'Every answer to a session fits the consistency model, given all earlier answers to this session and to others.',
+  on: ['state'],
+  init: () => ({ checked: 0, trail: createTrail() }),
+  check: (memo, world, only) => {
+    for (const node of changedNodes(world, only)) {
+      const disk = diskOf(node, ROAMING_CLIENT);
+      if (disk !== null) look(memo, disk, node.params.model as Model);
+    }
+  },
+  blames,
+  holds: () => 'Nobody was told anything that the model forbids.',
+});
+
+function look(memo: Memo, { findings }: RoamingClientState['durable'], model: Model): void {
+  const { anomalies } = findings;
+  for (; memo.checked < anomalies.length && memo.broken === ''; memo.checked++) {
+    const anomaly = logItem(anomalies, memo.checked);
+    if (anomaly && promises(model, anomaly.guarantee)) {
+      memo.broken = anomaly.says;
+      blameTimes(memo.trail, ...anomaly.events.map(({ toldUs }) => toldUs));
+    }
+  }
+}

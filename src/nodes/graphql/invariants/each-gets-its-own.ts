@@ -1,0 +1,23 @@
+import { changedNodes, defineInvariant, stateOf } from '../../../kernel/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
+import { GRAPHQL_SERVER } from '../kinds';
+
+/** Batching and caching may change the number of SQL queries, but never an answer. */
+export const invariant = defineInvariant<{ trail: Trail }>({
+  id: 'each-gets-its-own',
+  title: 'Each field gets its own rows',
+  explain:
+    'Every field of an answer has the rows that an SQL query of its own would give, with the rights of the user who asks.',
+  on: ['state'],
+  init: () => ({ trail: createTrail() }),
+  check: (memo, world, only) => {
+    for (const node of changedNodes(world, only)) {
+      const wrong = stateOf(node, GRAPHQL_SERVER)?.wrong;
+      if (!wrong) continue;
+      memo.broken ||= wrong.says;
+      blameTimes(memo.trail, wrong.loadedAtUs);
+    }
+  },
+  blames,
+  holds: () => 'No answer had rows of another parent or another user.',
+});

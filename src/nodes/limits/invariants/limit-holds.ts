@@ -1,0 +1,37 @@
+import { defineInvariant } from '../../../kernel/index';
+import { counted } from '../../serving/phrases';
+import { blame, blames } from '../../serving/invariants/support/trail';
+import {
+  chargeIdeal,
+  DECIDING_ENTRIES,
+  idealWaitUs,
+  limitMemo,
+  newVerdicts,
+  seconds,
+  sound,
+  type LimitMemo,
+} from './support/limiting';
+
+/** The limit protects the nodes behind the gateways. */
+export const invariant = defineInvariant<LimitMemo>({
+  id: 'limit-holds',
+  title: 'The limit holds',
+  explain: 'A request is admitted only if a single limiter that sees every request would admit it.',
+  on: DECIDING_ENTRIES,
+  init: limitMemo,
+  check: (memo, world, only) => {
+    for (const verdict of newVerdicts(memo, world, only)) {
+      if (!verdict.allowed || memo.letIn.includes(verdict.request)) continue;
+      const settings = sound(verdict.settings);
+      const waitUs = idealWaitUs(memo, verdict, settings);
+      if (waitUs > 0) {
+        memo.broken ||= `Client ${verdict.key} was let in ${seconds(waitUs)} before its limit allows.`;
+        blame(memo.trail, world, verdict.key);
+      }
+      chargeIdeal(memo, verdict, settings);
+    }
+  },
+  blames,
+  holds: ({ verdicts }) =>
+    `${counted(verdicts, 'request was', 'requests were')} judged, none let in beyond its limit.`,
+});

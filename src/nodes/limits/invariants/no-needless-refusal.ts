@@ -1,0 +1,32 @@
+import { defineInvariant } from '../../../kernel/index';
+import { counted } from '../../serving/phrases';
+import {
+  chargeIdeal,
+  DECIDING_ENTRIES,
+  idealWaitUs,
+  limitMemo,
+  newVerdicts,
+  sound,
+  type LimitMemo,
+} from './support/limiting';
+
+/** Clients within their limit get service. */
+export const invariant = defineInvariant<LimitMemo>({
+  id: 'no-needless-refusal',
+  title: 'No request is refused without need',
+  explain: 'A request is refused only if a single limiter that sees every request would refuse it.',
+  on: DECIDING_ENTRIES,
+  init: limitMemo,
+  check: (memo, world, only) => {
+    for (const verdict of newVerdicts(memo, world, only)) {
+      const settings = sound(verdict.settings);
+      if (verdict.allowed) {
+        if (!memo.letIn.includes(verdict.request)) chargeIdeal(memo, verdict, settings);
+      } else if (idealWaitUs(memo, verdict, settings) === 0) {
+        memo.broken ||= `Client ${verdict.key} was refused although it was within its limit.`;
+      }
+    }
+  },
+  holds: ({ verdicts }) =>
+    `${counted(verdicts, 'request was', 'requests were')} judged, none refused without need.`,
+});

@@ -1,0 +1,38 @@
+import { changedNodes, defineInvariant, type LifeEntry } from '../../../kernel/index';
+import { counted } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
+import { MOST_RULES } from '../../serving/service/sidecar';
+import { sidecarOf } from '../sidecars';
+
+interface Memo {
+  /** The version of the last good rule file of each sidecar. */
+  good: Map<string, number>;
+  trail: Trail;
+}
+
+export const invariant = defineInvariant<Memo>({
+  id: 'last-good-kept',
+  title: 'The last good file is kept',
+  explain:
+    'A sidecar that is sent a rule file that it cannot run goes on with its last good one, also after a restart.',
+  on: ['state', 'node'],
+  init: () => ({ good: new Map(), trail: createTrail() }),
+  observe: (memo, { node, subject }, world) => {
+    if ((subject as LifeEntry).change === 'crashes') mark(memo.trail, world, node);
+  },
+  check: (memo, world, only) => {
+    for (const node of changedNodes(world, only)) {
+      const { file = null, refused = 0 } = sidecarOf(node) ?? {};
+      if (file && file.rules <= MOST_RULES) memo.good.set(node.id, file.version);
+      const good = memo.good.get(node.id);
+      if (good === undefined) continue;
+      if (file && file.rules > MOST_RULES)
+        memo.broken ||= `The last good rule file of ${node.id} was replaced by v${file.version}.`;
+      if (file || refused === 0 || memo.broken !== '') continue;
+      memo.broken = `The sidecar of ${node.id} refused rule file v${refused}, and had lost v${good} in a restart.`;
+      blame(memo.trail, world, node.index);
+    }
+  },
+  blames,
+  holds: ({ good }) => `${counted(good.size, 'sidecar has', 'sidecars have')} always had a good rule file.`,
+});

@@ -1,0 +1,26 @@
+import { defineInvariant } from '../../../kernel/index';
+import { counted } from '../../serving/phrases';
+import { blame, blames } from '../../serving/invariants/support/trail';
+import { createHalves, follow, isUnderWay, type Halves } from './support/outbox';
+
+/** The guarantee for consumers that every event describes a real change. */
+export const invariant = defineInvariant<Halves>({
+  id: 'no-event-invented',
+  title: 'No event without its change',
+  explain:
+    'Every event belongs to a change that is committed or is about to be. It breaks when an event is published and its change is never committed.',
+  on: ['deliver', 'timer', 'work', 'call', 'input', 'node', 'drop'],
+  init: createHalves,
+  check: (halves, world, only) => {
+    follow(halves, world, only);
+    if (halves.broken !== '') return;
+    for (const key of halves.claimed) {
+      if (isUnderWay(world, key, 'commit')) continue;
+      halves.broken = `An event tells of request ${key}, and nothing was changed.`;
+      blame(halves.trail, world, key);
+      return;
+    }
+  },
+  blames,
+  holds: ({ whole }) => `${counted(whole, 'event')}, each of a change that is there.`,
+});

@@ -1,0 +1,99 @@
+import { changedNodes, createLog, defineRawInvariant, stateOf } from '../../../kernel/index';
+import type { Picture, SeenNode, SeenWorld, TraceEntry } from '../../../kernel/index';
+import { isFlooded } from '../flood';
+import { OWN_CLIENTS } from '../own-clients/state';
+import { OWN_NODE } from '../own-node/state';
+import { ASK_UNTIL_US } from '../rules';
+import type { CodeVerdict } from '../shown';
+import { blames, finding } from './support/case';
+import { explained } from './support/cause';
+import { secondCharge } from './support/charges';
+import { excuseFor, hasFault, type Fault } from './support/fairness';
+import { clashOfClaims, flood, wrongAnswer } from './support/findings';
+import type { FoundViolation, Memo } from './support/memo';
+import { followFaults } from './support/spells';
+import { witness } from './support/witness';
+
+const clientsOf = ({ nodes }: SeenWorld): SeenNode | undefined =>
+  nodes.find(({ kind }) => kind === OWN_CLIENTS);
+
+function observe(memo: Memo, entry: TraceEntry, world: SeenWorld): void {
+  if (entry.kind === 'input') {
+    const clients = clientsOf(world);
+    memo.faultUs = entry.atUs;
+    if (clients) memo.excuse ||= excuseFor((entry.subject as { input: Fault }).input, clients);
+  } else if (entry.kind !== 'node' && !memo.found) witness(memo, entry, world);
+}
+
+function note(memo: Memo, world: SeenWorld, found: FoundViolation, excuse: string): void {
+  memo.foundAt = { event: world.events, atUs: world.nowUs };
+  const says = excuse ? `${found.says} That does not count: ${excuse}.` : found.says;
+  memo.found = { ...explained(found, memo, world), says, nodes: [...new Set(found.nodes)] };
+  memo.isBroken = excuse === '';
+}
+
+function check(memo: Memo, world: SeenWorld, only: number): boolean {
+  if (memo.faultUs === world.nowUs) followFaults(memo, world);
+  for (const node of changedNodes(world, only)) {
+    if (memo.isBroken) break;
+    const bug = stateOf(node, OWN_NODE)?.bug;
+    const found = memo.found
+      ? null
+      : node === clientsOf(world)
+        ? wrongAnswer(memo, node, world)
+        : (clashOfClaims(memo, node, world) ?? secondCharge(memo, node, world));
+    if (found) note(memo, world, found, memo.excuse);
+    if (bug && (!found || memo.excuse)) note(memo, world, { ...bug, kind: 'error', nodes: [node.id] }, '');
+  }
+  if (!memo.isBroken && memo.found?.kind !== 'limit' && isFlooded(world)) {
+    const isLate = (hasFault(world) ? world.nowUs : memo.faultUs) > ASK_UNTIL_US;
+    note(
+      memo,
+      world,
+      flood(memo, world),
+      memo.excuse || (isLate ? 'the faults of this exercise end by 7 s' : ''),
+    );
+  }
+  return !memo.isBroken;
+}
+
+const says = ({ found, doubt }: Memo): string => found?.says ?? (doubt || 'No wrong answer so far.');
+
+const picture: Picture<CodeVerdict, Memo> = {
+  name: 'own-verdict',
+  draw: (memo) => {
+    const { nodes = [], value = '', line = 0, cause = null, sketch = null } = memo.found ?? {};
+    return { says: says(memo), isBroken: memo.isBroken, nodes, value, line, cause, sketch };
+  },
+};
+
+export const invariant = defineRawInvariant<Memo>({
+  id: 'own-verdict',
+  title: 'Your code keeps the rules',
+  explain: 'No node stops on an error, no two claims clash, and the answers keep the rule of the exercise.',
+  on: ['state', 'input', 'node', 'mode', 'send', 'deliver', 'drop', 'timer'],
+  init: () => ({
+    found: null,
+    foundAt: { event: 0, atUs: 0 },
+    isBroken: false,
+    doubt: '',
+    judged: 0,
+    calm: new Map(),
+    claims: new Map(),
+    faultUs: -1,
+    excuse: '',
+    spells: [],
+    roles: createLog(),
+    last: null,
+    sendings: createLog(),
+    passages: createLog(),
+    replies: createLog(),
+    errands: createLog(),
+  }),
+  observe,
+  check,
+  says,
+  blames,
+  finding,
+  picture,
+});

@@ -1,0 +1,26 @@
+import { defineRawInvariant } from '../../../kernel/index';
+import { counted } from '../../serving/phrases';
+import { isResults, resultsOf } from './support/partitioned-log';
+
+interface Memo {
+  outOfOrder: number;
+}
+
+/** The purpose of partitions: records are in order where it matters, and only there. */
+export const invariant = defineRawInvariant<Memo>({
+  id: 'keys-in-order',
+  title: 'Order per key',
+  explain:
+    'Records with the same key take effect in the order in which they were produced. There is no order between keys or between partitions. A consumer that goes back in the log processes old records again.',
+  on: ['state'],
+  init: () => ({ outOfOrder: 0 }),
+  check: (memo, world, only) => {
+    if (only >= 0 && !isResults(world.nodes[only])) return memo.outOfOrder === 0;
+    memo.outOfOrder = resultsOf(world)?.outOfOrder ?? memo.outOfOrder;
+    return memo.outOfOrder === 0;
+  },
+  says: ({ outOfOrder }) =>
+    outOfOrder === 0
+      ? 'No record took effect after a newer one of its key.'
+      : `${counted(outOfOrder, 'record')} took effect after a newer one of the same key.`,
+});

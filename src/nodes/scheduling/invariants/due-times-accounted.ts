@@ -1,0 +1,35 @@
+import { changedNodes, defineInvariant, type Picture } from '../../../kernel/index';
+import { counted } from '../../serving/phrases';
+import { blames, createTrail } from '../../serving/invariants/support/trail';
+import type { Schedule } from '../shown';
+import { readAccounts, totalsOf, type Account, type Accounts } from './support/accounts';
+import { drawBoard } from './support/board';
+
+const picture: Picture<Schedule, Accounts> = { name: 'schedule', draw: drawBoard };
+
+export const invariant = defineInvariant<Accounts>({
+  id: 'due-times-accounted',
+  title: 'No due time is lost',
+  explain:
+    'Each due time that a leader has passed has taken effect, is on its way, was skipped or replaced by a rule, or is counted as missed. None disappears without a trace.',
+  on: ['state', 'timer'],
+  init: () => ({
+    start: 0,
+    nowUs: 0,
+    jobs: new Map<string, Account>(),
+    catchUp: 'latest',
+    underWay: 0,
+    leaders: new Map<number, string>(),
+    seen: new Map<number, number>(),
+    trail: createTrail(),
+  }),
+  check: (memo, world, only) => {
+    readAccounts(memo, world, changedNodes(world, only));
+  },
+  blames,
+  holds: ({ jobs }) => {
+    const { ran, skipped, replaced, missed } = totalsOf([...jobs.values()]);
+    return `${counted(ran, 'run')} took effect, ${skipped + replaced} were left out by a rule, and ${missed} are counted as missed.`;
+  },
+  picture,
+});

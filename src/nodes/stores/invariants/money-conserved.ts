@@ -1,0 +1,98 @@
+import { changedNodes, defineRawInvariant, diskOf, stateOf } from '../../../kernel/index';
+import type { LostMessage, Message, Picture, SeenWorld } from '../../../kernel/index';
+import { counted, listed } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
+import type { Matrix } from '../../serving/shown';
+import { STORE_FRONT, STORE_SHARD, TASK_CLIENT } from '../kinds';
+import type { Measures } from '../measures';
+import { tableOf } from './support/table';
+
+interface Memo {
+  /** Transfers whose bookings do not add up to 0, by their request. */
+  uneven: Map<number, { database: string; amount: number }>;
+  /** Requests with a query on its way to a database. */
+  flying: Set<number>;
+  /** The number of the last booking of each shard. */
+  seen: Map<string, number>;
+  /** By database, once its sum has been wrong. */
+  missing: Map<string, number>;
+  measures: Measures[];
+  trail: Trail;
+}
+
+function isUnderWay({ flying }: Memo, world: SeenWorld, request: number): boolean {
+  if (flying.has(request) || world.nodes.some((node) => stateOf(node, TASK_CLIENT)?.jobs.has(request)))
+    return true;
+  return world.nodes.some((node) => {
+    const jobs = stateOf(node, STORE_FRONT)?.jobs.values() ?? [];
+    const committed = diskOf(node, STORE_FRONT)?.committed.values() ?? [];
+    return (
+      [...jobs].some(({ message }) => message.request === request) ||
+      [...committed].some((plan) => plan.request === request)
+    );
+  });
+}
+
+function noteBookings(memo: Memo, world: SeenWorld, only: number): void {
+  for (const node of changedNodes(world, only)) {
+    const measures = diskOf(node, TASK_CLIENT)?.measures;
+    if (measures) memo.measures = [...measures];
+    const latest = stateOf(node, STORE_SHARD)?.latest;
+    if (!latest || memo.seen.get(node.id) === latest.number) continue;
+    memo.seen.set(node.id, latest.number);
+    const { request, database } = latest;
+    const amount = (memo.uneven.get(request)?.amount ?? 0) + latest.amount;
+    if (amount === 0) memo.uneven.delete(request);
+    else memo.uneven.set(request, { database, amount });
+    mark(memo.trail, world, request);
+  }
+}
+
+const picture: Picture<Matrix, Memo> = {
+  name: 'matrix',
+  draw: ({ measures, missing }) => (measures.length === 0 ? null : tableOf(measures, missing)),
+};
+
+export const invariant = defineRawInvariant<Memo>({
+  id: 'money-conserved',
+  title: 'No money is lost',
+  explain: 'The sum of all accounts of a database stays the same, apart from transfers that are under way.',
+  on: ['state', 'request', 'deliver', 'drop', 'input'],
+  init: () => ({
+    uneven: new Map(),
+    flying: new Set(),
+    seen: new Map(),
+    missing: new Map(),
+    measures: [],
+    trail: createTrail(),
+  }),
+  observe: ({ flying }, { kind, subject }) => {
+    if (kind === 'input') return;
+    const { type, role, request } = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
+    if (type !== 'query' || role !== 'request') return;
+    if (kind === 'send') flying.add(request);
+    else flying.delete(request);
+  },
+  check: (memo, world, only) => {
+    noteBookings(memo, world, only);
+    for (const [request, { database, amount }] of memo.uneven) {
+      if (isUnderWay(memo, world, request)) continue;
+      memo.uneven.delete(request);
+      memo.missing.set(database, (memo.missing.get(database) ?? 0) - amount);
+      blame(memo.trail, world, request);
+    }
+    return memo.missing.size === 0;
+  },
+  blames,
+  says: ({ missing }) => {
+    if (missing.size === 0) return 'The sum of the accounts is right in every database.';
+    const wrong = [...missing].filter(([, coins]) => coins !== 0).sort();
+    if (wrong.length === 0)
+      return `The sum in ${listed([...missing.keys()])} was wrong until late writes came.`;
+    const names = listed(wrong.map(([database]) => database));
+    if (wrong.some(([, coins]) => coins < 0)) return `The sum of the accounts is wrong in ${names}.`;
+    const lost = wrong.reduce((sum, [, coins]) => sum + coins, 0);
+    return `${names} lost ${counted(lost, 'coin')}.`;
+  },
+  picture,
+});

@@ -1,0 +1,51 @@
+import { CANCEL, defineInvariant, stateOf, type Message, type SeenNode } from '../../../kernel/index';
+import { SERVICE } from '../../serving/kinds';
+import { counted } from '../../serving/phrases';
+import type { Job } from '../../serving/station';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
+import { LEAF } from '../kinds';
+
+interface Memo {
+  told: number;
+  /** The last cancellation, and the node that received it; null when the invariant has been checked for it. */
+  last: { node: number; note: Message } | null;
+  trail: Trail;
+}
+
+/** The cancelled request, when it is still in the queue or at a worker of the node. */
+function stillThere(node: SeenNode, { from, call, attempt }: Message): Job | null {
+  const server = stateOf(node, LEAF) ?? stateOf(node, SERVICE);
+  if (server === null) return null;
+  const { station } = server;
+  const isIt = (job: Job | null): boolean =>
+    job !== null && job.message.from === from && job.message.call === call && job.message.attempt === attempt;
+  return station.workers.find(isIt) ?? station.queue.find(isIt) ?? null;
+}
+
+/** A cancellation stops the work at each node that receives it. */
+export const invariant = defineInvariant<Memo>({
+  id: 'no-work-for-nobody',
+  title: 'No work without a caller',
+  explain: 'A node that is told that nobody waits for an answer any more stops the work at once.',
+  on: ['deliver'],
+  init: () => ({ told: 0, last: null, trail: createTrail() }),
+  observe: (memo, { subject, node }) => {
+    const note = subject as Message;
+    if (note.type === CANCEL && note.role === 'note') memo.last = { node, note };
+  },
+  check: (memo, { nodes }) => {
+    const { last } = memo;
+    if (last === null) return;
+    memo.last = null;
+    memo.told++;
+    const node = nodes[last.node];
+    const job = stillThere(node, last.note);
+    if (job !== null) {
+      memo.broken ||= `${node.id} was told to leave request ${job.message.request}, and works on.`;
+      blameTimes(memo.trail, job.message.sentAtUs);
+    }
+  },
+  blames,
+  holds: ({ told }) =>
+    `${counted(told, 'request was', 'requests were')} taken back, and nobody works on them.`,
+});

@@ -1,0 +1,53 @@
+import { askedBetween, defineInvariant, stateOf, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { SeenWorld } from '../../../kernel/index';
+import { addSample, burnOf, isBurning, type Series } from '../../../patterns/telemetry/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
+import { METRICS_STORE } from '../kinds';
+import { isAlerting, ruleOf, type StoreParams } from '../metrics-store/state';
+
+interface Memo {
+  /** The requests as clients have seen them end. */
+  truth: Series;
+  lookAtUs: number;
+  /** Since when clients fail too often while no alert fires; Infinity when they do not. */
+  unnoticedSinceUs: number;
+  broken: string;
+  trail: Trail;
+}
+
+const LOOK_EVERY_US = US_PER_S / 2;
+/** The time for an alert, besides two scrapes. */
+const GRACE_US = 6 * US_PER_S;
+/** Clients and services count at different moments, so the invariant leaves a margin. */
+const MARGIN = 2;
+
+export const invariant = defineInvariant<Memo>({
+  id: 'alert-in-time',
+  title: 'An outage fires an alert',
+  explain:
+    'When the errors that clients really get are at twice the limit of the burn rate, an alert fires within 6 s and two scrapes.',
+  on: ['timer'],
+  init: () => ({ truth: [], lookAtUs: 0, unnoticedSinceUs: Infinity, trail: createTrail() }),
+  check: (memo, world) => {
+    if (memo.broken === '' && world.nowUs >= memo.lookAtUs) look(memo, world);
+  },
+  blames,
+  holds: () => 'No outage has gone without an alert.',
+});
+
+function look(memo: Memo, { nodes, metrics, nowUs }: SeenWorld): void {
+  memo.lookAtUs = nowUs + LOOK_EVERY_US;
+  const node = nodes.find(({ kind }) => kind === METRICS_STORE);
+  if (!node) return;
+  const params = node.params as StoreParams;
+  const rule = { ...ruleOf(params), limit: MARGIN * params.burnLimit };
+  const { answered, givenUp } = askedBetween(metrics, 0, Infinity);
+  addSample(memo.truth, nowUs, { requests: answered + givenUp, errors: givenUp, buckets: [] }, rule.windowUs);
+  const store = stateOf(node, METRICS_STORE);
+  const isUnnoticed = isBurning(burnOf([memo.truth], rule, nowUs), rule) && !(store && isAlerting(store));
+  memo.unnoticedSinceUs = isUnnoticed ? Math.min(memo.unnoticedSinceUs, nowUs) : Infinity;
+  const forUs = nowUs - memo.unnoticedSinceUs;
+  if (forUs < GRACE_US + 2 * params.scrapeMs * US_PER_MS) return;
+  memo.broken = `Clients have failed too often for ${(forUs / US_PER_S).toFixed(0)} s, and ${node.id} has fired no alert.`;
+  blameTimes(memo.trail, memo.unnoticedSinceUs);
+}

@@ -1,0 +1,25 @@
+import { defineRawInvariant, diskOf } from '../../../kernel/index';
+import { counted } from '../../serving/phrases';
+import { WEB_USERS } from '../kinds';
+
+/** The price of a defence. */
+export const invariant = defineRawInvariant<{ refused: number; reason: string }>({
+  id: 'honest-are-served',
+  title: 'No honest user is refused',
+  explain: 'No defence refuses a request of an honest user.',
+  on: ['state'],
+  init: () => ({ refused: 0, reason: '' }),
+  check: (memo, { nodes }) => {
+    const all = nodes.flatMap((node) => diskOf(node, WEB_USERS) ?? []);
+    memo.refused = Math.max(
+      memo.refused,
+      all.reduce((sum, { refused }) => sum + refused, 0),
+    );
+    memo.reason ||= all.find(({ reason }) => reason !== '')?.reason ?? '';
+    return memo.refused === 0;
+  },
+  says: ({ refused, reason }) =>
+    refused === 0
+      ? 'No honest request has been refused.'
+      : `A defence refused ${counted(refused, 'honest request')}. The first was told: “${reason}”`,
+});
