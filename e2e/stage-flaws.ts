@@ -128,7 +128,7 @@ export async function flawsOf({ names, nodes, chart, caption: wanted }: Wanted):
     .join('');
   const all = shown.join(' ');
   for (const [name, signs] of Object.entries(names)) {
-    // In the sentence of a beat, "readers" or "posts" is a plain word.
+    // In the sentence of a lesson step, "readers" or "posts" is a plain word.
     if (wanted === undefined && name.endsWith('s')) continue;
     if (!has(ofThisRun, name) && !nodes.includes(name)) continue;
     const hasCard = picture.querySelector(`.react-flow__node[data-id="${name}"]`) !== null;

@@ -65,7 +65,10 @@ interface Visit {
   stop?: Stop;
 }
 
-const BEATS: Visit[] = ['opening', 'break', 'cure', 'price'].map((name, i) => ({ name, plays: i > 0 }));
+const LESSON_STEPS: Visit[] = ['opening', 'break', 'cure', 'price'].map((name, i) => ({
+  name,
+  plays: i > 0,
+}));
 
 function visitsOf(guide: Guide | null): Visit[] {
   return (guide?.stops ?? []).map((stop, i) => ({
@@ -115,7 +118,10 @@ for (const id of testedLabs.filter(checksLayoutOf)) {
     };
     await openStage(page, `${id}/stage`);
     await page.evaluate(notePaintedWords);
-    await walk(talk.length > 0 ? [...talk, ...BEATS] : [...BEATS, ...tour], talk.length || BEATS.length);
+    await walk(
+      talk.length > 0 ? [...talk, ...LESSON_STEPS] : [...LESSON_STEPS, ...tour],
+      talk.length || LESSON_STEPS.length,
+    );
     if (talk.length > 0) {
       await page.goto(`/#/${id}/stage/guide/tour`);
       await walk(tour, tour.length, true);
@@ -125,8 +131,8 @@ for (const id of testedLabs.filter(checksLayoutOf)) {
 }
 
 const TALKS = {
-  gossip: [BEATS, visitsOf(gossip)],
-  raft: [visitsOf(raft), BEATS],
+  gossip: [LESSON_STEPS, visitsOf(gossip)],
+  raft: [visitsOf(raft), LESSON_STEPS],
 };
 
 for (const [id, parts] of Object.entries(TALKS)) {

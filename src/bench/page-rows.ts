@@ -1,9 +1,9 @@
 /** Rows about the built page in Chromium: smooth animation, no long blocking, and no work while paused. */
 import type { Page } from 'playwright';
-import { loadBeats } from '../labs/beats';
+import { loadLesson } from '../labs/lessons';
 import { labEntries } from '../labs/index';
 import { MESSAGE_STRIDE } from '../protocol/messages';
-import { beatsOf } from '../scenario/beats';
+import { lessonStepsOf } from '../scenario/lesson';
 import { crowd, hundredParts } from './crowd';
 import { pasteText, takeDoings, timeForecast, timeFrames, watch } from './in-page';
 import { median } from './measure';
@@ -188,27 +188,27 @@ export function manyParts(stage: Stage): SingleRow {
 
 /** Labs whose opened cards have, together, every instrument. */
 const OPENED = ['retries', 'cache-stampede', 'idempotency', 'distributed-lock', 'zero-trust', 'chat'];
-const BEAT_MS = 2_000;
-/** A beat pauses the run to tell its outcome. The measurement ends this long before. */
+const LESSON_STEP_MS = 2_000;
+/** A lesson step pauses the run to tell its outcome. The measurement ends this long before. */
 const MARGIN_SEC = 0.1;
 /** Time for the last frame of a paused run to come. */
 const LAST_FRAME_MS = 500;
 const MOST_PRESSES = 4;
 
-/** The frames of a lab's first beat, as long as its picture moves. */
-async function firstBeat(stage: Stage, lab: string): Promise<Frames> {
-  const beats = await loadBeats(lab);
-  const atSec = (beats && beatsOf(beats).at(0)?.words?.atSec) ?? Infinity;
+/** The frames of a lab's first lesson step, as long as its picture moves. */
+async function firstLessonStep(stage: Stage, lab: string): Promise<Frames> {
+  const lesson = await loadLesson(lab);
+  const atSec = (lesson && lessonStepsOf(lesson).at(0)?.words?.atSec) ?? Infinity;
   const page = await openLab(stage, lab);
   await page.locator('[data-inside]').first().waitFor();
-  // The beat begins where the run stands.
+  // The lesson step begins where the run stands.
   await page.getByRole('button', { name: 'Pause', exact: true }).first().click();
   await page.waitForTimeout(LAST_FRAME_MS);
   const { atUs } = await page.evaluate(takeDoings);
   await page.getByRole('region', { name: 'What happens' }).getByRole('button').last().click();
   await page.locator('[aria-current="step"]').waitFor();
   await page.waitForFunction((pressUs) => globalThis.doings.atUs > pressUs, atUs);
-  return framesAtRealTime(page, BEAT_MS, atUs + (atSec - MARGIN_SEC) * 1e6);
+  return framesAtRealTime(page, LESSON_STEP_MS, atUs + (atSec - MARGIN_SEC) * 1e6);
 }
 
 /** Opened cards, while the lab's own trouble goes on. A short beat is played several times. */
@@ -217,7 +217,8 @@ export function openedCards(stage: Stage): SingleRow[] {
     framesRow(stage, `page: opened cards of ${lab}`, SLOW, async () => {
       const all: Frames[] = [];
       const total = (of: Exclude<keyof Frames, 'more'>): number => sum(all.map((one) => one[of] ?? 0));
-      while (total('totalMs') < BEAT_MS && all.length < MOST_PRESSES) all.push(await firstBeat(stage, lab));
+      while (total('totalMs') < LESSON_STEP_MS && all.length < MOST_PRESSES)
+        all.push(await firstLessonStep(stage, lab));
       return {
         count: total('count'),
         totalMs: total('totalMs'),

@@ -1,18 +1,18 @@
-import { loadBeats } from '../labs/beats';
+import { loadLesson } from '../labs/lessons';
 import { loadClaims } from '../labs/claims';
 import { loadGuide } from '../labs/guides';
 import { loadLab } from '../labs/index';
 import { labIdOf, outageOf } from '../labs/outages/index';
 import { noSuchLab } from '../library/subject';
-import { judgeBeats } from '../run/beats/judge';
+import { judgeLesson } from '../run/lesson/judge';
 import { judgeExperiment } from '../run/grading/experiment';
 import { judgeOutage } from '../run/grading/outage';
 import { builtIn, loadParts } from '../scenario/parts';
 
-/** The time at which the buttons of the beats are pressed. */
+/** The time at which the buttons of the lesson steps are pressed. */
 const PRESS_SEC = 11;
 
-/** Runs every experiment and every beat of a lab, or the facts of an outage. The exit code is 1 when a claim did not hold. */
+/** Runs every experiment and every lesson step of a lab, or the facts of an outage. The exit code is 1 when a claim did not hold. */
 export async function checkLab(id: string, json: boolean): Promise<void> {
   const lab = await loadLab(labIdOf(id));
   if (!lab) throw noSuchLab(id);
@@ -31,11 +31,14 @@ export async function checkLab(id: string, json: boolean): Promise<void> {
     tell(experiment.title, held, says + seed);
     return { id: experiment.id, title: experiment.title, held, says, needsSeed: experiment.needsSeed };
   });
-  const own = await loadBeats(id);
-  const beats = own ? judgeBeats(builtIn, lab, own, { seed: lab.scenario.seed, atSec: PRESS_SEC }) : [];
-  for (const { id: beat, button, held, says } of beats) tell(`${beat}, “${button}”`, held, says);
+  const own = await loadLesson(id);
+  const lessonSteps = own
+    ? judgeLesson(builtIn, lab, own, { seed: lab.scenario.seed, atSec: PRESS_SEC })
+    : [];
+  for (const { id: lessonStep, button, held, says } of lessonSteps)
+    tell(`${lessonStep}, “${button}”`, held, says);
   if (json)
     process.stdout.write(
-      `${JSON.stringify({ lab: id, experiments: [...facts, ...experiments], beats }, null, 2)}\n`,
+      `${JSON.stringify({ lab: id, experiments: [...facts, ...experiments], beats: lessonSteps }, null, 2)}\n`,
     );
 }

@@ -104,10 +104,10 @@ it('check --json has the verdict of each experiment', () => {
   expect(Object.keys(experiments[0])).toEqual(['id', 'title', 'held', 'says']);
 });
 
-it('check --json has the verdict of each beat, with its figures', () => {
-  const { beats } = JSON.parse(sim('check', 'retries', '--json').out) as { beats: unknown };
+it('check --json has the verdict of each lesson step, with its figures', () => {
+  const { beats: lesson } = JSON.parse(sim('check', 'retries', '--json').out) as { beats: unknown };
   const says = expect.stringMatching(/: \d+ \D+, \d+ now\.$/) as string;
-  expect(beats).toMatchObject(['break', 'cure', 'price'].map((id) => ({ id, held: true, says })));
+  expect(lesson).toMatchObject(['break', 'cure', 'price'].map((id) => ({ id, held: true, says })));
 });
 
 it('--version is that of the package', () => {

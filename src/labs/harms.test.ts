@@ -9,13 +9,13 @@ import type { Session } from '../run/session';
 import { viewOf } from '../run/metrics/view';
 import { applyKnobs, type KnobValues } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
-import { loadBeats } from './beats';
+import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 import { runFor } from './testing/runs';
 
 /** A run with the opening knobs of a lab. */
 async function ran(id: string, seconds: number, inputs: string[], more: KnobValues = {}): Promise<Session> {
-  const knobs = { ...(await loadBeats(id))?.opening, ...more };
+  const knobs = { ...(await loadLesson(id))?.opening, ...more };
   return runFor((await openLab(id)).lab, seconds, { inputs, knobs });
 }
 

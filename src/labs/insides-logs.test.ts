@@ -1,24 +1,24 @@
 /** The words in the pictures of logs and copies agree with the metrics of the run. */
 import { expect, it } from 'vitest';
-import { play } from '../run/beats/play';
+import { play } from '../run/lesson/play';
 import { showInsides } from '../run/cards/insides';
 import { viewOf } from '../run/metrics/view';
-import { beatsOf } from '../scenario/beats';
+import { lessonStepsOf } from '../scenario/lesson';
 import { builtIn, loadInsides } from '../scenario/parts';
-import { loadBeats } from './beats';
+import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 
 const PRESS_SEC = 12.7;
 
-/** A beat when it is told, and all that a card of its picture says then. */
+/** A lesson step when it is told, and all that a card of its picture says then. */
 async function told(id: string, index: number) {
-  const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
-  if (!beats) throw new Error(`${id} has no beats.`);
-  const { now, words } = beatsOf(beats)[index];
+  const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  if (!lesson) throw new Error(`${id} has no beats.`);
+  const { now, words } = lessonStepsOf(lesson)[index];
   const { session, atUs } = play(builtIn, lab, now, { seed: 3, atSec: PRESS_SEC });
   if (words?.atSec) session.seek(atUs + Math.round(words.atSec * 1e6));
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
-  const cards = { ...lab, ...beats.picture, ...words?.picture }.opening?.opened ?? [];
+  const cards = { ...lab, ...lesson.picture, ...words?.picture }.opening?.opened ?? [];
   const says = (card: string, asked?: number): string =>
     JSON.stringify(showInsides(session, { cards, names: lab.names ?? {}, asked }).cards[card]);
   return { says, count: (metric: string) => String(viewOf(session).count(metric, PRESS_SEC)) };

@@ -1,19 +1,19 @@
 /** The numbers in opened cards are those of the run's metrics. */
 import { expect, it } from 'vitest';
-import { play } from '../run/beats/play';
-import { gaugeOf } from '../run/beats/figure';
+import { play } from '../run/lesson/play';
+import { gaugeOf } from '../run/lesson/figure';
 import { showInsides, type Instrument } from '../run/cards/insides';
 import { viewOf } from '../run/metrics/view';
-import { beatsOf } from '../scenario/beats';
+import { lessonStepsOf } from '../scenario/lesson';
 import { builtIn, loadInsides } from '../scenario/parts';
-import { loadBeats } from './beats';
+import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 
-/** The run of a beat at its end or some seconds after the press, and the instruments of one node in it. */
-async function after(id: string, beat: number, node: string, sec?: number) {
-  const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
-  if (!beats) throw new Error(`${id} has no beats.`);
-  const { session } = play(builtIn, lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 12.7 });
+/** The run of a lesson step at its end or some seconds after the press, and the instruments of one node in it. */
+async function after(id: string, lessonStep: number, node: string, sec?: number) {
+  const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  if (!lesson) throw new Error(`${id} has no beats.`);
+  const { session } = play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, { seed: 3, atSec: 12.7 });
   if (sec !== undefined) session.seek(Math.round((12.7 + sec) * 1e6));
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
   const all = showInsides(session, { cards: [{ id: node }], names: {} }).cards[node]?.instruments ?? [];
@@ -32,8 +32,8 @@ it('the queue of seats is that of the gauge, and only callers who have waited to
 });
 
 it('a request fails after three tries without a budget, and sooner only for want of a token', async () => {
-  const failedIn = async (beat: number) =>
-    (await after('retries', beat, 'clients', 5))
+  const failedIn = async (lessonStep: number) =>
+    (await after('retries', lessonStep, 'clients', 5))
       .of('attempts')
       .flatMap((one) => (one.form ? [] : one.rows))
       .filter(({ end }) => end === 'failed');
@@ -61,8 +61,8 @@ it('a paused client believes in its lock after it ran out, and the list marks th
 it.each([
   [0, 'ann.stolenAnswers', undefined],
   [1, 'gateway.expired', 'Not expired?|In time?'],
-])('the lane of the thief ends where the metrics say, in beat %i', async (beat, metric, gate) => {
-  const { session, of } = await after('zero-trust', beat, 'gateway');
+])('the lane of the thief ends where the metrics say, in beat %i', async (lessonStep, metric, gate) => {
+  const { session, of } = await after('zero-trust', lessonStep, 'gateway');
   const [{ gates, lanes }] = of('gates');
   const [thief] = lanes.filter(({ isHarmful }) => isHarmful);
   expect(gates.at(thief.passed)?.name).toBe(gate);
@@ -75,8 +75,8 @@ it('the vessel has the tokens of the gauge', async () => {
   expect(Math.abs(of('vessel')[0].level - gaugeOf(session, 'clients.retryTokens'))).toBeLessThanOrEqual(1);
 });
 
-it.each([0, 1])('the crowds of a gateway hold every client once, in beat %i', async (beat) => {
-  const { session, of } = await after('chat', beat, 'gateway2');
+it.each([0, 1])('the crowds of a gateway hold every client once, in beat %i', async (lessonStep) => {
+  const { session, of } = await after('chat', lessonStep, 'gateway2');
   const [outside, inside] = of('crowd').map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0));
   expect(outside).toBe(gaugeOf(session, 'crowd*.offline'));
   // Those whose answer is on its way are on both sides of the door, and they are at most one backlog.

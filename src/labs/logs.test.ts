@@ -1,18 +1,18 @@
 /** The logs and screens of opened cards agree with the metrics of the run. */
 import { expect, it } from 'vitest';
-import { play } from '../run/beats/play';
+import { play } from '../run/lesson/play';
 import { showInsides } from '../run/cards/insides';
 import { countOf } from '../run/metrics/metrics-of';
-import { beatsOf } from '../scenario/beats';
+import { lessonStepsOf } from '../scenario/lesson';
 import { builtIn, loadInsides } from '../scenario/parts';
-import { loadBeats } from './beats';
+import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 
-/** The run of a beat at its end. */
-async function after(id: string, beat: number) {
-  const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
-  if (!beats) throw new Error(`${id} has no beats.`);
-  const { session } = play(builtIn, lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 4 });
+/** The run of a lesson step at its end. */
+async function after(id: string, lessonStep: number) {
+  const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  if (!lesson) throw new Error(`${id} has no beats.`);
+  const { session } = play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, { seed: 3, atSec: 4 });
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
   const first = (node: string, shows?: string[]) =>
     showInsides(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.instruments[0];

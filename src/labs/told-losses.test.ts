@@ -6,7 +6,7 @@ import { tell } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import type { Session } from '../run/session';
 import { loadAllParts } from '../scenario/parts';
-import { loadBeats } from './beats';
+import { loadLesson } from './lessons';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 
@@ -18,7 +18,7 @@ function lineAt(session: Session, sec: number): string {
 }
 
 async function opened(id: string, inputs: readonly string[]): Promise<Session> {
-  return runFor((await openLab(id)).lab, 0, { inputs, knobs: { ...(await loadBeats(id))?.opening } });
+  return runFor((await openLab(id)).lab, 0, { inputs, knobs: { ...(await loadLesson(id))?.opening } });
 }
 
 beforeAll(loadAllParts, 120_000);
@@ -46,8 +46,8 @@ const LOSSES: Readonly<Partial<Record<string, readonly [metric: string, ...input
 
 describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
   it('tells a lasting loss first, and never that all is well', async () => {
-    const beats = await loadBeats(id);
-    const says = beats && 'harm' in beats ? beats.harm.says : '';
+    const lesson = await loadLesson(id);
+    const says = lesson && 'harm' in lesson ? lesson.harm.says : '';
     const [metric, ...inputs] = LOSSES[id] ?? [];
     // A page that a cache has missed is loaded again.
     expect(metric !== undefined, says).toBe(LASTING.test(says) && id !== 'cache-eviction');

@@ -5,15 +5,15 @@ import { US_PER_S } from '../kernel/time';
 import { victimOf } from '../scenario/signals';
 import { createLog } from '../run/history/log';
 import { entryInRing, replayTime } from '../run/history/past';
-import { play } from '../run/beats/play';
+import { play } from '../run/lesson/play';
 import { replayOf } from '../run/why/index';
 import type { Caption, Replay } from '../run/why/story';
 import { Session } from '../run/session';
-import { beatsOf } from '../scenario/beats';
+import { lessonStepsOf } from '../scenario/lesson';
 import { experimentSetup } from '../scenario/experiment';
 import { firstBreak } from '../scenario/first-break';
 import { builtIn } from '../scenario/parts';
-import { loadBeats } from './beats';
+import { loadLesson } from './lessons';
 import { labEntries } from './index';
 import { openLab, testedLabs } from './testing/open-lab';
 import { part, runSystem, systemOf } from './testing/own-system';
@@ -22,8 +22,8 @@ const ENGINE_WORDS = /\b(timer|hop|invariant|input|undefined|null|NaN|timedOut|s
 
 async function broken(id: string): Promise<Session> {
   const { lab } = await openLab(id);
-  const beats = await loadBeats(id);
-  const trouble = beats && beatsOf(beats)[0].now;
+  const lesson = await loadLesson(id);
+  const trouble = lesson && lessonStepsOf(lesson)[0].now;
   const { scenario, invariants } = lab;
   const spec = { scenario, knobs: trouble?.knobs ?? {}, seed: scenario.seed, invariants, log: createLog() };
   let ms = 0;
@@ -142,8 +142,8 @@ it.each(testedLabs)(
   'Why? tells the break of $id',
   async ({ id }) => {
     const session = await broken(id);
-    const beats = await loadBeats(id);
-    const harm = beats && 'harm' in beats ? { ...beats.harm, total: 0 } : undefined;
+    const lesson = await loadLesson(id);
+    const harm = lesson && 'harm' in lesson ? { ...lesson.harm, total: 0 } : undefined;
     const [untilUs, hash] = [session.playheadUs, session.sim.hashHex()];
     const replay = replayOf(session, { about: null, untilUs, harm });
     expect([session.playheadUs, session.sim.hashHex()]).toEqual([untilUs, hash]);

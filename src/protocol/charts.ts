@@ -1,11 +1,11 @@
 /** The requests for the row of charts, and for the guided steps that it shows. Types only. */
-import type { BeatAsk, StagedBeat } from '../run/beats/stage';
+import type { LessonStepAsk, StagedLessonStep } from '../run/lesson/stage';
 import type { RowAsk, RowData } from '../run/metrics/row';
 import type { Signals } from '../run/metrics/signals';
 import type { Act, RunSpec } from '../run/session';
 import type { ChartContext, SignalScope } from '../scenario/signals';
 
-export type { BeatAsk, StagedBeat, Track } from '../run/beats/stage';
+export type { LessonStepAsk, StagedLessonStep, Track } from '../run/lesson/stage';
 export type { ClientSignals } from '../run/cards/faces';
 export type { LessonData } from '../run/metrics/lesson';
 export type { RowAsk, RowData, SignalData } from '../run/metrics/row';
@@ -26,8 +26,8 @@ export interface RowRequests {
   chartContext: { ask: { context: ChartContext }; answer: null };
   /** The signals of the run so far: as one window after the warm-up, or in all of its whole windows. */
   signals: { ask: { scope: SignalScope; per: 'run' | 'window' }; answer: Signals[] };
-  /** Plays both runs of a beat to their end, unseen. */
-  beat: { ask: BeatAsk; answer: StagedBeat };
+  /** Plays both runs of a lesson step to their end, unseen. */
+  lessonStep: { ask: LessonStepAsk; answer: StagedLessonStep };
   /** The row of the run with which a step or a fix is compared. */
-  ghost: { ask: (BeatAsk | { spec: RunSpec; toUs: number }) & { row: RowAsk }; answer: RowData };
+  ghost: { ask: (LessonStepAsk | { spec: RunSpec; toUs: number }) & { row: RowAsk }; answer: RowData };
 }

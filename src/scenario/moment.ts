@@ -93,7 +93,7 @@ export interface Moment {
   speed: number;
   /** Trace hash at this moment; null when it is not included. */
   hash: string | null;
-  /** The beats lead the visitor: the number of the last one played, from 1, or 0 for none. */
+  /** The lesson steps lead the visitor: the number of the last one played, from 1, or 0 for none. */
   beat?: number;
   /** The time at which the button of that beat was pressed. Its first input may come later, or never. */
   pressUs?: number;

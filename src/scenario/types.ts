@@ -109,7 +109,7 @@ export interface LabCard {
   family: FamilyId;
   /** One sentence. */
   summary: string;
-  /** What the lab's beats answer. It stands on the map, in two short lines. */
+  /** What the lab's lesson steps answer. It stands on the map, in two short lines. */
   question: string;
   /** Place within its family. */
   order: number;

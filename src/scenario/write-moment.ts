@@ -50,9 +50,9 @@ export function writeMoment(moment: Moment): WrittenMoment {
 type Optional = Pick<Moment, 'beat' | 'pressUs' | 'chart' | 'why' | 'step' | 'program'>;
 
 /** The optional fields that a moment has. */
-export function optional({ beat, pressUs, chart, why, step, program }: Optional): Optional {
+export function optional({ beat: lessonStep, pressUs, chart, why, step, program }: Optional): Optional {
   return {
-    ...(beat !== undefined && { beat }),
+    ...(lessonStep !== undefined && { beat: lessonStep }),
     ...(pressUs !== undefined && { pressUs }),
     ...(chart && { chart }),
     ...(why !== undefined && { why }),

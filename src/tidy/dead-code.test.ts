@@ -19,7 +19,7 @@ const ENTRIES = [
   /^app\/diagram\/instruments\/[^/]+\/draw\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/invariants\/[^/]+\.ts$/,
-  /^labs\/[^/]+\/(card|keywords|lab|beats|claims|guide|talk)\.ts$/,
+  /^labs\/[^/]+\/(card|keywords|lab|lesson|claims|guide|talk)\.ts$/,
   /^labs\/outages\/[^/]+\/(card|facts|lab|guide)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,
 ];

@@ -11,7 +11,7 @@ const GLOB_FILES = [
   'labs/index.ts',
   'labs/outages/cards.ts',
   'labs/outages/index.ts',
-  'labs/beats.ts',
+  'labs/lessons.ts',
   'labs/claims.ts',
   'labs/guides.ts',
   'labs/released.ts',

@@ -49,7 +49,7 @@ it('npm test has kernel, patterns, formats, command line, library and golden run
 
 it('the long tests are those that read their switch, also through helpers, and those tagged as slow', () => {
   const { unit, browser } = longTests();
-  const [direct, byImport, byHelper] = ['builder/laws', 'labs/beats', 'labs/saga/lab'];
+  const [direct, byImport, byHelper] = ['builder/laws', 'labs/lessons', 'labs/saga/lab'];
   expect(unit).toEqual(
     expect.arrayContaining([direct, byImport, byHelper].map((name) => `src/${name}.test.ts`)),
   );

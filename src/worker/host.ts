@@ -216,9 +216,9 @@ export class Host {
           : allWindows(session, message.scope);
       case 'forecast':
         return answerForecast(session, message, this.options.clockMs);
-      case 'beat':
+      case 'lessonStep':
       case 'ghost':
-        return PARTS.beats.code.answerBeat(run, message, this.options.post);
+        return PARTS.lesson.code.answerLessonStep(run, message, this.options.post);
       case 'summary':
         return this.summary(run);
       case 'judge':

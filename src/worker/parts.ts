@@ -53,7 +53,7 @@ export const PARTS = {
   typedAct: new Part(() => import('../run/steering/typed-act')),
   stills: new Part(() => import('./stills')),
   steps: new Part(() => import('./steps')),
-  beats: new Part(() => import('./beats')),
+  lesson: new Part(() => import('./lesson')),
   telling: new Part(() => import('./teller')),
 };
 
@@ -122,9 +122,9 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
       return PARTS.longTasks.load();
     case 'prepare':
       return Promise.all(Object.values(PARTS).flatMap((part) => part.load() ?? []));
-    case 'beat':
+    case 'lessonStep':
     case 'ghost':
-      return together(PARTS.beats.load(), PARTS.longTasks.load(), PARTS.telling.load());
+      return together(PARTS.lesson.load(), PARTS.longTasks.load(), PARTS.telling.load());
     case 'lacks':
     case 'failing':
     case 'readFile':

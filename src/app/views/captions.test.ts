@@ -1,28 +1,28 @@
-/** In the beats of a lab, the words beside a mark agree with that mark, at several moments and seeds. */
+/** In the lesson steps of a lab, the words beside a mark agree with that mark, at several moments and seeds. */
 import { describe, expect, it } from 'vitest';
-import { loadBeats } from '../../labs/beats';
+import { loadLesson } from '../../labs/lessons';
 import { openLab } from '../../labs/testing/open-lab';
 import type { Transactions } from '../../nodes/commit/shown';
 import type { Board, BoardRow } from '../../nodes/serving/shown';
-import { play } from '../../run/beats/play';
+import { play } from '../../run/lesson/play';
 import { glanceAt } from '../../run/cards/faces';
 import { showInsides } from '../../run/cards/insides';
 import { viewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
-import { beatsOf } from '../../scenario/beats';
+import { lessonStepsOf } from '../../scenario/lesson';
 import { builtIn, loadInsides } from '../../scenario/parts';
 import { boardOf, endOf, queueAt } from './transactions/board';
 
 const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 + i, atSec }));
 
-/** What `look` sees at even steps of a beat, and at its end, for each press. */
-async function seenIn<T>(id: string, beat: number, look: (session: Session) => T, everyUs = 100_000) {
-  const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
-  if (!beats) throw new Error(`${id} has no beats.`);
+/** What `look` sees at even steps of a lesson step, and at its end, for each press. */
+async function seenIn<T>(id: string, lessonStep: number, look: (session: Session) => T, everyUs = 100_000) {
+  const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  if (!lesson) throw new Error(`${id} has no beats.`);
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
   const runs = PRESSES.map((press) => {
     const seen: T[] = [];
-    play(builtIn, lab, beatsOf(beats)[beat].now, press, {
+    play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, press, {
       watch: (session, us) => {
         if (us !== null && us % everyUs === 0) seen.push(look(session));
       },
@@ -103,8 +103,8 @@ describe('Paxos', () => {
     expect(ends.some(({ rows }) => rows.some((row) => countOf(row, /r/g) > 0))).toBe(true);
   });
 
-  it.each([0, 1, 2])('calls a ballot higher only when its number is, in beat %i', async (beat) => {
-    const { all } = await seenIn('paxos', beat, marksOf);
+  it.each([0, 1, 2])('calls a ballot higher only when its number is, in beat %i', async (lessonStep) => {
+    const { all } = await seenIn('paxos', lessonStep, marksOf);
     const wrong = all
       .flatMap(({ rows }) => rows)
       .filter(({ name, edge }) => {
@@ -126,8 +126,8 @@ describe('a bulkhead', () => {
 
   it.each([1, 2])(
     'has no more readers than seats, and is never said to refuse beside a free one, in beat %i',
-    async (beat) => {
-      const all = (await seenIn('cascading-failure', beat, seatsOf, 1_000_000)).all.flat();
+    async (lessonStep) => {
+      const all = (await seenIn('cascading-failure', lessonStep, seatsOf, 1_000_000)).all.flat();
       for (const { seats, taken, note, wall } of all) {
         const readers = seats.filter((seat) => seat?.text === 'reader').length;
         expect(taken).toBe(seats.filter(Boolean).length);

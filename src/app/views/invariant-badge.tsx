@@ -1,7 +1,7 @@
 import { CircleAlert } from 'lucide-react';
 import { formatSince } from '../../ui/format';
-import { alarmsOf } from '../state/beats/alarms';
-import { beatOn, beatsFor } from '../state/beats/store';
+import { alarmsOf } from '../state/lesson/alarms';
+import { lessonStepOn, lessonFor } from '../state/lesson/store';
 import { awaitsGuess, useGuide } from '../state/guide';
 import { pointing } from '../state/pointed';
 import { MenuButton } from '../state/loading/menus';
@@ -29,18 +29,18 @@ async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
 /** Says that promises are broken, and shows how they broke. */
 export function InvariantBadge() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;
-  const beats = useLab(beatsFor);
+  const lesson = useLab(lessonFor);
   const step = useLab((state) => {
-    const staged = beatOn(state);
+    const staged = lessonStepOn(state);
     return staged && state.position.us <= staged.toldUs ? staged.index : null;
   });
   const standings = useLab((state) => state.invariants);
-  const broken = alarmsOf(standings, beats, step);
+  const broken = alarmsOf(standings, lesson, step);
   const isSecret = useGuide(awaitsGuess);
   const main = broken.at(0);
   if (!main || isSecret) return null;
   const titleOf = (id: string): string => known.find((one) => one.id === id)?.title ?? id;
-  const wordsOf = (id: string): string => beats?.broken?.[id] ?? `“${titleOf(id)}”`;
+  const wordsOf = (id: string): string => lesson?.broken?.[id] ?? `“${titleOf(id)}”`;
   const mark = <CircleAlert size={16} aria-hidden="true" />;
   if (broken.length === 1) {
     return (
@@ -82,7 +82,7 @@ export function InvariantBadge() {
           title: 'See how it broke',
           items: broken.map((one) => ({
             id: one.id,
-            title: `${beats?.broken?.[one.id] ?? titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,
+            title: `${lesson?.broken?.[one.id] ?? titleOf(one.id)}, ${formatSince(one.brokenAtUs)}`,
             note: one.says,
             run: () => void showBreak(one),
           })),

@@ -1,7 +1,7 @@
 /** The parts of a lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
-import { useBeats } from '../state/beats/store';
+import { useLesson } from '../state/lesson/store';
 import { useGuide } from '../state/guide';
 import { openFaults } from '../state/run/open-clips';
 import { useLab } from '../state/run/store';
@@ -13,7 +13,7 @@ import { useShownCards } from '../state/open-views';
  */
 export function useOpeningCards(opening: Opening | null): readonly string[] | null {
   const cards = opening?.cards ?? null;
-  const isLed = useBeats(({ isOffered }) => isOffered);
+  const isLed = useLesson(({ isOffered }) => isOffered);
   const isGuided = useGuide(({ guide }) => guide !== null);
   const isOutside = useLab((state) => {
     const { selection, opened } = state;

@@ -1,7 +1,7 @@
 /** The views that a lab has, and those that are visible now: the choice of the user, else the lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
-import { useBeatOpening } from '../state/beats/picture';
+import { useLessonStepOpening } from '../state/lesson/picture';
 import { isStepped, useGuide } from '../state/guide';
 import { CardInside, Wires } from '../diagram/inside/parts';
 import { usePrefs } from '../state/storage/prefs';
@@ -39,9 +39,9 @@ export function useShownViews(): ShownViews {
   const mine = knownViews(wanted, all).slice(0, roomy ? 2 : 1);
   const hasStep = useLab((state) => state.step !== null);
   const isStepping = useGuide(isStepped) || hasStep;
-  const [ofBeats, isGuided] = [useBeatOpening(), useGuide(({ guide }) => guide !== null)];
+  const [ofLesson, isGuided] = [useLessonStepOpening(), useGuide(({ guide }) => guide !== null)];
   const ofStop = useGuide(({ guide, index }) => guide?.stops[index]?.look?.picture);
-  const own = (isGuided ? ofStop : ofBeats) ?? lab?.opening;
+  const own = (isGuided ? ofStop : ofLesson) ?? lab?.opening;
   const first = (isStepping ? lab?.stepping : undefined) ?? own ?? {};
   const isFirst = mine.length === 0;
   // The code of the first picture loads while the run opens.

@@ -15,7 +15,7 @@ import { marksOf } from '../../app/features/outage/marks';
 import { showFace } from '../../run/cards/faces';
 import { clipsOf } from '../../run/history/log';
 import { rowData } from '../../run/metrics/row';
-import { ghostOf } from '../../worker/beats';
+import { ghostOf } from '../../worker/lesson';
 import { openedOf } from '../../worker/opened';
 import type { StepRun } from './steps-runs';
 import type { Drawing } from './steps-svg';
@@ -34,7 +34,7 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
   const { playheadUs, model, branch, marks, sim } = session;
   const opened = openedOf(model, []);
   const isStop = 'guide' in of;
-  const subject = isStop ? subjectOf(lab, null, null) : subjectOf(lab, of.beats, of.staged);
+  const subject = isStop ? subjectOf(lab, null, null) : subjectOf(lab, of.lesson, of.staged);
   const charts = isStop ? { id: of.guide.stops[of.index].look?.chart ?? '' } : 'row';
   const setting: RowSetting = { lab, opened, subject, charts, shown: lab.opening?.cards ?? null };
   const range = isStop ? { fromUs: 0, toUs: playheadUs } : rangeAt(subject, playheadUs);

@@ -28,7 +28,7 @@ export async function illustrate(id: string): Promise<Illustrated> {
   const steps: StoryStep[] = [];
   const pictures: Drawing[] = [];
   for await (const run of runsOfSteps(id)) {
-    const grid = 'beats' in run.of ? subjectOf(run.lab, run.of.beats, run.of.staged).step?.grid : undefined;
+    const grid = 'lesson' in run.of ? subjectOf(run.lab, run.of.lesson, run.of.staged).step?.grid : undefined;
     const picture = await drawRun(run.lab, run.session, 'wide', grid);
     const row = rowOfStep(run);
     const wide = withCharts(row, picture, 'wide');

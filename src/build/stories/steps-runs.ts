@@ -1,17 +1,17 @@
 /** The steps of a lab or an outage as runs, each with the sentence that the page says there and a link to it. */
 import { withKeyNames } from '../../app/features/narration/key-names';
-import { beatLine } from '../../app/state/beats/line';
+import { lessonStepSentence } from '../../app/state/lesson/line';
 import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
-import { loadBeats } from '../../labs/beats';
+import { loadLesson } from '../../labs/lessons';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
-import { runsOf, stageBeat, type StagedBeat } from '../../run/beats/stage';
+import { runsOf, stageLessonStep, type StagedLessonStep } from '../../run/lesson/stage';
 import { holds } from '../../run/grading/facts';
 import { createLog } from '../../run/history/log';
 import { textOf } from '../../run/narration/parts';
 import { Session, type RunSpec } from '../../run/session';
-import { beatsOf, ownPress, type Beats } from '../../scenario/beats';
+import { lessonStepsOf, ownPress, type Lesson } from '../../scenario/lesson';
 import type { KnobValues } from '../../scenario/build';
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
 import type { Moment } from '../../scenario/moment';
@@ -31,25 +31,25 @@ export interface StepRun {
   lab: Lab;
   /** The run at the moment of the step. */
   session: Session;
-  of: { beats: Beats | null; staged: StagedBeat | null } | { guide: Guide; index: number };
+  of: { lesson: Lesson | null; staged: StagedLessonStep | null } | { guide: Guide; index: number };
 }
 
-/** The steps come one by one: a run can be large, and only the last few runs of beats are cached. */
+/** The steps come one by one: a run can be large, and only the last few runs of lesson steps are cached. */
 export async function* runsOfSteps(id: string): AsyncGenerator<StepRun> {
   const lab = await loadLab(id);
   if (!lab) throw new Error(`There is no lab called ${id}.`);
   await loadParts(lab.scenario, lab.invariants);
   const guide = id.startsWith(OUTAGE_LAB) ? await loadGuide(id, 'tour') : null;
-  yield* guide ? runsOfStops(id, lab, guide) : runsOfBeats(id, lab, await loadBeats(id));
+  yield* guide ? runsOfStops(id, lab, guide) : runsOfLesson(id, lab, await loadLesson(id));
 }
 
 /** The calm system stands at the press, so that a reader who goes on from its link gets the numbers of the story. */
-export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): AsyncGenerator<StepRun> {
+export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null): AsyncGenerator<StepRun> {
   const { scenario, invariants } = lab;
   const press = ownPress(lab);
   const pressUs = Math.round(press.atSec * US_PER_S);
   const setup = { scenario, invariants, seed: press.seed };
-  const opening = beats?.picture?.opening ?? lab.opening;
+  const opening = lesson?.picture?.opening ?? lab.opening;
   const pasts = new Map<string, Session>();
   /** All runs with the same knobs share the time before the press. */
   const pastWith = (knobs: KnobValues): Session => {
@@ -59,46 +59,46 @@ export async function* runsOfBeats(id: string, lab: Lab, beats: Beats | null): A
     pasts.set(key, past);
     return past;
   };
-  const calm = pastWith(beats?.opening ?? {});
-  const invitation = beats ? beats.invitation : lab.invitation;
+  const calm = pastWith(lesson?.opening ?? {});
+  const invitation = lesson ? lesson.invitation : lab.invitation;
   yield {
     title: 'Before the trouble',
     setup: invitation?.is ?? labEntries.find((one) => one.id === id)?.summary,
-    says: beats
+    says: lesson
       ? 'This is the system before step 1. Every step starts from this time.'
       : 'Nothing is broken yet.',
-    href: await linkTo(id, calm, beats ? { beat: 0 } : {}),
+    href: await linkTo(id, calm, lesson ? { beat: 0 } : {}),
     lab: { ...lab, opening },
     session: calm,
-    of: { beats, staged: null },
+    of: { lesson, staged: null },
   };
-  if (!beats) return;
-  for (const [index, beat] of beatsOf(beats).entries()) {
-    const [ask, past] = [{ beats, index, press }, pastWith(beat.now.knobs)];
-    runsOf(pastWith(beat.before.knobs), ask, () => undefined)('before');
-    const staged = stageBeat(past, ask, () => undefined);
-    const line = beatLine(beats, staged, staged.toldUs);
+  if (!lesson) return;
+  for (const [index, lessonStep] of lessonStepsOf(lesson).entries()) {
+    const [ask, past] = [{ lesson, index, press }, pastWith(lessonStep.now.knobs)];
+    runsOf(pastWith(lessonStep.before.knobs), ask, () => undefined)('before');
+    const staged = stageLessonStep(past, ask, () => undefined);
+    const line = lessonStepSentence(lesson, staged, staged.toldUs);
     if (!staged.held || !line)
       throw new Error(
-        `The run does not bear out the step “${beat.button}” of src/labs/${id}/beats.ts, with seed ${press.seed} and the press at ${press.atSec} s.`,
+        `The run does not bear out the step “${lessonStep.button}” of src/labs/${id}/lesson.ts, with seed ${press.seed} and the press at ${press.atSec} s.`,
       );
     // Cards read the recent trace, which a run lacks that begins at a checkpoint.
     const session = runTo(past.spec, staged.now.inputs, staged.toldUs);
     yield {
-      title: beat.button,
-      setup: withKeyNames(setupOf(beats, staged), lab.names?.keys),
+      title: lessonStep.button,
+      setup: withKeyNames(setupOf(lesson, staged), lab.names?.keys),
       says: withKeyNames(textOf(line.parts), lab.names?.keys),
       href: await linkTo(id, session, { beat: index + 1, pressUs }),
-      lab: { ...lab, opening: beat.words?.picture?.opening ?? opening },
+      lab: { ...lab, opening: lessonStep.words?.picture?.opening ?? opening },
       session,
-      of: { beats, staged },
+      of: { lesson, staged },
     };
   }
 }
 
-/** The line at the start of a beat, without its sentences that count: their numbers are still zero. */
-function setupOf(beats: Beats, staged: StagedBeat): string {
-  const parts = beatLine(beats, staged, staged.now.atUs)?.parts ?? [];
+/** The line at the start of a lesson step, without its sentences that count: their numbers are still zero. */
+function setupOf(lesson: Lesson, staged: StagedLessonStep): string {
+  const parts = lessonStepSentence(lesson, staged, staged.now.atUs)?.parts ?? [];
   const count = '{#}';
   return textOf(parts.map((part) => (part.mark === undefined ? part : { text: count })))
     .split(/(?<=\.) /)
@@ -135,7 +135,7 @@ function runTo(setup: Omit<RunSpec, 'log'>, inputs: readonly Input[], us: number
 async function linkTo(
   id: string,
   { spec, log, sim, playheadUs }: Session,
-  beat: Pick<Moment, 'beat' | 'pressUs'> = {},
+  lessonStep: Pick<Moment, 'beat' | 'pressUs'> = {},
 ): Promise<string> {
   const moment: Moment = {
     lab: id,
@@ -151,7 +151,7 @@ async function linkTo(
     views: [],
     speed: spec.scenario.pace,
     hash: sim.hashHex(),
-    ...beat,
+    ...lessonStep,
   };
   return addressOf('', id, await pack(shortMoment(moment)));
 }

@@ -6,9 +6,9 @@ export interface StepPicture {
 }
 
 export interface StoryStep {
-  /** The words on the button of a beat; for a stop of an outage its clock. */
+  /** The words on the button of a lesson step; for a stop of an outage its clock. */
   title: string;
-  /** For a lab: what the system is at first, or what a beat does to it. */
+  /** For a lab: what the system is at first, or what a lesson step does to it. */
   setup?: string;
   /** The sentence that the page says at that moment, with the numbers of this run. */
   says: string;
@@ -22,7 +22,7 @@ export interface StoryStep {
 }
 
 export interface Illustrated {
-  /** The calm system and each beat of a lab, or each stop of an outage. */
+  /** The calm system and each lesson step of a lab, or each stop of an outage. */
   steps: readonly StoryStep[];
   /** A PNG of 1200 × 630. */
   preview: Uint8Array;

@@ -1,7 +1,7 @@
 /** The steps of the story pages. `FAULTLINE_LONG` takes all labs and outages, and not only a few. */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../kernel/testing/effort';
-import { loadBeats } from '../../labs/beats';
+import { loadLesson } from '../../labs/lessons';
 import { loadGuide } from '../../labs/guides';
 import { labEntries, loadLab } from '../../labs/index';
 import { outageCards } from '../../labs/outages/cards';
@@ -11,7 +11,7 @@ import { flawsOfMarks } from '../../app/diagram/instruments/testing/flaws';
 import { readLink } from '../../app/features/share/read-link';
 import { codeOf } from '../../app/features/share/link';
 import { Session } from '../../run/session';
-import type { CureBeats } from '../../scenario/beats';
+import type { FixLesson } from '../../scenario/lesson';
 import type { Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/parts';
 import { labRevision } from '../../scenario/revision';
@@ -20,7 +20,7 @@ import { ROOMS } from './picture';
 import { placeRow, rowOfStep } from './steps-chart';
 import { bundleSteps, keysOf } from './steps-code';
 import { illustrate } from './steps-draw';
-import { runsOfBeats, runsOfSteps, runsOfStops, type StepRun } from './steps-runs';
+import { runsOfLesson, runsOfSteps, runsOfStops, type StepRun } from './steps-runs';
 
 const ALL = [...labEntries.map(({ id }) => id), ...outageCards.map(({ id }) => OUTAGE_LAB + id)];
 /** A cure, a protocol with roles, and an outage. */
@@ -45,7 +45,7 @@ it.each(IDS)('each step of %s has a whole sentence, and a link to the run that i
   const runs = await all(runsOfSteps(id));
   expect(runs).toHaveLength(id.startsWith(OUTAGE_LAB) ? 5 : 4);
   for (const { title, setup, says, href, session: drawn, of } of runs) {
-    if ('beats' in of) expect(setup).toMatch(/^[^{}$#]+\.$/);
+    if ('lesson' in of) expect(setup).toMatch(/^[^{}$#]+\.$/);
     if ('guide' in of && of.index > 0 && of.guide.stops[of.index - 1].question)
       expect(runs[of.index].answer).toBeDefined();
     expect(`${title} ${says}`).toMatch(/^\S.* .*[.?!”]$/);
@@ -107,11 +107,11 @@ it.each(IDS)('%s has pictures for both themes, and a preview of 1200 × 630', as
 });
 
 describe('the build stops', () => {
-  it('at a beat that its run does not bear out', async () => {
-    const beats = (await loadBeats('retries')) as CureBeats;
-    const idle = { ...beats, cure: { ...beats.cure, knobs: {} } };
-    await expect(all(runsOfBeats('retries', await labOf('retries'), idle))).rejects.toThrow(
-      'The run does not bear out the step “Give retries a budget” of src/labs/retries/beats.ts',
+  it('at a lesson step that its run does not bear out', async () => {
+    const lesson = (await loadLesson('retries')) as FixLesson;
+    const idle = { ...lesson, cure: { ...lesson.cure, knobs: {} } };
+    await expect(all(runsOfLesson('retries', await labOf('retries'), idle))).rejects.toThrow(
+      'The run does not bear out the step “Give retries a budget” of src/labs/retries/lesson.ts',
     );
   });
 
@@ -141,7 +141,7 @@ describe('the key in the cache', async () => {
   });
 
   it('changes only for the lab that has changed', () => {
-    expect(changedBy('labs/raft/beats.ts')).toEqual(['raft']);
+    expect(changedBy('labs/raft/lesson.ts')).toEqual(['raft']);
     expect(changedBy('labs/raft/lab.ts')).toEqual(['raft']);
     expect(changedBy('labs/outages/slack-2021/guide.ts')).toEqual(['outages/slack-2021']);
   });

@@ -54,15 +54,15 @@ describe('GT SD-1: without a sweep interval', BUSY, () => {
   });
 
   it('a healthy instance is removed when k heartbeats in a row are lost: p^k (1 − p) of all', () => {
-    const [p, beats] = [0.3, 30_000];
+    const [p, lesson] = [0.3, 30_000];
     // The lease ends just before the third heartbeat, so k = 2.
     const knobs = { 'registry.sweepMs': 0, 'registry.leaseMs': 2900, 'instances.heartbeatMs': 1000 };
     const quiet = { 'users.ratePerSec': 0, 'callers.fetchMs': 600_000, 'registry.cacheMs': 0 };
     const inputs = ['s1', 's2', 's3'].map((id) => `0s loss ${id}->registry 30%`);
-    const run = viewOf(runFor(lab, beats / 3, { knobs: { ...knobs, ...quiet }, inputs }));
+    const run = viewOf(runFor(lab, lesson / 3, { knobs: { ...knobs, ...quiet }, inputs }));
     // A removed instance needs a heartbeat and a registration to return, so it is listed a little less than always.
     const listed = run.mean('registry.listed') / 3;
-    const rate = run.count('registry.evictions') / beats;
+    const rate = run.count('registry.evictions') / lesson;
     expect(rate).toBeGreaterThan(listed * p * p * (1 - p) * 0.95);
     expect(rate).toBeLessThan(p * p * (1 - p) * 1.05);
   });
@@ -81,8 +81,8 @@ describe('a crashed instance', BUSY, () => {
     return seeds(count).map((seed) => {
       const all = { 'users.ratePerSec': 20, 'instances.heartbeatMs': 1000, ...knobs };
       const sim = traced(withSeed(seed), 40, all, [`${1500 + ((seed * 1000) % 6000)}ms crash s2`]);
-      const beatMs = lastSentMs(sim, ({ from, type }) => from === 's2' && type === 'heartbeat');
-      return lastSentMs(sim, ({ to, role }) => to === 's2' && role === 'request') - beatMs;
+      const lessonStepMs = lastSentMs(sim, ({ from, type }) => from === 's2' && type === 'heartbeat');
+      return lastSentMs(sim, ({ to, role }) => to === 's2' && role === 'request') - lessonStepMs;
     });
   }
 

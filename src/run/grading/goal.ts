@@ -16,7 +16,7 @@ import {
   type Trouble,
 } from '../../scenario/guide-goal';
 import { inputWords } from '../../scenario/words';
-import { beginFigure } from '../beats/figure';
+import { beginFigure } from '../lesson/figure';
 import { machinesOf, showFace } from '../cards/faces';
 import type { Session } from '../session';
 import { viewOf } from '../metrics/view';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadBeats } from '../../labs/beats';
+import { loadLesson } from '../../labs/lessons';
 import { labEntries, loadLab } from '../../labs/index';
 import { lab } from '../../labs/load-balancing/lab';
 import type { KnobValues } from '../../scenario/build';
@@ -78,10 +78,10 @@ const wanted = process.env.FAULTLINE_LABS?.split(',');
 
 describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id) ?? true))('in %s', (id) => {
   async function opened() {
-    const [own, beats] = await Promise.all([loadLab(id), loadBeats(id)]);
+    const [own, lesson] = await Promise.all([loadLab(id), loadLesson(id)]);
     if (!own) throw new Error(`No lab ${id}.`);
     await loadParts(own.scenario, own.invariants);
-    return { own, beats };
+    return { own, lesson };
   }
 
   it('an offered question has its one answer, and the state of a node is its role', async () => {
@@ -117,9 +117,9 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
   });
 
   it('the knobs of the cure are fair', async () => {
-    const { own, beats } = await opened();
-    const cure = beats && 'cure' in beats ? (beats.cure.knobs ?? {}) : {};
-    const guide = guideOf([], { knobs: Object.keys(cure) }, beats?.opening, 4);
+    const { own, lesson } = await opened();
+    const cure = lesson && 'cure' in lesson ? (lesson.cure.knobs ?? {}) : {};
+    const guide = guideOf([], { knobs: Object.keys(cure) }, lesson?.opening, 4);
     const { refusal } = finish(new GoalJudge(builtIn, own, guide, 1).judge(cure));
     // That lab is cured by sending its traffic the other way.
     expect(refusal).toBe(

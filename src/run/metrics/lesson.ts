@@ -1,7 +1,7 @@
 /** The course of the figure that a lab is about: a running total, a level, or a statistic of samples. */
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
-import type { Figure } from '../../scenario/beats';
+import type { Figure } from '../../scenario/lesson';
 import { victimOf, type SignalScope } from '../../scenario/signals';
 import { totalsSince, type ReplayableRun } from './exact-count';
 import { isSampled, measure } from './measure';

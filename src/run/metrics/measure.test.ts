@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import type { ScenarioNode } from '../../scenario/types';
-import { beginFigure } from '../beats/figure';
+import { beginFigure } from '../lesson/figure';
 import { holds } from '../grading/facts';
 import { openSession, quiet } from '../testing/sessions';
 import { measure } from './measure';
@@ -43,7 +43,7 @@ describe('a measure of several metrics', () => {
     expect(measure(session, stat, names, 2 * US_PER_S, 8 * US_PER_S)).toBeCloseTo(whole, 9);
   });
 
-  it('gives a few slow answers no more weight than they have, in a beat or goal', () => {
+  it('gives a few slow answers no more weight than they have, in a lesson step or goal', () => {
     expect(view.quantile('far.responseTimeMs', 0.95, 0)).toBeGreaterThan(700);
     expect(p95()).toBe(view.quantile('responseTimeMs', 0.95, 0));
     expect(p95()).toBeLessThan(100);

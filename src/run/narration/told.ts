@@ -11,7 +11,7 @@ export type ToldLink =
 export interface ToldPart {
   text: string;
   link?: ToldLink;
-  /** A number of a beat: of the other run, or of this one, where it may be a harm. */
+  /** A number of a lesson step: of the other run, or of this one, where it may be a harm. */
   mark?: 'before' | 'now' | 'harm' | 'cost';
 }
 
@@ -20,7 +20,7 @@ export interface ToldPart {
  * - `invariant`, `outage`: too important to wait until the line before has been read.
  */
 export type ToldRule =
-  | 'beat'
+  | 'lessonStep'
   | 'invariant'
   | 'action'
   | 'source'

@@ -12,7 +12,7 @@ export interface ReplayAsk {
   isOfReport?: boolean;
   /** Requests that were shown already. */
   not?: readonly number[];
-  /** What the chart counts in a beat, and its total. */
+  /** What the chart counts in a lesson step, and its total. */
   harm?: { metric: string; says: string; total: number };
 }
 

@@ -95,7 +95,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario',
     'kernel',
     'exercises/titles',
-    'worker/beats',
+    'worker/lesson',
     'worker/frame',
     'worker/insides',
     'worker/opened',
@@ -107,7 +107,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'app/features/export/svg-pen',
     'app/features/narration/key-names',
     'app/features/outage/marks',
-    'app/state/beats/line',
+    'app/state/lesson/line',
     'ui/colours',
     'ui/format',
     'ui/text-width',
@@ -163,13 +163,13 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // The names of the exercises, and the code in a result.
     'exercises/titles',
     'exercises/result',
-    // Beats as data.
-    'labs/beats',
+    // Lesson steps as data.
+    'labs/lessons',
     'labs/routes',
     // The words of the search, and the former words of questions.
     'labs/keywords',
     'labs/former-questions',
-    'scenario/beats',
+    'scenario/lesson',
     'scenario/main-knobs',
     'scenario/signal-figures',
     'scenario/signal-format',

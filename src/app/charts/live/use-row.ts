@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Lab } from '../../../scenario/types';
-import { beatNumber, beatOn, useBeats } from '../../state/beats/store';
+import { lessonStepNumber, lessonStepOn, useLesson } from '../../state/lesson/store';
 import { useShownCards } from '../../state/open-views';
 import { useLab } from '../../state/run/store';
 import type { RowSetting } from '../model/ask';
@@ -13,17 +13,18 @@ export function useRowSetting(charts: RowSetting['charts']): RowSetting | null {
   const [lab, opened, staged] = [
     useLab((state) => state.lab),
     useLab((state) => state.opened),
-    useLab(beatOn),
+    useLab(lessonStepOn),
   ];
-  const beats = useBeats((state) => (state.lab === lab ? state.beats : null));
-  const left = useLab((state) => Math.max(0, state.spec ? (beatNumber() ?? 0) - 1 : 0));
+  const lesson = useLesson((state) => (state.lab === lab ? state.lesson : null));
+  const left = useLab((state) => Math.max(0, state.spec ? (lessonStepNumber() ?? 0) - 1 : 0));
   const shown = useShownCards((state) => state.cards);
   const node = useLab(({ selection }) =>
     charts === 'all' && selection?.kind === 'node' ? selection.id : undefined,
   );
   return useMemo(
-    () => lab && opened && { lab, opened, subject: subjectOf(lab, beats, staged, left), shown, charts, node },
-    [lab, opened, beats, staged, left, shown, charts, node],
+    () =>
+      lab && opened && { lab, opened, subject: subjectOf(lab, lesson, staged, left), shown, charts, node },
+    [lab, opened, lesson, staged, left, shown, charts, node],
   );
 }
 

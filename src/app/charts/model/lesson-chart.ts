@@ -1,9 +1,9 @@
 /** The first chart of the row: the figure that the lab is about, ending in the narration's number. */
-import type { LessonData, StagedBeat, Track } from '../../../protocol/messages';
-import type { Counted } from '../../../scenario/beats';
+import type { LessonData, StagedLessonStep, Track } from '../../../protocol/messages';
+import type { Counted } from '../../../scenario/lesson';
 import type { Ink } from '../../../ui/colours';
 import { afterNumber, formatNumber } from '../../../ui/format';
-import { written } from '../../state/beats/line';
+import { written } from '../../state/lesson/line';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
 import { dots, highest, pairsOf, topOf, valueAt } from './shapes';
@@ -31,7 +31,7 @@ const LEAST_TOP = 4;
 
 /** During a step the chart draws the very numbers from which the narration is written. */
 function trackPoints(
-  { now, everyUs }: StagedBeat,
+  { now, everyUs }: StagedLessonStep,
   track: Track,
   untilUs: number,
   isRecovery: boolean,

@@ -1,11 +1,11 @@
 /** Laws of the row of charts, in guided steps and after random faults. */
 import { describe, expect, it } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
-import { loadBeats } from '../../../labs/beats';
+import { loadLesson } from '../../../labs/lessons';
 import { freePlays, labsForLaws } from '../../../labs/testing/free-play';
 import { loadLab } from '../../../labs/index';
 import { sessionOf } from '../../../labs/testing/runs';
-import { runsOf, stageBeat } from '../../../run/beats/stage';
+import { runsOf, stageLessonStep } from '../../../run/lesson/stage';
 import { clipsOf } from '../../../run/history/log';
 import { rowData } from '../../../run/metrics/row';
 import { sourcesOf } from '../../../run/metrics/scope';
@@ -16,7 +16,7 @@ import type { SignalScope } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
 import { formatLatency, formatRate, formatRatio } from '../../../scenario/signal-format';
 import { openedOf } from '../../../worker/opened';
-import { beatLine } from '../../state/beats/line';
+import { lessonStepSentence } from '../../state/lesson/line';
 import { pixelOf } from '../time-axis';
 import { rowAsk } from './ask';
 import { Labels } from './labels';
@@ -27,7 +27,7 @@ import { rowOf, type Row } from './row';
 import { subjectOf, type Subject } from './subject';
 
 const labs = await Promise.all(
-  (await labsForLaws()).map(async (one) => ({ ...one, beats: await loadBeats(one.id) })),
+  (await labsForLaws()).map(async (one) => ({ ...one, lesson: await loadLesson(one.id) })),
 );
 
 function rowAt(session: Session, lab: Lab, subject: Subject, firstRun?: Session) {
@@ -153,14 +153,14 @@ function expectQuotedFromCharts({ first, more, signals }: Row, session: Session,
   }
 }
 
-describe.each(labs)('the charts of $id', ({ lab, beats }) => {
+describe.each(labs)('the charts of $id', ({ lab, lesson: ownLesson }) => {
   it.each(freePlays(lab, [2, 5], isLong ? 4 : 1).map((inputs) => ({ inputs })))(
     'stay calm and agree after $inputs',
     ({ inputs }) => {
-      const session = sessionOf(lab, { inputs, knobs: beats?.opening });
+      const session = sessionOf(lab, { inputs, knobs: ownLesson?.opening });
       for (const us of [4_000_000, 8_650_000]) {
         session.advance(us);
-        const { row, scope } = rowAt(session, lab, subjectOf(lab, beats, null));
+        const { row, scope } = rowAt(session, lab, subjectOf(lab, ownLesson, null));
         expectQuotedFromCharts(row, session, scope);
         expectCalm(row);
         expectOneFigureAName(row, lab);
@@ -168,12 +168,12 @@ describe.each(labs)('the charts of $id', ({ lab, beats }) => {
     },
   );
 
-  it.runIf(beats).each([0, 1, 2])('end step %i at the number of the narration', (index) => {
-    if (!beats) return;
-    const ask = { beats, index, press: { seed: lab.scenario.seed, atSec: 5.13 } };
+  it.runIf(ownLesson).each([0, 1, 2])('end step %i at the number of the narration', (index) => {
+    if (!ownLesson) return;
+    const ask = { lesson: ownLesson, index, press: { seed: lab.scenario.seed, atSec: 5.13 } };
     const shown = sessionOf(lab);
-    const staged = stageBeat(shown, ask, () => undefined);
-    const subject = subjectOf(lab, beats, staged);
+    const staged = stageLessonStep(shown, ask, () => undefined);
+    const subject = subjectOf(lab, ownLesson, staged);
     const runs = runsOf(shown, ask, () => undefined);
     const { spec, log } = runs('now').session;
     const session = new Session(shown.catalogue, { ...spec, log }, { clockMs: () => 0 });
@@ -192,8 +192,9 @@ describe.each(labs)('the charts of $id', ({ lab, beats }) => {
       const own = lesson.readings.find(({ ink }) => ink !== 'ink2') ?? expect.fail('no number');
       expect(lesson.series.find(({ id }) => id === 'own')?.points.at(-1)?.value).toBe(own.value);
       const numbers =
-        beatLine(beats, staged, us)?.parts.flatMap(({ mark, text }) => (mark ? text.split(' ')[0] : [])) ??
-        [];
+        lessonStepSentence(ownLesson, staged, us)?.parts.flatMap(({ mark, text }) =>
+          mark ? text.split(' ')[0] : [],
+        ) ?? [];
       if (numbers.length > 0) expect(numbers).toContain(own.number);
       // Free play reads the same figure from the metrics.
       if (us === staged.toldUs && !subject.step?.recovery)
@@ -208,10 +209,10 @@ it.skipIf(process.env.FAULTLINE_LABS)('has compared signals of the narration wit
 
 describe('the narration and the lesson chart after one fault', () => {
   async function after(id: string, fault: string) {
-    const [lab, beats] = [(await loadLab(id)) ?? expect.fail(id), await loadBeats(id)];
-    const session = sessionOf(lab, { inputs: [`5s ${fault}`], knobs: beats?.opening });
+    const [lab, lesson] = [(await loadLab(id)) ?? expect.fail(id), await loadLesson(id)];
+    const session = sessionOf(lab, { inputs: [`5s ${fault}`], knobs: lesson?.opening });
     session.advance(10_500_000);
-    const { row, scope } = rowAt(session, lab, subjectOf(lab, beats, null));
+    const { row, scope } = rowAt(session, lab, subjectOf(lab, lesson, null));
     expectQuotedFromCharts(row, session, scope);
     const { parts } = tell(session, new Without(Infinity), { scope, step: null }) ?? expect.fail(fault);
     return { row, lesson: row.first[0], text: textOf(parts) };

@@ -1,9 +1,16 @@
 /** What the lesson chart is about, and the run with which a step compares it. */
-import type { BeatAsk, StagedBeat } from '../../../protocol/messages';
-import { beatsOf, countedOf, isCost, stepGridOf, type Beats, type Counted } from '../../../scenario/beats';
+import type { LessonStepAsk, StagedLessonStep } from '../../../protocol/messages';
+import {
+  lessonStepsOf,
+  countedOf,
+  isCost,
+  stepGridOf,
+  type Lesson,
+  type Counted,
+} from '../../../scenario/lesson';
 import type { StepGrid } from '../../../scenario/signals';
 import type { Lab } from '../../../scenario/types';
-import { namesOf, troubleOf } from '../../state/beats/line';
+import { namesOf, troubleOf } from '../../state/lesson/line';
 
 export interface Subject {
   /** The lab's own figure; null for failed requests. */
@@ -15,7 +22,7 @@ export interface Subject {
 }
 
 export interface Step {
-  staged: StagedBeat;
+  staged: StagedLessonStep;
   grid: StepGrid;
   /** The fault in a few words. */
   fault: string;
@@ -24,7 +31,7 @@ export interface Step {
   /** The words for the figure that the outcome compares in place of the totals. */
   recovery?: string;
   firstRun: {
-    ask: BeatAsk;
+    ask: LessonStepAsk;
     /** Null where the chart does not draw what the step compares. */
     figure: Counted | null;
     /** The names of both runs. */
@@ -33,27 +40,32 @@ export interface Step {
 }
 
 /** @param left the step that an action has left. Its diagram stays, so a rival or a broken rule stays what is counted. */
-export function subjectOf(lab: Lab, beats: Beats | null, staged: StagedBeat | null, left = 0): Subject {
-  const isProtocol = beats !== null && !('harm' in beats);
-  const fix = beats && 'harm' in beats ? beats.cure : null;
-  const beat = beats && beatsOf(beats)[staged?.index ?? (isProtocol || fix?.rival ? left : 0)];
-  if (!beat) return { figure: null, showsRoles: false, step: null };
-  const figure = countedOf(beats, beat.id, beat.now.figure);
+export function subjectOf(
+  lab: Lab,
+  lesson: Lesson | null,
+  staged: StagedLessonStep | null,
+  left = 0,
+): Subject {
+  const isProtocol = lesson !== null && !('harm' in lesson);
+  const fix = lesson && 'harm' in lesson ? lesson.cure : null;
+  const lessonStep = lesson && lessonStepsOf(lesson)[staged?.index ?? (isProtocol || fix?.rival ? left : 0)];
+  if (!lessonStep) return { figure: null, showsRoles: false, step: null };
+  const figure = countedOf(lesson, lessonStep.id, lessonStep.now.figure);
   const showsRoles = isProtocol && figure === null;
   if (!staged) return { figure, showsRoles, step: null };
   const firstRun = {
-    ask: { beats, index: staged.index, press: staged.press },
-    figure: countedOf(beats, beat.id, beat.before.figure),
-    names: namesOf(beats, beat),
+    ask: { lesson, index: staged.index, press: staged.press },
+    figure: countedOf(lesson, lessonStep.id, lessonStep.before.figure),
+    names: namesOf(lesson, lessonStep),
   };
-  const isFix = fix !== null && beat.id === 'cure';
+  const isFix = fix !== null && lessonStep.id === 'cure';
   const step: Step = {
     staged,
-    grid: stepGridOf(lab, beats, staged.now.atUs, staged.endUs),
-    fault: troubleOf(beats, staged),
-    tone: isFix ? 'fixed' : isCost(beats, beat.id) ? 'cost' : 'damage',
+    grid: stepGridOf(lab, lesson, staged.now.atUs, staged.endUs),
+    fault: troubleOf(lesson, staged),
+    tone: isFix ? 'fixed' : isCost(lesson, lessonStep.id) ? 'cost' : 'damage',
     recovery: isFix ? fix.recovery : undefined,
-    firstRun: beat.id === 'break' || showsRoles ? null : firstRun,
+    firstRun: lessonStep.id === 'break' || showsRoles ? null : firstRun,
   };
   return { figure, showsRoles, step };
 }

@@ -7,7 +7,7 @@ import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
-import { useBeatAbout, useBeatTrouble } from '../../state/beats/about';
+import { useLessonStepAbout, useLessonStepTrouble } from '../../state/lesson/about';
 import { afterNumber } from '../../../ui/format';
 import { CanOpen, toggleCard } from '../inside/open-cards';
 import { CardInside } from '../inside/parts';
@@ -81,7 +81,7 @@ export const NodeCard = memo(function NodeCard({
   const fault = useLab((state) => (own ? faultOn(state, id) : ''));
   const marks = useMarks(id, data.members, own);
   const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
-  const trouble = useBeatTrouble(own ? [id, ...data.members] : NONE, apartIn(data));
+  const trouble = useLessonStepTrouble(own ? [id, ...data.members] : NONE, apartIn(data));
   // In a lab, a router or witness is a machine. Only those from the palette stand for something else.
   const role = useLab(({ spec }) => {
     const node = spec?.scenario.nodes.find((one) => one.id === id);
@@ -221,7 +221,7 @@ function useMarks(id: string, members: readonly string[], own: boolean): string 
   const isTold = useLab(({ step }) => own && members.includes(step?.nodes?.at(0) ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
   const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
-  const isAbout = useBeatAbout().some((one) => one === id || one === group);
+  const isAbout = useLessonStepAbout().some((one) => one === id || one === group);
   const isPointed = useIsPointed(id);
   const isAimed = useAimed(({ target }) => own && members.includes(target ?? ''));
   return classes(

@@ -8,13 +8,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { DrawnRun } from '../../../build/stories/picture';
 import { copyWorld } from '../../../kernel/world';
-import { loadBeats } from '../../../labs/beats';
+import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { checksLayoutOf } from '../../../labs/testing/sample';
-import { play } from '../../../run/beats/play';
+import { play } from '../../../run/lesson/play';
 import { showFace } from '../../../run/cards/faces';
 import { Session } from '../../../run/session';
-import { beatsOf } from '../../../scenario/beats';
+import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import type { Lab } from '../../../scenario/types';
 import type { Room } from '../layout/types';
@@ -23,7 +23,7 @@ import { flawsOfMarks } from './testing/flaws';
 import { askOf, insidesAt, lookAt, stillAt, svgOf } from './testing/look';
 
 const labs = await Promise.all(
-  testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, beats: await loadBeats(id) })),
+  testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
 );
 
 const corner = { width: 560, height: 58 };
@@ -47,12 +47,12 @@ function roomsOf({ opening }: Lab): [string, Room][] {
   });
 }
 
-/** The run of each beat at its end. */
-function runsOf({ lab, beats }: (typeof labs)[number]): [string, Session, Lab][] {
-  return (beats ? beatsOf(beats) : []).map(({ id, now, words }) => [
+/** The run of each lesson step at its end. */
+function runsOf({ lab, lesson }: (typeof labs)[number]): [string, Session, Lab][] {
+  return (lesson ? lessonStepsOf(lesson) : []).map(({ id, now, words }) => [
     id,
     play(builtIn, lab, now, { seed: lab.scenario.seed, atSec: PRESS_SEC }).session,
-    { ...lab, ...beats?.picture, ...words?.picture },
+    { ...lab, ...lesson?.picture, ...words?.picture },
   ]);
 }
 
@@ -63,20 +63,20 @@ function save(name: string, still: DrawnRun): void {
   writeFileSync(join(folder, `${name}.svg`), svgOf(still));
 }
 
-describe.each(labs.filter(({ id, beats }) => beats && checksLayoutOf(id)))(
+describe.each(labs.filter(({ id, lesson }) => lesson && checksLayoutOf(id)))(
   'the first picture of $id',
   (entry) => {
-    const hasOpened = (entry.beats?.picture ?? entry.lab).opening?.opened !== undefined;
+    const hasOpened = (entry.lesson?.picture ?? entry.lab).opening?.opened !== undefined;
 
-    it('fits every room at every beat, also as a still, and nothing in it collides or is cut off', async () => {
+    it('fits every room at every lesson step, also as a still, and nothing in it collides or is cut off', async () => {
       const flaws: string[] = [];
       const stills: string[] = [];
-      for (const [i, [beat, session, lab]] of runsOf(entry).entries()) {
+      for (const [i, [lessonStep, session, lab]] of runsOf(entry).entries()) {
         for (const room of ['wide', 'phone'] as const) {
           const seen = await stillAt(lab, session, room);
-          flaws.push(...seen.flaws.map((flaw) => `${beat}, still, ${room}: ${flaw}`));
+          flaws.push(...seen.flaws.map((flaw) => `${lessonStep}, still, ${room}: ${flaw}`));
           stills.push(JSON.stringify(seen.still.marks));
-          save(`${entry.id}.${room}.${beat}`, seen.still);
+          save(`${entry.id}.${room}.${lessonStep}`, seen.still);
         }
         if (!hasOpened) continue;
         const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
@@ -89,7 +89,7 @@ describe.each(labs.filter(({ id, beats }) => beats && checksLayoutOf(id)))(
           session.seek(us);
           const look = await lookAt(lab, session);
           for (const [name, room] of roomsOf(lab))
-            flaws.push(...look(room).map((flaw) => `${beat}, ${moment}, ${name}: ${flaw}`));
+            flaws.push(...look(room).map((flaw) => `${lessonStep}, ${moment}, ${name}: ${flaw}`));
         }
       }
       expect(flaws).toEqual([]);
@@ -105,10 +105,10 @@ const SIZES = [
   { width: 343, height: 180 },
 ];
 
-describe.each(labs)('every card of $id', ({ lab, beats }) => {
+describe.each(labs)('every card of $id', ({ lab, lesson }) => {
   it('can be opened, changes nothing, and looks the same after rewinding', async () => {
-    const [trouble] = beats ? beatsOf(beats) : [];
-    if (!beats) return;
+    const [trouble] = lesson ? lessonStepsOf(lesson) : [];
+    if (!lesson) return;
     const { session } = play(builtIn, lab, trouble.now, { seed: lab.scenario.seed, atSec: PRESS_SEC });
     const opened = lab.opening?.opened ?? [];
     const all = askOf(lab, session, [...lab.scenario.nodes.map(({ id }) => ({ id })), ...opened]);

@@ -3,20 +3,20 @@
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
-import { loadBeats } from '../../../labs/beats';
+import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import type { ShownInsides } from '../../../protocol/messages';
 import { pausedStep, pressesOf } from './testing/steps';
 
 const labs = await Promise.all(
-  testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, beats: await loadBeats(id) })),
+  testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
 );
 
 const casesIn = ({ cards }: ShownInsides): string[] =>
   [...new Set(Object.values(cards).flatMap((card) => card?.follows ?? []))].sort();
 
 describe.each(
-  labs.filter(({ lab, beats }) => beats && 'cure' in beats && (beats.picture ?? lab).opening?.opened),
+  labs.filter(({ lab, lesson }) => lesson && 'cure' in lesson && (lesson.picture ?? lab).opening?.opened),
 )('$id', ({ id, lab }) => {
   it('follows the same case in the break and in the cure', async () => {
     for (const press of pressesOf(lab.scenario.seed)) {

@@ -1,6 +1,6 @@
 /** Makes a film in an unseen frame with a run of its own. The run on screen stays where it is. */
 import { fileStem } from '../../../scenario/file-names';
-import { beatTold, invitationOf } from '../../state/beats/store';
+import { lessonStepNarration, invitationOf } from '../../state/lesson/store';
 import type { Subject } from '../../charts/model/subject';
 import type { Shown } from '../../views/picture';
 import { fileName } from '../export/names';
@@ -35,7 +35,9 @@ function shotOf({ lab, spec }: RunPlace, { times, speed, shown, subject }: Film)
     theme: themeInForce(),
     fromUs: times[0] ?? 0,
     lineAt: (us, told) =>
-      told ? (beatTold({ ...state, position: { ...state.position, us } }) ?? told).parts : invitation,
+      told
+        ? (lessonStepNarration({ ...state, position: { ...state.position, us } }) ?? told).parts
+        : invitation,
   };
 }
 

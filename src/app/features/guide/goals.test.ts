@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { onOff } from '../../../kernel/params';
-import { beats } from '../../../labs/work-queue/beats';
+import { lesson } from '../../../labs/work-queue/lesson';
 import { aimsOf, goalWords, offersOf, solve } from './goals';
 
 describe('the goals of the maker', () => {
   it('begin with one that the run misses, and leave out requests where there are none', () => {
-    const aims = aimsOf(beats, []);
+    const aims = aimsOf(lesson, []);
     const said = (figures: number[]) => offersOf(aims, figures).map((offer) => goalWords(offer.aims));
     expect(said([3, 50, 200, 4])[0]).toBe('No request may fail or hang.');
     expect(said([0, 50, 200, 4])[0]).toBe('Zero jobs lost.');

@@ -1,6 +1,6 @@
 /** The goals that the maker offers, and a search for knobs that meet one. Pure. */
 import type { Opened, ParamSpec, ParamValue } from '../../../protocol/messages';
-import type { Beats } from '../../../scenario/beats';
+import type { Lesson } from '../../../scenario/lesson';
 import type { Aim } from '../../../scenario/guide';
 import { figureWords, type Judged } from '../../../scenario/guide-goal';
 import type { Knobs } from '../../state/guide';
@@ -10,11 +10,11 @@ const TIME: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', st
 const ANSWERS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
 
 /** The lab's own harm, unless that is all failed requests or their time. */
-function harmOf(beats: Beats | null): Aim[] {
-  if (!beats || !('harm' in beats)) return [];
-  const { metric, stat } = beats.harm;
+function harmOf(lesson: Lesson | null): Aim[] {
+  if (!lesson || !('harm' in lesson)) return [];
+  const { metric, stat } = lesson.harm;
   // A goal has its own stretch of time.
-  const says = beats.harm.says.replace(/ in the last ([\d.]+ s|second)$/, '');
+  const says = lesson.harm.says.replace(/ in the last ([\d.]+ s|second)$/, '');
   const source = /^([\w-]+)\.requests\.\{failed/.exec(metric)?.[1];
   if (source !== undefined)
     return [
@@ -24,9 +24,9 @@ function harmOf(beats: Beats | null): Aim[] {
 }
 
 /** All that a goal can be about, without bounds. One run measures them. */
-export function aimsOf(beats: Beats | null, invariants: Opened['invariants']): Aim[] {
+export function aimsOf(lesson: Lesson | null, invariants: Opened['invariants']): Aim[] {
   const allInvariants = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
-  return [FAILED, ANSWERS, TIME, ...harmOf(beats), ...allInvariants];
+  return [FAILED, ANSWERS, TIME, ...harmOf(lesson), ...allInvariants];
 }
 
 export interface Offer {

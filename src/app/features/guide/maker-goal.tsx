@@ -12,7 +12,7 @@ import {
   type Judged,
 } from '../../../scenario/guide-goal';
 import { Button } from '../../../ui/button';
-import { beatsFor } from '../../state/beats/store';
+import { lessonFor } from '../../state/lesson/store';
 import { formatSince } from '../../../ui/format';
 import { knobRelevant } from '../../state/run/knob-spec';
 import { knobValue, useLab } from '../../state/run/store';
@@ -54,7 +54,7 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
   useEffect(() => {
     let isNewest = true;
     const state = useLab.getState();
-    const aims = aimsOf(beatsFor(state), state.opened?.invariants ?? []);
+    const aims = aimsOf(lessonFor(state), state.opened?.invariants ?? []);
     void judge(at, { says: '', aims }, {}).then((judged) => {
       if (isNewest && judged) setKnown({ at, aims, figures: judged.figures, hung: judged.hung });
     });
@@ -248,12 +248,12 @@ function Solvable({ at, goal, set }: PartProps) {
     const chosen = JSON.parse(key) as Chosen;
     const { own, trouble } = runOf(at);
     const knobs = specsOf(allowedKnobs(trouble, chosen));
-    const beats = beatsFor(useLab.getState());
+    const lesson = lessonFor(useLab.getState());
     const search = async (): Promise<void> => {
       const best = await solve({
         aims: chosen.aims,
         most: chosen.most ?? Infinity,
-        cure: (beats && 'cure' in beats ? beats.cure.knobs : undefined) ?? {},
+        cure: (lesson && 'cure' in lesson ? lesson.cure.knobs : undefined) ?? {},
         knobsWith: (turned) => {
           const state = startedWith({ ...own, ...turned });
           return knobs

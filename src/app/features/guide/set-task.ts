@@ -1,8 +1,8 @@
 /** The short way to a task with a goal: a stop before the trouble, and one at which its harm can be seen. */
 import { US_PER_S } from '../../../kernel/time';
-import { beatsOf } from '../../../scenario/beats';
-import { playBeat } from '../beats/player';
-import { beatsFor } from '../../state/beats/store';
+import { lessonStepsOf } from '../../../scenario/lesson';
+import { playLessonStep } from '../lesson/player';
+import { lessonFor } from '../../state/lesson/store';
 import { controller } from '../../state/run/controller';
 import { useLab, type LabState } from '../../state/run/store';
 import { addBookmark } from '../timeline/bookmark-actions';
@@ -13,13 +13,15 @@ const TROUBLE_SEC = 8;
 
 /** The words on the button of the lab's own trouble, while the run has no input. */
 export function ownTrouble(state: LabState): string | undefined {
-  const beats = beatsFor(state);
-  return beats && state.log && inputsOf(state.log).length === 0 ? beatsOf(beats)[0]?.button : undefined;
+  const lesson = lessonFor(state);
+  return lesson && state.log && inputsOf(state.log).length === 0
+    ? lessonStepsOf(lesson)[0]?.button
+    : undefined;
 }
 
 /** Adds the stops that the run lacks. @returns the time of the stop for the goal */
 export async function stopsForGoal(): Promise<number | undefined> {
-  if (ownTrouble(useLab.getState()) !== undefined) await playBeat(0);
+  if (ownTrouble(useLab.getState()) !== undefined) await playLessonStep(0);
   controller.pause();
   const { log, lab, position } = useLab.getState();
   if (!log || !lab) return undefined;

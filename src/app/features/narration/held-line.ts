@@ -1,6 +1,6 @@
 /** The line on the screen: what the run says now, held long enough to be read. */
 import { create } from 'zustand';
-import { beatOn, beatTold, useBeats } from '../../state/beats/store';
+import { lessonStepOn, lessonStepNarration, useLesson } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { hold, type Held } from './hold';
 
@@ -14,7 +14,7 @@ export function followLine(): () => void {
   const look = (): void => {
     const state = useLab.getState();
     const { life } = state;
-    const told = beatTold(state) ?? state.told;
+    const told = lessonStepNarration(state) ?? state.told;
     const { held } = useHeldLine.getState();
     const next = hold(held, told, performance.now(), life !== 'running');
     if (next !== held) useHeldLine.setState({ held: next });
@@ -22,13 +22,18 @@ export function followLine(): () => void {
   look();
   const timer = setInterval(look, EVERY_MS);
   const end = useLab.subscribe((state, before) => {
-    if (state.told !== before.told || state.life !== before.life || beatOn(state) !== beatOn(before)) look();
-    else if (state.position !== before.position && beatOn(state)) look();
+    if (
+      state.told !== before.told ||
+      state.life !== before.life ||
+      lessonStepOn(state) !== lessonStepOn(before)
+    )
+      look();
+    else if (state.position !== before.position && lessonStepOn(state)) look();
   });
-  const endBeats = useBeats.subscribe(look);
+  const endLesson = useLesson.subscribe(look);
   return () => {
     clearInterval(timer);
     end();
-    endBeats();
+    endLesson();
   };
 }

@@ -9,7 +9,7 @@ const CALMED_MS = 3_000;
 const ALOUD_MS = 1_000;
 
 /** News that does not wait. */
-const URGENT: readonly Told['rule'][] = ['invariant', 'outage', 'healing', 'beat'];
+const URGENT: readonly Told['rule'][] = ['invariant', 'outage', 'healing', 'lessonStep'];
 const LOSSES: readonly Told['rule'][] = ['loses', 'waits', 'outage'];
 const CALM: readonly Told['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
 const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', 'invariant'];
@@ -35,7 +35,7 @@ export function hold(held: Held | null, told: Told | null, nowMs: number, atOnce
   // Numbers change in place, together with those on the cards.
   if (wordsOf(held.told) === wordsOf(told)) return { told, sinceMs: held.sinceMs };
   const isNews =
-    told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule) || held.told.rule === 'beat';
+    told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule) || held.told.rule === 'lessonStep';
   return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.told, told)
     ? fresh
     : (countedOn(held, held.told, told) ?? fresh);

@@ -5,9 +5,9 @@ import { labEntries } from '../../../labs/index';
 import { OWN_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { BeatButton } from '../beats/beat-button';
-import { BeatSteps } from '../beats/beat-steps';
-import { useBeatPlace, useInvitation } from '../../state/beats/store';
+import { LessonButton } from '../lesson/lesson-button';
+import { LessonSteps } from '../lesson/lesson-steps';
+import { useLessonStepPlace, useInvitation } from '../../state/lesson/store';
 import { isOnScreen } from '../../state/resilience/on-screen';
 import { useOpenedRun } from '../../state/resilience/opened';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
@@ -66,7 +66,7 @@ function Invitation() {
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
-  const { isOffered } = useBeatPlace();
+  const { isOffered } = useLessonStepPlace();
   const opened = useOpenedRun((state) => state.opened);
   const isPrepared = useLab((state) => opened !== null && isOnScreen(state));
   // Another fault would make it another run than the one that was asked for.
@@ -87,7 +87,7 @@ function Invitation() {
       </p>
       <Buttons>
         {hasProtocol ? <StepByStepButton /> : <ShowMe />}
-        {isOffered ? <BeatButton /> : <BreakButton isFirst />}
+        {isOffered ? <LessonButton /> : <BreakButton isFirst />}
       </Buttons>
     </>
   );
@@ -96,11 +96,11 @@ function Invitation() {
 function Telling({ told }: { told: Told }) {
   const last = useHistory(({ past }) => past.at(-1)?.words);
   const isHealed = useLab((state) => healRefusal(state) !== null);
-  // The line of a beat names the beat, so the deed is that of the run's own line.
-  const ofRun = useLab((state) => (told.rule === 'beat' ? state.told : told));
+  // The line of a lesson step names the lesson step, so the deed is that of the run's own line.
+  const ofRun = useLab((state) => (told.rule === 'lessonStep' ? state.told : told));
   const isSelecting = useLab(({ selection }) => selection !== null);
-  const { isOffered, staged } = useBeatPlace();
-  // A beat asks about its own harm. A beat without a trouble has nothing to ask about.
+  const { isOffered, staged } = useLessonStepPlace();
+  // A lesson step asks about its own harm. A lesson step without a trouble has nothing to ask about.
   const why = staged ? staged.now.inputs.length > 0 && (() => void askWhy(null)) : ofRun && whyOf(ofRun);
   return (
     <>
@@ -126,17 +126,17 @@ function Telling({ told }: { told: Told }) {
         )}
         {ofRun && <RescueButton told={ofRun} isSmall={isOffered || isSelecting} />}
         {ofRun && <StepThroughButton input={ofRun.aboutInput} />}
-        {isOffered ? <BeatButton /> : isHealed ? <BreakButton /> : <CureButton />}
+        {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <CureButton />}
       </Buttons>
     </>
   );
 }
 
-/** The buttons of the line, below the steps of the beats. */
+/** The buttons of the line, below the steps of the lesson steps. */
 function Buttons({ children }: { children: ReactNode }) {
   return (
     <div className={styles.side}>
-      <BeatSteps />
+      <LessonSteps />
       <div className={styles.buttons}>{children}</div>
     </div>
   );

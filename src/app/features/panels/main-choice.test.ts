@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { paramProblem } from '../../../kernel/params';
-import { loadBeats } from '../../../labs/beats';
+import { loadLesson } from '../../../labs/lessons';
 import { loadLab } from '../../../labs/index';
 import { outages } from '../../../labs/outages/index';
 import { testedLabs } from '../../../labs/testing/open-lab';
@@ -9,24 +9,24 @@ import { clipsOf, createLog } from '../../../run/history/log';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import { openedOf } from '../../../worker/opened';
-import { enterBeats } from '../../state/beats/store';
+import { enterLesson } from '../../state/lesson/store';
 import { knobSpec } from '../../state/run/knob-spec';
 import { EMPTY_RUN, useLab, type LabState } from '../../state/run/store';
 import { lessonSetting, spikeOf, trafficSetting } from './main-choice';
 import { stopsOf } from './slider-stops';
 
 async function stateOf(labId: string): Promise<LabState> {
-  const [lab, beats] = [await loadLab(labId), await loadBeats(labId)];
+  const [lab, lesson] = [await loadLab(labId), await loadLesson(labId)];
   if (!lab) throw new Error(`There is no lab called ${labId}.`);
   const spec = {
     scenario: lab.scenario,
-    knobs: beats?.opening ?? {},
+    knobs: lesson?.opening ?? {},
     seed: 1,
     invariants: [],
     log: createLog(),
   };
   const opened = openedOf(buildModel(builtIn, lab.scenario, spec.knobs), []);
-  enterBeats(lab, beats, true);
+  enterLesson(lab, lesson, true);
   useLab.setState({ ...EMPTY_RUN, labId, lab, opened, spec });
   return useLab.getState();
 }

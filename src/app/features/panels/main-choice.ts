@@ -2,7 +2,7 @@
 import type { NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { mainKnobs } from '../../../scenario/main-knobs';
 import type { LabKnob } from '../../../scenario/types';
-import { beatsFor, openingKnobs } from '../../state/beats/store';
+import { lessonFor, openingKnobs } from '../../state/lesson/store';
 import type { Setting } from '../../state/run/forecast';
 import {
   knobInput,
@@ -111,8 +111,8 @@ export function trafficSetting(state: LabState): MainSetting | null {
 export function lessonSetting(state: LabState): MainSetting | null {
   const { lab } = state;
   if (!lab) return null;
-  const beats = beatsFor(state);
-  const fixed = Object.keys((beats && 'cure' in beats && beats.cure.knobs) || {});
+  const lesson = lessonFor(state);
+  const fixed = Object.keys((lesson && 'cure' in lesson && lesson.cure.knobs) || {});
   const ofFix = fixed.flatMap((target) => lab.knobs.filter((knob) => knob.target === target));
   const settings = [...ofFix, ...mainKnobs(lab), ...lab.knobs]
     .filter(({ target }) => ![RATE, ...PAUSES].includes(partsOf(target)[1]))

@@ -4,7 +4,7 @@ import type { ParamValue } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import { classes } from '../../../ui/classes';
 import { widthOf } from '../../../ui/text-width';
-import { beatsFor } from '../../state/beats/store';
+import { lessonFor } from '../../state/lesson/store';
 import { valueText } from '../../../ui/value-text';
 import { knobValue, notify, useLab, type LabState } from '../../state/run/store';
 import { lessonSetting, spikeOf, trafficSetting, type MainSetting } from './main-choice';
@@ -47,7 +47,7 @@ function basisOf(state: LabState) {
   const inputs = log ? currentBranch(log).inputs : [];
   const targets = new Set(inputs.flatMap(({ action, target }) => (action === 'set' ? target : [])));
   const values = JSON.stringify([...targets].map((target) => [target, knobValue(state, target)]));
-  return { lab, opened, values, beats: beatsFor(state) };
+  return { lab, opened, values, lesson: lessonFor(state) };
 }
 
 /**

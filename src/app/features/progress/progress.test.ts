@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FORMER_QUESTIONS } from '../../../labs/former-questions';
 import { COURSE, labToGoOn } from '../../../labs/routes';
-import type { StagedBeat } from '../../../protocol/messages';
-import { useBeats } from '../../state/beats/store';
+import type { StagedLessonStep } from '../../../protocol/messages';
+import { useLesson } from '../../state/lesson/store';
 import { loadQuestions } from '../interview/questions';
 import { useLab } from '../../state/run/store';
 import { answersOf, joinAnswers, keepAnswers, keepMarks, keepRound, marksOf, roundOf } from './answers';
@@ -29,7 +29,7 @@ beforeEach(() => {
 afterEach(() => {
   vi.unstubAllGlobals();
   useLab.setState({ notices: [] });
-  useBeats.setState({ last: null });
+  useLesson.setState({ last: null });
 });
 
 const store = (name: string, fields: object): unknown =>
@@ -44,10 +44,10 @@ async function load(content: BlobPart): Promise<string | undefined> {
 const fileWith = (fields: object): string => JSON.stringify({ faultline: 'progress', version: 1, ...fields });
 
 describe('the map', () => {
-  it('ticks a lab at its third beat, and remembers where one was', () => {
+  it('ticks a lab at its third lesson step, and remembers where one was', () => {
     const end = followProgress('saga', true);
     const ticks = [0, 1, 2].map((index) => {
-      useBeats.setState({ last: { index } as StagedBeat });
+      useLesson.setState({ last: { index } as StagedLessonStep });
       return doneLabs();
     });
     end();

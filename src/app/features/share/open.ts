@@ -1,12 +1,12 @@
 /** Opens a lab, and moments in it from an address, a file or a draft. If opening fails, the page stays unchanged. */
 import { navigate } from 'wouter/use-hash-location';
 import { isSameRun, OTHER_VERSION } from '../../../run/history/made-with';
-import type { Beats } from '../../../scenario/beats';
+import type { Lesson } from '../../../scenario/lesson';
 import type { Moment } from '../../../scenario/moment';
 import { labRevision } from '../../../scenario/revision';
 import { CODE_LAB, OUTAGE_LAB, OWN_LAB, type Lab } from '../../../scenario/types';
-import { takeUpBeat } from '../beats/player';
-import { enterBeats } from '../../state/beats/store';
+import { takeUpLessonStep } from '../lesson/player';
+import { enterLesson } from '../../state/lesson/store';
 import { GuideCard } from '../guide/lazy-card';
 import { withGuides } from '../guide/with-guides';
 import { loadOrSay } from '../../state/loading/on-demand';
@@ -59,7 +59,7 @@ export async function enterLab(
   id: string,
   lab: Lab,
   alive: () => boolean,
-  beats: Beats | null = null,
+  lesson: Lesson | null = null,
   own: Omit<Entry, 'lab'> = {},
 ): Promise<void> {
   const code = own.start ? null : codeOf(location.hash, id);
@@ -75,7 +75,7 @@ export async function enterLab(
   const form = formOf(location.hash);
   const isBare =
     !moment && (form.length === 0 || form.includes('beats')) && /^\/[\w-]+\/?$/.test(pathOf(location.hash));
-  enterBeats(lab, beats, isBare);
+  enterLesson(lab, lesson, isBare);
   const whole = brought && useShare.getState().whole;
   useShare.setState({ whole: whole?.moment.lab === id ? null : whole });
   if (left) {
@@ -93,7 +93,12 @@ export async function enterLab(
   const name = brought?.name ?? 'The link';
   const placed = brought?.placed;
   const opened = await replaying(moment?.us, () =>
-    controller.openLab(id, lab, start ? { ...start, name, placed } : own.start, isBare ? beats?.opening : {}),
+    controller.openLab(
+      id,
+      lab,
+      start ? { ...start, name, placed } : own.start,
+      isBare ? lesson?.opening : {},
+    ),
   );
   if (!alive()) return;
   if (linked?.ok === false) notify(linked.problem, 'bad');
@@ -214,7 +219,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
         known && there && isSameRun(moment, { ...there.position, hash: there.hash }) ? null : OTHER_VERSION,
     },
   });
-  if (moment.beat !== undefined) void takeUpBeat(moment.beat, moment.pressUs);
+  if (moment.beat !== undefined) void takeUpLessonStep(moment.beat, moment.pressUs);
   if (moment.why !== undefined) void replayRequest(moment.why, true);
   else if (moment.step) await showStep(moment.step.size, moment.step.follows);
 }

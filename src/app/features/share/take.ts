@@ -5,7 +5,7 @@ import type { Moment } from '../../../scenario/moment';
 import { MOST_EVENTS, writeMoment } from '../../../scenario/write-moment';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
 import { CODE_LAB, OWN_LAB } from '../../../scenario/types';
-import { beatNumber, pressTime } from '../../state/beats/store';
+import { lessonStepNumber, pressTime } from '../../state/lesson/store';
 import { loadOrSay } from '../../state/loading/on-demand';
 import { controller } from '../../state/run/controller';
 import { useLab, type RunPlace } from '../../state/run/store';
@@ -20,7 +20,7 @@ export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string 
   const { home } = useShare.getState();
   if (!home) return null;
   const { scenario, knobs, seed, log } = spec;
-  const [beat, pressUs] = [beatNumber(), pressTime()];
+  const [lessonStep, pressUs] = [lessonStepNumber(), pressTime()];
   const program = home.id.startsWith(CODE_LAB) ? scenario.programs?.main : undefined;
   const known = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
   const revision = program ? labRevision({ ...lab, scenario }) : known;
@@ -41,7 +41,7 @@ export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string 
     views: openViews(home.id),
     speed,
     hash,
-    ...(beat !== null && { beat }),
+    ...(lessonStep !== null && { beat: lessonStep }),
     ...(pressUs !== null && { pressUs }),
   };
 }

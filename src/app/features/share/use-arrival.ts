@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { loadBeats } from '../../../labs/beats';
+import { loadLesson } from '../../../labs/lessons';
 import { loadLab } from '../../../labs/index';
-import { followBeats } from '../beats/follow';
+import { followLesson } from '../lesson/follow';
 import { beforeReload } from '../../state/loading/reload';
 import { followProgress } from '../progress/follow';
 import { controller } from '../../state/run/controller';
@@ -37,12 +37,12 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
       const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): Entry => ({ lab }));
       if (loading) controller.prepare();
       const reading = codeOf(location.hash, labId) !== null && import('./read-link');
-      return Promise.all([loading, loadBeats(labId), reading]);
+      return Promise.all([loading, loadLesson(labId), reading]);
     };
     untilThere('The lab', load, alive)
-      .then(async ([entry, beats]) => {
+      .then(async ([entry, lesson]) => {
         if (!alive() || !entry) return;
-        await enterLab(labId, entry.lab, alive, beats, entry);
+        await enterLab(labId, entry.lab, alive, lesson, entry);
         if (!alive()) return;
         if (keepsRuns) {
           endDrafts = keepDrafts();
@@ -64,7 +64,7 @@ export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Pr
     };
   }, [labId, keepsRuns, loadOwn]);
   useEffect(() => beforeReload(linkAddress), []);
-  useEffect(followBeats, []);
+  useEffect(followLesson, []);
   useEffect(() => {
     if (keepsRuns && isInLab({ labId })) return followProgress(labId, formOf(location.hash).length === 0);
   }, [labId, keepsRuns]);

@@ -12,16 +12,16 @@ const DONE_TOLD = 3;
 export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat' | 'why'>;
 
 /** The content of a moment besides its lab, part by part. Missing parts are not named. */
-export function momentParts({ us, seed, knobs, log, scenario, beat, why }: Told): string[] {
+export function momentParts({ us, seed, knobs, log, scenario, beat: lessonStep, why }: Told): string[] {
   const turned = Object.keys(knobs).length;
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
     `at ${formatMoment(us)}`,
     ...(scenario ? [`the system “${scenario.title}”`] : []),
     `seed ${seed}`,
-    // The knobs of a beat are not the visitor's own.
-    ...(beat ? [`step ${beat} of 3`] : []),
-    ...(turned > 0 && beat === undefined ? [`${counted(turned, 'knob')} turned`] : []),
+    // The knobs of a lesson step are not the visitor's own.
+    ...(lessonStep ? [`step ${lessonStep} of 3`] : []),
+    ...(turned > 0 && lessonStep === undefined ? [`${counted(turned, 'knob')} turned`] : []),
     inputs > 0 ? counted(inputs, 'input') : 'no inputs',
     ...(why === undefined ? [] : ['the answer to “Why?”']),
     ...(log.branches.length > 1 ? [counted(log.branches.length, 'branch', 'branches')] : []),

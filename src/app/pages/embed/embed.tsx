@@ -1,8 +1,8 @@
 import { ExternalLink, Pause, Play } from 'lucide-react';
 import { useEffect, useLayoutEffect } from 'react';
 import { Button, IconButton } from '../../../ui/button';
-import { BeatButton } from '../../features/beats/beat-button';
-import { useBeatPlace } from '../../state/beats/store';
+import { LessonButton } from '../../features/lesson/lesson-button';
+import { useLessonStepPlace } from '../../state/lesson/store';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
@@ -122,7 +122,7 @@ function Time() {
 
 function Breaking() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
-  const { isOffered, staged, isCalm, isBusy } = useBeatPlace();
+  const { isOffered, staged, isCalm, isBusy } = useLessonStepPlace();
   const isHealed = useLab((state) => healRefusal(state) !== null);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
@@ -133,11 +133,11 @@ function Breaking() {
       </div>
     );
   if (hasGuide) return null;
-  // The frame does not name the beats, so it offers no way back to them after another act.
+  // The frame does not name the lesson steps, so it offers no way back to them after another act.
   if (isOffered && (staged || isCalm || isBusy))
     return (
       <span className={styles.break}>
-        <BeatButton staysInLab />
+        <LessonButton staysInLab />
       </span>
     );
   return <span className={styles.break}>{isHealed ? <BreakButton /> : <CureButton />}</span>;

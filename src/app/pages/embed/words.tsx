@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { isOutage } from '../../../scenario/guide';
 import { part } from '../../state/loading/part';
-import { useInvitation } from '../../state/beats/store';
+import { useInvitation } from '../../state/lesson/store';
 import { Asking } from '../../features/guide/asking';
 import { scoreOf, verdictOf } from '../../features/guide/result';
 import { useGuide, type AtStop } from '../../state/guide';

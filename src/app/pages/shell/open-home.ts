@@ -1,4 +1,4 @@
-import { openingKnobs } from '../../state/beats/store';
+import { openingKnobs } from '../../state/lesson/store';
 import { forPrograms } from '../../state/programs/load';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../../ui/classes';
-import { useBeatPlace } from '../../state/beats/store';
+import { useLessonStepPlace } from '../../state/lesson/store';
 import { useSize } from '../../../ui/use-size';
 import { GuideCard } from '../../features/guide/lazy-card';
 import { isLed, useGuide } from '../../state/guide';
@@ -39,7 +39,7 @@ export function Phone({ line }: { line?: ReactNode }) {
   const time = useRef<HTMLDivElement>(null);
   const timePx = useSize(time)?.height ?? 0;
   // With the guided steps, the lesson chart and the timeline stay in sight too.
-  const { isOffered } = useBeatPlace();
+  const { isOffered } = useLessonStepPlace();
   const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? timePx : 0;
   useEffect(() => {
     // The action bar pushes the line up, which must not hide what was tapped.

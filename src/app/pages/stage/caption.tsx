@@ -4,8 +4,8 @@ import type { Told } from '../../../protocol/messages';
 import { stopUs, type Stop } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { stepTitles } from '../../state/beats/line';
-import { useInvitation } from '../../state/beats/store';
+import { stepTitles } from '../../state/lesson/line';
+import { useInvitation } from '../../state/lesson/store';
 import { awaitsGuess, useGuide } from '../../state/guide';
 import { codeFailure } from '../../features/narration/code-failure';
 import { useHeldLine } from '../../features/narration/held-line';
@@ -104,19 +104,19 @@ function Marked({ parts }: Told) {
   ));
 }
 
-/** The last screen: the lab's name, how its beats have ended, and the offer of a second part. */
+/** The last screen: the lab's name, how its lesson steps have ended, and the offer of a second part. */
 export function End() {
   const talk = useTalk();
-  const { beats, guide, outcomes } = talk;
+  const { lesson, guide, outcomes } = talk;
   const second = talk.more.at(0);
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const entry = useLab(({ labId }) => labEntries.find(({ id }) => id === labId));
-  const told = (beats ? stepTitles(beats) : []).flatMap((title, i) => {
+  const told = (lesson ? stepTitles(lesson) : []).flatMap((title, i) => {
     return outcomes[i] === undefined ? [] : { title, outcome: outcomes[i] };
   });
   return (
     <div className={styles.end}>
-      <h1>{beats ? `${entry?.title ?? ''}, in short` : guide?.title}</h1>
+      <h1>{lesson ? `${entry?.title ?? ''}, in short` : guide?.title}</h1>
       {told.length === 0 ? (
         <p>{entry?.summary}</p>
       ) : (

@@ -26,7 +26,7 @@ export function Progress() {
             className={classes(
               i < at && styles.past,
               i === at && styles.here,
-              i > 0 && index === 0 && part !== 'beat' && styles.apart,
+              i > 0 && index === 0 && part !== 'lessonStep' && styles.apart,
             )}
             title={titleOf(talk, i)}
             onClick={() => void standAt(i)}

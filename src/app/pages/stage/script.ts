@@ -1,8 +1,8 @@
 /** What the stage and the speaker's window say about the stops of a talk. Pure. */
 import { labEntries } from '../../../labs/index';
-import { beatsOf, type Beat } from '../../../scenario/beats';
+import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import type { Stop } from '../../../scenario/guide';
-import { stepTitles } from '../../state/beats/line';
+import { stepTitles } from '../../state/lesson/line';
 import type { TalkStop } from './stops';
 import { BEFORE, isOver, stopOf, type Phase, type Talk } from './talk-store';
 
@@ -11,9 +11,9 @@ function guideStop({ stops, guide }: Talk, at: number): Stop | undefined {
   return stop?.part === 'guide' ? guide?.stops[stop.index] : undefined;
 }
 
-function beatAt({ stops, beats }: Talk, at: number): Beat | undefined {
+function lessonStepAt({ stops, lesson }: Talk, at: number): LessonStep | undefined {
   const stop = stops[at];
-  return stop?.part === 'beat' && beats ? beatsOf(beats)[stop.index] : undefined;
+  return stop?.part === 'lessonStep' && lesson ? lessonStepsOf(lesson)[stop.index] : undefined;
 }
 
 function bare(sentence: string): string {
@@ -21,17 +21,17 @@ function bare(sentence: string): string {
 }
 
 /** The part of the talk in a word or two: `Cure`. A guide that is the whole talk needs none. */
-export function partOf({ stops, beats, guide }: Talk, at: number): string {
+export function partOf({ stops, lesson, guide }: Talk, at: number): string {
   const stop = stops[at];
-  if (!stop || !beats) return '';
+  if (!stop || !lesson) return '';
   if (stop.part === 'guide') return guide?.id === 'tour' ? 'Tour' : '';
-  return stop.part === 'opening' ? 'Opening' : (stepTitles(beats)[stop.index] ?? '');
+  return stop.part === 'opening' ? 'Opening' : (stepTitles(lesson)[stop.index] ?? '');
 }
 
 /** What the first stop of the second part says about that part; empty at all other stops. */
 export function newPartOf(talk: Talk): string {
   const stop = stopOf(talk);
-  if (talk.at === 0 || stop?.index !== 0 || stop.part === 'beat') return '';
+  if (talk.at === 0 || stop?.index !== 0 || stop.part === 'lessonStep') return '';
   return secondPartOf(talk, stop);
 }
 
@@ -44,8 +44,8 @@ export function secondPartOf({ guide }: Talk, first: TalkStop): string {
 export function titleOf(talk: Talk, at: number): string {
   if (at === BEFORE) return 'PageDown starts the talk.';
   if (at === talk.stops.length) return 'The talk is over.';
-  const beat = beatAt(talk, at);
-  if (beat) return `${partOf(talk, at)}: ${beat.button}`;
+  const lessonStep = lessonStepAt(talk, at);
+  if (lessonStep) return `${partOf(talk, at)}: ${lessonStep.button}`;
   return guideStop(talk, at)?.caption ?? 'Opening: the system before any trouble';
 }
 
@@ -56,10 +56,10 @@ export function deedOf(talk: Talk, phase: Phase): string {
   if (isOver(talk)) return 'PageUp goes back · Esc leaves';
   if (phase === 'astray') return 'Home leads back to this stop';
   if (phase === 'playing') return 'Playing… PageDown skips ahead';
-  const [stop, beat] = [guideStop(talk, at), beatAt(talk, at + 1)];
+  const [stop, lessonStep] = [guideStop(talk, at), lessonStepAt(talk, at + 1)];
   if (stop?.onCall) return 'Click to choose · PageDown goes on';
   if (stop?.task) return `Next: ${bare(stop.task.says)}`;
-  if (beat) return `Next: ${beat.button}`;
+  if (lessonStep) return `Next: ${lessonStep.button}`;
   if (at + 1 === stops.length) return 'Last stop';
   if (!stop || !guideStop(talk, at + 1)) return 'Next: part 2, in a new run';
   const done = stop.run ? undefined : guideStop(talk, at - 1)?.task;
@@ -73,13 +73,13 @@ export function pressOf(talk: Talk, phase: Phase): string {
   if (at + 1 === stops.length) return 'This is the last stop. PageDown shows the end.';
   if (guideStop(talk, at)?.onCall)
     return 'A click on the stage names the cause, or tries an act. PageDown shows the cause, and then what they did.';
-  const does = guideStop(talk, at)?.task?.says ?? beatAt(talk, at + 1)?.button;
+  const does = guideStop(talk, at)?.task?.says ?? lessonStepAt(talk, at + 1)?.button;
   if (does !== undefined) return `PageDown does this: ${does}`;
   const isSameRun = guideStop(talk, at) && guideStop(talk, at + 1) && !guideStop(talk, at + 1)?.run;
   return isSameRun ? 'PageDown plays on to the next stop.' : 'PageDown begins a new run.';
 }
 
-const BEAT_NOTES: Readonly<Record<Beat['claim'], string>> = {
+const LESSON_STEP_NOTES: Readonly<Record<LessonStep['claim'], string>> = {
   harms: 'This is the problem. Let the room watch, and then read the sentence aloud.',
   cures: 'The same moment and the same trouble again. Compare it with the stop before.',
   costs: 'No cure is free. This is what it costs, or how it goes wrong.',
@@ -90,12 +90,12 @@ const BEAT_NOTES: Readonly<Record<Beat['claim'], string>> = {
 };
 
 export function notesOf(talk: Talk, labId: string): string {
-  const [stop, beat] = [guideStop(talk, talk.at), beatAt(talk, talk.at)];
+  const [stop, lessonStep] = [guideStop(talk, talk.at), lessonStepAt(talk, talk.at)];
   if (stop) return stop.notes ?? stop.text ?? '';
-  if (beat) return beat.words?.notes ?? BEAT_NOTES[beat.claim];
+  if (lessonStep) return lessonStep.words?.notes ?? LESSON_STEP_NOTES[lessonStep.claim];
   if (isOver(talk))
     return `For questions, PageUp or a click on a dot of the stage goes back to a stop.${talk.more.length > 0 ? ' With time left, the button on the stage begins part 2.' : ''}`;
   if (!stopOf(talk))
     return 'PageDown plays to the next stop, and a second press jumps there. PageUp goes back. B blanks the screen. A click on a node can break it, and Home then leads back. These keys work in both windows.';
-  return talk.beats?.notes ?? labEntries.find(({ id }) => id === labId)?.summary ?? '';
+  return talk.lesson?.notes ?? labEntries.find(({ id }) => id === labId)?.summary ?? '';
 }

@@ -1,8 +1,8 @@
 /** The talk on the stage, and how far the speaker has come in it. */
 import { create } from 'zustand';
-import type { Beats } from '../../../scenario/beats';
+import type { Lesson } from '../../../scenario/lesson';
 import type { Guide } from '../../../scenario/guide';
-import { beatOn, isCalm } from '../../state/beats/store';
+import { lessonStepOn, isCalm } from '../../state/lesson/store';
 import { useGuide, type GuideState } from '../../state/guide';
 import { useLab, type LabState } from '../../state/run/store';
 import type { TalkStop } from './stops';
@@ -10,7 +10,7 @@ import type { TalkStop } from './stops';
 export const BEFORE = -1;
 
 export interface Talk {
-  beats: Beats | null;
+  lesson: Lesson | null;
   guide: Guide | null;
   stops: readonly TalkStop[];
   /** The stops of the second part, until the speaker chooses it. */
@@ -19,12 +19,12 @@ export interface Talk {
   at: number;
   /** A press of the remote is being carried out. */
   isMoving: boolean;
-  /** The sentences with which the beats have ended, by their index. */
+  /** The sentences with which the lesson steps have ended, by their index. */
   outcomes: Readonly<Partial<Record<number, string>>>;
 }
 
 export const NO_TALK: Talk = {
-  beats: null,
+  lesson: null,
   guide: null,
   stops: [],
   more: [],
@@ -49,7 +49,7 @@ function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): P
   if (!stop) return 'standing';
   if (stop.part === 'guide') return ofGuide;
   if (stop.part === 'opening') return isCalm(state) ? 'standing' : 'astray';
-  const staged = beatOn(state);
+  const staged = lessonStepOn(state);
   if (staged?.index !== stop.index || state.position.us > staged.toldUs) return 'astray';
   return state.position.us < staged.toldUs ? 'playing' : 'standing';
 }

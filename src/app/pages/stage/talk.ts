@@ -1,9 +1,9 @@
 /** Leads the run on screen through the stops of the talk. */
 import { guideIds, loadGuide } from '../../../labs/guides';
 import type { Guide } from '../../../scenario/guide';
-import { beatLine } from '../../state/beats/line';
-import { openBeat } from '../../features/beats/player';
-import { beatOn, useBeats } from '../../state/beats/store';
+import { lessonStepSentence } from '../../state/lesson/line';
+import { openLessonStep } from '../../features/lesson/player';
+import { lessonStepOn, useLesson } from '../../state/lesson/store';
 import { goToStop, leaveGuide, nextStop, startGuide } from '../../features/guide/player';
 import { useGuide } from '../../state/guide';
 import { textOf } from '../../features/narration/hold';
@@ -47,7 +47,7 @@ export function inTurn(move: () => void | Promise<void>): Promise<void> {
 /** The lab's talk, or else its tour. */
 let ownGuide: Guide | null = null;
 
-/** Finds the stops of the open lab. A guide or a beat that is on screen already is the place in them. */
+/** Finds the stops of the open lab. A guide or a lesson step that is on screen already is the place in them. */
 export function planTalk(): Promise<void> {
   return inTurn(async () => {
     const { labId } = useLab.getState();
@@ -59,10 +59,10 @@ export function planTalk(): Promise<void> {
 
 /** A guide that the address or the speaker has chosen is the whole talk. */
 function plan(guide: Guide | null): void {
-  const beats = guide === ownGuide ? useBeats.getState().beats : null;
-  const [stops, more] = partsOf(beats, guide);
-  useTalk.setState({ beats, guide, stops, more, at: BEFORE, outcomes: {} });
-  notePlace('beat', beatOn(useLab.getState())?.index ?? BEFORE);
+  const lesson = guide === ownGuide ? useLesson.getState().lesson : null;
+  const [stops, more] = partsOf(lesson, guide);
+  useTalk.setState({ lesson, guide, stops, more, at: BEFORE, outcomes: {} });
+  notePlace('lessonStep', lessonStepOn(useLab.getState())?.index ?? BEFORE);
 }
 
 function addSecondPart(): void {
@@ -97,7 +97,7 @@ export function followTalk(): () => void {
   };
 }
 
-/** @param plays a beat is played from its press; otherwise it stands where it is told */
+/** @param plays a lesson step is played from its press; otherwise it stands where it is told */
 async function open(at: number, plays = false): Promise<void> {
   const { stops, guide } = useTalk.getState();
   const [stop, { home }] = [stops[at], useShare.getState()];
@@ -106,12 +106,12 @@ async function open(at: number, plays = false): Promise<void> {
     await (useGuide.getState().guide === guide ? goToStop(stop.index) : startGuide(guide, stop.index));
   } else {
     leaveGuide();
-    const { beats } = useBeats.getState();
-    const isOpen = await (stop.part === 'beat'
-      ? openBeat(stop.index, plays)
-      : controller.openInstead('go to the opening', startOf(home.lab, beats?.opening ?? {})));
+    const { lesson } = useLesson.getState();
+    const isOpen = await (stop.part === 'lessonStep'
+      ? openLessonStep(stop.index, plays)
+      : controller.openInstead('go to the opening', startOf(home.lab, lesson?.opening ?? {})));
     if (!isOpen) return;
-    useBeats.setState({ isOffered: true });
+    useLesson.setState({ isOffered: true });
     useLab.setState({ lab: home.lab, selection: null, step: null });
     useShare.setState({ arrival: null, offer: null });
     controller.setSpeed(home.lab.scenario.pace);
@@ -121,16 +121,16 @@ async function open(at: number, plays = false): Promise<void> {
   useTalk.setState({ at });
 }
 
-async function skipBeat(): Promise<void> {
-  const staged = beatOn(useLab.getState());
+async function skipLessonStep(): Promise<void> {
+  const staged = lessonStepOn(useLab.getState());
   controller.pause();
   if (staged) await controller.runUntil(staged.toldUs);
   controller.refresh();
 }
 
 function noteOutcome(): void {
-  const [{ beats, outcomes }, staged] = [useTalk.getState(), beatOn(useLab.getState())];
-  const told = beats && staged && beatLine(beats, staged, staged.toldUs);
+  const [{ lesson, outcomes }, staged] = [useTalk.getState(), lessonStepOn(useLab.getState())];
+  const told = lesson && staged && lessonStepSentence(lesson, staged, staged.toldUs);
   if (told) useTalk.setState({ outcomes: { ...outcomes, [staged.index]: textOf(told) } });
 }
 
@@ -154,7 +154,7 @@ export function goOn(): Promise<void> {
     const talk = useTalk.getState();
     const [stop, next] = [stopOf(talk), talk.stops[talk.at + 1]];
     if (stop?.part === 'guide' && next?.part === 'guide') await nextStop();
-    else if (stop?.part === 'beat' && phaseNow() === 'playing') await skipBeat();
+    else if (stop?.part === 'lessonStep' && phaseNow() === 'playing') await skipLessonStep();
     else if (next) await open(talk.at + 1, true);
     else if (stop) {
       controller.pause();
@@ -168,7 +168,7 @@ export function goBack(): Promise<void> {
   return inTurn(async () => {
     const talk = useTalk.getState();
     const phase = phaseNow();
-    // A beat is the place from its press on. A guide is on its way from the stop that it has left.
+    // A lesson step is the place from its press on. A guide is on its way from the stop that it has left.
     const isLeft = phase === 'astray' || (phase === 'playing' && stopOf(talk)?.part === 'guide');
     const hasAct = useGuide.getState().act !== null;
     if (talk.at !== BEFORE) await open(Math.max(0, isLeft || hasAct ? talk.at : talk.at - 1));

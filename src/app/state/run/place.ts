@@ -1,7 +1,7 @@
 /** The position of a run, and the parts of the page that stay when another run replaces it. */
 import type { Frame, InputLog, Position, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog } from '../../../run/history/log';
-import { OPENS_AT_SEC } from '../../../scenario/beats';
+import { OPENS_AT_SEC } from '../../../scenario/lesson';
 import type { Lab } from '../../../scenario/types';
 import { goingOn } from './same-run';
 import { notify, useLab, type LabState, type RunPlace } from './store';

@@ -1,13 +1,13 @@
 /** Plays a replay: moves the paused run from caption to caption, and returns to the moment that was left. */
 import { create } from 'zustand';
 import type { Position, Replay, ReplayAsk, WhyAsk } from '../../../protocol/messages';
-import { numberAt } from '../beats/line';
+import { numberAt } from '../lesson/line';
 import { isOnScreen } from '../resilience/on-screen';
 import { useOpenedRun } from '../resilience/opened';
 import { controller } from '../run/controller';
 import { notify, select, useLab, type Selection } from '../run/store';
-import { beatOn, useBeats } from '../beats/store';
-import { beatsOf, countedOf } from '../../../scenario/beats';
+import { lessonStepOn, useLesson } from '../lesson/store';
+import { lessonStepsOf, countedOf } from '../../../scenario/lesson';
 import { leaveWhy, showChain, useWhy } from './store';
 import { HOLD_MS, moveMs, timeAt } from './pace';
 
@@ -87,11 +87,11 @@ async function leave(): Promise<Left> {
   return { position: at, wasPlaying, selection, harm: harmAt(at.us), isOfReport };
 }
 
-/** The harm of the beat on screen. */
+/** The harm of the lesson step on screen. */
 function harmAt(us: number): ReplayAsk['harm'] {
-  const [staged, { beats }] = [beatOn(useLab.getState()), useBeats.getState()];
-  const beat = staged && beats && beatsOf(beats)[staged.index];
-  const counted = beat && countedOf(beats, beat.id, beat.now.figure);
+  const [staged, { lesson }] = [lessonStepOn(useLab.getState()), useLesson.getState()];
+  const lessonStep = staged && lesson && lessonStepsOf(lesson)[staged.index];
+  const counted = lessonStep && countedOf(lesson, lessonStep.id, lessonStep.now.figure);
   if (!counted) return undefined;
   return { metric: counted.metric, says: counted.says, total: numberAt(staged, staged.now, 'total', us) };
 }

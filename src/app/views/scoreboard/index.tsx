@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/shown';
-import { useBeatAbout } from '../../state/beats/about';
+import { useLessonStepAbout } from '../../state/lesson/about';
 import { NONE, useLab } from '../../state/run/store';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
@@ -43,7 +43,7 @@ function sayNetwork(stores: readonly StoreScore[]): string {
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
   const sides = [...new Set(stores.flatMap((one) => one.sides.map(({ side }) => side)))];
-  const about = useBeatAbout();
+  const about = useLessonStepAbout();
   const isMarking = stores.some(({ marked }) => marked > 0);
   return (
     <table className={styles.table}>

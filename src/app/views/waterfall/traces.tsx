@@ -3,7 +3,7 @@ import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '..
 import type { Glance } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { useBeatAbout } from '../../state/beats/about';
+import { useLessonStepAbout } from '../../state/lesson/about';
 import { usePictures } from '../cluster/use-pictures';
 import { Loading } from '../frame';
 import { Key } from './key';
@@ -21,8 +21,8 @@ const FAILED = 'Failed';
 /** From a percentile of the metrics to a trace that took about so long, and on to its spans. */
 export function Traces({ collector }: { collector: string }) {
   const [own, setWish] = useState<Wish | null>(null);
-  // A beat about the collector is about the traces of errors.
-  const isAbout = useBeatAbout().includes(collector);
+  // A lesson step about the collector is about the traces of errors.
+  const isAbout = useLessonStepAbout().includes(collector);
   const wish = own ?? (isAbout ? FAILED : 'p99');
   const [number, setNumber] = useState<number | null>(null);
   const store = usePictures<Monitoring>('monitoring', null)?.[0];

@@ -1,18 +1,18 @@
 /** The data of seats, vessels and attempts beside what the run itself has counted. */
 import { describe, expect, it } from 'vitest';
-import { loadBeats } from '../../../labs/beats';
+import { loadLesson } from '../../../labs/lessons';
 import { openLab } from '../../../labs/testing/open-lab';
-import { play } from '../../../run/beats/play';
+import { play } from '../../../run/lesson/play';
 import { showFace } from '../../../run/cards/faces';
 import { showInsides, type Instrument } from '../../../run/cards/insides';
 import { countOf } from '../../../run/metrics/metrics-of';
-import { beatsOf } from '../../../scenario/beats';
+import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import { loadInsides } from '../../insides';
 
 const PRESS_SEC = 5;
 
-/** A card so many seconds after the press of a beat. */
+/** A card so many seconds after the press of a lesson step. */
 async function cardAt(
   labId: string,
   beat: 'break' | 'cure' | 'price',
@@ -20,8 +20,8 @@ async function cardAt(
   sec: number,
   shows?: string[],
 ) {
-  const [{ lab }, beats] = [await openLab(labId), await loadBeats(labId)];
-  const run = beats && beatsOf(beats).find((one) => one.id === beat)?.now;
+  const [{ lab }, beats] = [await openLab(labId), await loadLesson(labId)];
+  const run = beats && lessonStepsOf(beats).find((one) => one.id === beat)?.now;
   if (!run) throw new Error(`${labId} has no such beat.`);
   const { session } = play(builtIn, lab, run, { seed: lab.scenario.seed, atSec: PRESS_SEC });
   const nowUs = (PRESS_SEC + sec) * 1e6;

@@ -1,7 +1,7 @@
 /** At each paused step of the labs about caches and data, the followed case shows what the line claims. */
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
-import { gaugeOf } from '../../../../run/beats/figure';
+import { gaugeOf } from '../../../../run/lesson/figure';
 import type { Named } from '../drawers';
 import { pausedStep, pressesOf } from '../testing/steps';
 

@@ -1,18 +1,18 @@
 /** Slots beside what the run has counted. */
 import { expect, it } from 'vitest';
-import { loadBeats } from '../../../../labs/beats';
+import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
-import { play } from '../../../../run/beats/play';
-import { beatsOf } from '../../../../scenario/beats';
+import { play } from '../../../../run/lesson/play';
+import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
 import type { Named } from '../drawers';
 import { askOf, insidesAt } from '../testing/look';
 
-/** The opened cards at the end of a beat, or so long after its press, and the figure of the beat then. */
+/** The opened cards at the end of a lesson step, or so long after its press, and the figure of the lesson step then. */
 async function seenIn(id: string, index: number, toSec?: number) {
-  const [{ lab }, beats] = [await openLab(id), await loadBeats(id)];
-  if (!beats) throw new Error(`${id} has no beats.`);
-  const { now } = beatsOf(beats)[index];
+  const [{ lab }, lesson] = [await openLab(id), await loadLesson(id)];
+  if (!lesson) throw new Error(`${id} has no beats.`);
+  const { now } = lessonStepsOf(lesson)[index];
   const figure = { ...now.figure, toSec: toSec ?? now.figure.toSec };
   const { session, value } = play(builtIn, lab, { ...now, figure }, { seed: lab.scenario.seed, atSec: 6 });
   const { cards } = await insidesAt(session, askOf(lab, session, lab.opening?.opened ?? []));

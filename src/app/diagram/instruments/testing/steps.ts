@@ -1,8 +1,8 @@
 /** The steps of a lab as the page shows them when they pause. */
-import { loadBeats } from '../../../../labs/beats';
+import { loadLesson } from '../../../../labs/lessons';
 import { openLab } from '../../../../labs/testing/open-lab';
-import { play, type Press } from '../../../../run/beats/play';
-import { beatsOf } from '../../../../scenario/beats';
+import { play, type Press } from '../../../../run/lesson/play';
+import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
 import { askOf, insidesAt } from './look';
 
@@ -17,13 +17,13 @@ export function pressesOf(seed: number): Press[] {
 
 /** @param index of the step, from 0 */
 export async function pausedStep(id: string, index: number, press: Press) {
-  const [{ lab: own }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
-  if (!beats) throw new Error(`The lab ${id} has no steps.`);
-  const { now, words } = beatsOf(beats)[index];
+  const [{ lab: own }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  if (!lesson) throw new Error(`The lab ${id} has no steps.`);
+  const { now, words } = lessonStepsOf(lesson)[index];
   const like = now.like && play(builtIn, own, now.like, press);
   const toSec = Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? Infinity);
   const figure = toSec < Infinity ? { ...now.figure, toSec } : now.figure;
   const { session } = play(builtIn, own, { ...now, figure }, press, { like });
-  const lab = { ...own, ...beats.picture, ...words?.picture };
+  const lab = { ...own, ...lesson.picture, ...words?.picture };
   return { session, lab, insides: await insidesAt(session, askOf(lab, session, lab.opening?.opened ?? [])) };
 }

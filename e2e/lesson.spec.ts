@@ -1,0 +1,151 @@
+/** The three lesson steps on the main button: break, cure and price, and those of a protocol. */
+import type { Page } from '@playwright/test';
+import {
+  barriers,
+  chart,
+  clock,
+  command,
+  expect,
+  fact,
+  goTo,
+  MAIN,
+  node,
+  openLab,
+  openReleased,
+  press,
+  setSpeed,
+  test,
+} from './support';
+
+const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const button = (page: Page, name: string) => line(page).getByRole('button', { name, exact: true });
+const step = (page: Page) => line(page).locator('[aria-current="step"]');
+
+test(
+  'Retries: break, cure and price lead to the next lab, and a link shows the cure',
+  MAIN,
+  async ({ page }) => {
+    await openLab(page, 'retries');
+    await expect(line(page)).toContainText('no retry budget');
+    await goTo(page, 11);
+    await setSpeed(page, '5×');
+    await button(page, 'Stall the API for 2 s').click();
+    await expect(line(page)).toContainText('the retries keep it down');
+    await clock(page).toBe(18.5);
+    await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
+    const harm = chart(page, 'lesson').locator("[data-numbers] p:not([data-ink='ink2'])");
+    const failed = Number(await harm.locator('b').innerText());
+    await expect(line(page)).toContainText(`${failed} requests failed`);
+
+    await button(page, 'Same moment, with a budget').click();
+    await expect(line(page)).toContainText(/has caught up.*last second: \d+ without a budget, \d+ with it/);
+    await expect(step(page)).toHaveText('2Cure');
+    await expect.poll(async () => Number(await harm.locator('b').innerText())).toBeLessThan(failed);
+    expect(await barriers(page)).toEqual([]);
+    const cured = await line(page).locator('p').innerText();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const link = await page.getByLabel('Link to this moment').inputValue();
+    await page.keyboard.press('Escape');
+
+    await button(page, 'What does it cost?').click();
+    await expect(line(page)).toContainText('The price:');
+    await button(page, 'Next lab: Cache stampede').click();
+    await expect(page).toHaveTitle(/^Cache stampede/);
+    await page.goto(link);
+    await expect(line(page).locator('p')).toHaveText(cured);
+  },
+);
+
+test('a protocol holds, stops and loses a rule; another act leaves the lesson steps, and they are taken up again @slow', async ({
+  page,
+}) => {
+  await openLab(page, 'raft');
+  await goTo(page, 11);
+  await setSpeed(page, '1×');
+  await button(page, 'Crash the leader').click();
+  await expect(line(page)).toContainText('a new leader was elected');
+  await button(page, 'Crash three of five').click();
+  await expect(line(page)).toContainText('nobody can lead');
+  await page.getByRole('button', { name: 'Heal everything' }).click();
+  await expect(step(page)).toHaveCount(0);
+  await button(page, 'Back to “No majority”').click();
+  await expect(step(page)).toHaveText('2No majority');
+  await button(page, 'Step 3: Two leaders').click();
+  await expect(page.getByRole('button', { name: /^Promise broken: Two servers committed/ })).toBeVisible();
+  await press(page, 'ControlOrMeta+z');
+  await expect(step(page)).toHaveText('2No majority');
+});
+
+test('a link keeps the lesson step and the request that Why? replays, also in a frame @slow', async ({
+  page,
+}) => {
+  await openLab(page, 'raft');
+  await goTo(page, 11);
+  await setSpeed(page, '1×');
+  await button(page, 'Crash the leader').click();
+  await expect(line(page)).toContainText('a new leader was elected');
+  const told = await line(page).locator('p').innerText();
+  await button(page, 'Why?').click();
+  const replay = page.getByRole('region', { name: 'Replay' });
+  const question = await replay.getByRole('heading').innerText();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const link = await page.getByLabel('Link to this moment').inputValue();
+  for (const address of [link, link.replace('/m/', '/embed/m/')]) {
+    await page.goto('about:blank');
+    await page.goto(address);
+    await expect(replay.getByRole('heading')).toHaveText(question);
+    await replay.getByRole('button', { name: /^Back to/ }).click();
+    await expect(page.getByText(told).first()).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Crash three of five' })).toBeVisible();
+  }
+});
+
+test('an embedded lab plays its lesson steps when its address asks for them @slow', async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 450 });
+  await page.goto('/#/retries/embed/beats/speed-5');
+  const words = page.getByRole('heading', { level: 1 });
+  await expect(words).toContainText('no retry budget');
+  for (const [name, says] of [
+    ['Stall the API for 2 s', 'the retries keep it down'],
+    ['Same moment, with a budget', 'has caught up'],
+    ['What does it cost?', 'The price:'],
+    ['From the start', 'the retries keep it down'],
+  ] as const) {
+    await page.getByRole('button', { name }).click();
+    await expect(words).toContainText(says);
+  }
+});
+
+test('links, embedded labs, the stage and experiments keep the released knobs @slow', async ({ page }) => {
+  await openReleased(page, 'retries');
+  await expect(line(page)).toContainText('within a retry budget');
+  for (const form of ['embed', 'stage']) {
+    await page.goto('about:blank');
+    await page.goto(`/#/retries/${form}`);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('within a retry budget');
+  }
+  const hashes: string[] = [];
+  for (const open of [openLab, openReleased]) {
+    await page.goto('about:blank');
+    await open(page, 'retries');
+    await command(page, 'experiment');
+    await expect(page.getByRole('status').filter({ hasText: ': under way' })).toBeVisible();
+    await goTo(page, 1);
+    hashes.push(await fact(page, 'trace hash'));
+  }
+  expect(hashes[0]).toBe(hashes[1]);
+});
+
+test('on a phone the steps, the line, the button and the harm are in sight together', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 812 });
+  await openLab(page, 'retries');
+  await button(page, 'Stall the API for 2 s').click();
+  const parts = [
+    step(page),
+    button(page, 'Same moment, with a budget'),
+    chart(page, 'lesson'),
+    page.getByRole('slider', { name: 'Timeline' }),
+  ];
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
+  await expect(node(page, 'clients')).toBeInViewport();
+});

@@ -1,0 +1,186 @@
+/** The page plays the lesson steps of every lab as they are tested, and leaves them at any other act. */
+import { describe, expect, it, vi } from 'vitest';
+import { isLong } from '../../../kernel/testing/effort';
+import { loadLesson } from '../../../labs/lessons';
+import { labEntries } from '../../../labs/index';
+import { nextLab, ROUTES } from '../../../labs/routes';
+import { openLab, testedLabs } from '../../../labs/testing/open-lab';
+import { play } from '../../../run/lesson/play';
+import { lessonStepsOf, formerLesson } from '../../../scenario/lesson';
+import { builtIn } from '../../../scenario/parts';
+import { textOf } from '../narration/hold';
+import { animate, openPage, settle, withoutBrowser } from '../../state/run/testing/page';
+
+withoutBrowser();
+
+/** A new page, on which labs are opened by their bare address. */
+async function openLesson() {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  const page = await openPage();
+  const store = await import('../../state/lesson/store');
+  const { playLessonStep, takeUpLessonStep } = await import('./player');
+  const { undo, redo } = await import('../../state/run/log-changes');
+  const { loadParts } = await import('../../../scenario/parts');
+  const { PARTS } = await import('../../../worker/parts');
+  await Promise.all(
+    [PARTS.lesson, PARTS.longTasks, PARTS.telling, PARTS.view].flatMap((one) => one.load() ?? []),
+  );
+  (await import('./follow')).followLesson();
+  const enter = async (id: string) => {
+    const [{ lab }, lesson] = [await openLab(id), await loadLesson(id)];
+    if (!lesson) throw new Error(`${id} has no beats.`);
+    await loadParts(lab.scenario, lab.invariants);
+    store.enterLesson(lab, lesson, true);
+    await page.done(page.controller.openLab(id, lab, null, lesson.opening));
+    return { lab, lesson };
+  };
+  const press = async (index: number) => {
+    await page.done(playLessonStep(index));
+    const staged = store.lessonStepOn(page.state());
+    if (!staged) throw new Error(`Beat ${index} is not on screen. ${page.notices().join(' ')}`);
+    return staged;
+  };
+  const line = (): string => textOf(store.lessonStepNarration(page.state()) ?? { parts: [] });
+  const seek = (us: number) => page.done(page.controller.seek(us));
+  const index = () => store.lessonStepOn(page.state())?.index;
+  return { ...page, store, enter, press, line, seek, index, playLessonStep, takeUpLessonStep, undo, redo };
+}
+
+it('every lab is on exactly one route, and leads to the next', () => {
+  expect(ROUTES.flatMap(({ labs }) => labs).sort()).toEqual(labEntries.map(({ id }) => id).sort());
+  expect(['retries', 'partitioned-log', 'live-voting'].map(nextLab)).toEqual([
+    'cache-stampede',
+    'circuit-breaker',
+    undefined,
+  ]);
+});
+
+it('the sentences of every lab name nodes and numbers that it has', async () => {
+  for (const { id } of testedLabs) {
+    const [{ lab }, lesson] = [await openLab(id), await loadLesson(id)];
+    expect(lesson, id).not.toBeNull();
+    for (const { words, now } of lesson ? lessonStepsOf(lesson) : []) {
+      const numbers = ['total', 'figure', ...Object.keys(lesson?.figures ?? {})].map((name) => `#${name}`);
+      const roles = now.inputs.join(' ').match(/\$\w+/g) ?? [];
+      const known = [...lab.scenario.nodes.map((node) => node.id), ...numbers, ...roles];
+      for (const [, name] of `${words?.during ?? ''} ${words?.outcome ?? ''}`.matchAll(/\{([^ .}]*)/g))
+        expect(known, id).toContain(name);
+    }
+  }
+});
+
+/** A short run of all tests plays one lab of each form: a second trouble, a protocol, a wait, a rival, a pitfall. */
+const FORMS = ['retries', 'raft', 'work-queue', 'cap', 'graphql-n-plus-one'];
+const isSample = !isLong && testedLabs.length === labEntries.length;
+
+it('the page shows the very runs that are judged, and tells them in whole words', async () => {
+  const { enter, press, seek, line, hash, notices } = await openLesson();
+  for (const { id } of testedLabs.filter((one) => !isSample || FORMS.includes(one.id))) {
+    const { lab, lesson } = await enter(id);
+    const at = { seed: lab.scenario.seed, atSec: 11 };
+    await seek(at.atSec * 1e6);
+    for (const [index, lessonStep] of lessonStepsOf(lesson).entries()) {
+      const { now, toldUs, endUs, held } = await press(index);
+      expect(held, `${id}, ${lessonStep.id}`).toBe(true);
+      for (const us of [now.atUs + 500_000, toldUs]) {
+        await seek(us);
+        expect(line(), `${id}, ${lessonStep.id}`).not.toMatch(
+          us === toldUs ? /^$|[{}#$]|– |NaN|undefined/ : /[{}#$]|NaN/,
+        );
+      }
+      // The cured run has the inputs of the broken one, so it proves both.
+      if (index !== 1) continue;
+      await seek(endUs);
+      const judged = play(builtIn, lab, lessonStep.now, at, {
+        like: lessonStep.now.like && play(builtIn, lab, lessonStep.now.like, at),
+      });
+      expect([await hash(), now.numbers.figure.at(-1)], id).toEqual([
+        judged.session.sim.hashHex(),
+        judged.value,
+      ]);
+    }
+    expect(notices(), id).toEqual([]);
+  }
+}, 600_000);
+
+describe('a visitor', () => {
+  it('reads the outcome only at its time, where the run pauses, and goes on by any other act', async () => {
+    const { enter, press, seek, line, state, controller, done, index } = await openLesson();
+    await enter('retries');
+    const { toldUs } = await press(0);
+    await seek(toldUs - 200_000);
+    expect(line()).toMatch(/^api stalls for 2 s/);
+    controller.play();
+    await animate(30);
+    expect([state().life, state().position.us]).toEqual(['paused', toldUs]);
+    expect(line()).toMatch(/^api is well again.* \d+ requests failed\.$/);
+    await done(controller.act({ action: 'crash', target: 'api', args: [] }));
+    expect([index(), line(), state().life]).toEqual([undefined, '', 'running']);
+    expect((await press(0)).toldUs).toBe(toldUs);
+  });
+
+  it('undoes and redoes beats, and a second press meanwhile does nothing', async () => {
+    const { enter, press, done, index, undo, redo, playLessonStep, store, state } = await openLesson();
+    await enter('retries');
+    await done(Promise.all([playLessonStep(0), playLessonStep(1)]));
+    await press(1);
+    const steps = [index()];
+    for (const step of [undo, undo, redo, redo]) {
+      await done(step());
+      steps.push(store.isCalm(state()) ? -1 : index());
+    }
+    expect(steps).toEqual([1, 0, -1, 0, 1]);
+  });
+
+  it('is told what is true when the claim fails', async () => {
+    const { enter, press, seek, line, store } = await openLesson();
+    const { lab, lesson } = await enter('retries');
+    if ('harm' in lesson) store.enterLesson(lab, { ...lesson, cure: { ...lesson.cure, knobs: {} } }, true);
+    await seek((await press(1)).toldUs);
+    expect(line()).toMatch(
+      /: (\d+) without a budget, \1 with it\. At this moment the cure does not help much\.$/,
+    );
+  });
+
+  it('may press before there is a leader, in the past, and very late', async () => {
+    const { enter, press, seek } = await openLesson();
+    await enter('raft');
+    expect((await press(0)).now.inputs).toMatchObject([{ action: 'crash', target: /^s\d$/ }]);
+    await enter('retries');
+    await seek(4_200_000);
+    expect((await press(0)).now.atUs).toBe(4_200_000);
+    await enter('retries');
+    await seek(130_000_000);
+    expect((await press(0)).now.atUs).toBe(11_000_000);
+  });
+
+  it.each([0, 1, 2])(
+    'finds beat %i again in a link, also where two lesson steps have one run',
+    async (pressed) => {
+      const { enter, press, controller, done, index, takeUpLessonStep, store } = await openLesson();
+      const { lab, lesson } = await enter('backpressure');
+      await press(pressed);
+      const [place, number] = [structuredClone(controller.place()), store.lessonStepNumber()];
+      store.enterLesson(lab, lesson, false);
+      if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
+      expect([index(), store.lessonStepNumber()]).toEqual([undefined, null]);
+      void takeUpLessonStep(number ?? 0);
+      await settle();
+      expect(index()).toBe(pressed);
+    },
+  );
+
+  it('finds a lesson step again in a link that has its former inputs', async () => {
+    const { enter, press, controller, done, index, takeUpLessonStep, store } = await openLesson();
+    const { lab, lesson } = await enter('two-phase-commit');
+    store.enterLesson(lab, formerLesson(lesson), true);
+    expect((await press(0)).now.inputs).toMatchObject([{ args: ['afterRecord'] }]);
+    const [place, pressUs] = [structuredClone(controller.place()), store.pressTime()];
+    store.enterLesson(lab, lesson, false);
+    if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
+    expect(index()).toBeUndefined();
+    void takeUpLessonStep(1, pressUs ?? undefined);
+    await settle();
+    expect(index()).toBe(0);
+  });
+});

@@ -1,0 +1,23 @@
+/** Pauses the run where its lesson step is told, so that the picture stays. *Play* goes on, and so does any other act. */
+import { currentBranch } from '../../../run/history/log';
+import { controller } from '../../state/run/controller';
+import { useLab, type LabState } from '../../state/run/store';
+import { lessonStepOn } from '../../state/lesson/store';
+
+/** @returns a function that ends this */
+export function followLesson(): () => void {
+  return useLab.subscribe((state, before) => {
+    const staged = lessonStepOn(state);
+    if (staged && state.life === 'running' && state.position.us < staged.toldUs) {
+      controller.whenPast(staged.toldUs, () => {
+        if (lessonStepOn(useLab.getState()) === staged) controller.pause();
+      });
+    } else if (!staged && isLeftAtItsEnd(state, before)) controller.play();
+  });
+}
+
+function isLeftAtItsEnd({ log, spec }: LabState, before: LabState): boolean {
+  const staged = lessonStepOn(before);
+  if (!log || spec !== before.spec || staged?.toldUs !== before.position.us) return false;
+  return currentBranch(log).inputs.length > staged.now.inputs.length;
+}

@@ -1,0 +1,82 @@
+import { ArrowRight, Rewind, Scale, Zap } from 'lucide-react';
+import { useState } from 'react';
+import { navigate } from 'wouter/use-hash-location';
+import { labEntries } from '../../../labs/index';
+import { nextLab } from '../../../labs/routes';
+import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
+import { Button } from '../../../ui/button';
+import { useAimAt } from '../../diagram/canvas/aimed';
+import line from '../narration/speaking-line.module.css';
+import { useLab } from '../../state/run/store';
+import { cureTitle, stepTitles } from '../../state/lesson/line';
+import { playLessonStep } from './player';
+import { useLessonStepPlace } from '../../state/lesson/store';
+
+/** The main button: the next lesson step, the way back to the lesson steps, or the next lab. It keeps the focus through all. A pointer on it outlines its target. */
+export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
+  const [isPointed, setPointed] = useState(false);
+  const { lesson, staged, isCalm, next, isBusy, isOffered } = useLessonStepPlace();
+  const following = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
+  const isAgain = staysInLab && lesson !== null && next >= lessonStepsOf(lesson).length;
+  const index = isAgain ? 0 : next;
+  const lessonStep = lesson ? lessonStepsOf(lesson)[index] : undefined;
+  useAimAt(
+    useLab(({ faces }) =>
+      isPointed && isCalm && lessonStep ? targetOf(lessonStep, Object.values(faces)) : null,
+    ),
+  );
+  if (!lesson) return null;
+  // The second click of a double click would skip a lesson step.
+  const once = (act: () => void) => (event: { detail: number }) => {
+    if (event.detail < 2) act();
+  };
+  if (!lessonStep) {
+    return (
+      <Button
+        look="primary"
+        className={line.stays}
+        data-main-button
+        onClick={once(() => {
+          navigate(`/${following?.id ?? ''}`);
+        })}
+      >
+        {following ? `Next lab: ${following.title}` : 'All labs'} <ArrowRight size={18} aria-hidden="true" />
+      </Button>
+    );
+  }
+  const isLeft = isOffered && !staged && !isCalm;
+  const isCure = 'harm' in lesson && lessonStep.id === 'cure';
+  const Icon =
+    isLeft || isCure || isAgain ? Rewind : 'harm' in lesson && lessonStep.id === 'price' ? Scale : Zap;
+  const title = isAgain ? 'From the start' : isCure ? cureTitle(lesson.cure) : lessonStep.button;
+  return (
+    <Button
+      className={line.break}
+      data-main-button
+      aria-busy={isBusy}
+      onClick={once(() => void playLessonStep(index))}
+      onPointerEnter={() => {
+        setPointed(true);
+      }}
+      onPointerLeave={() => {
+        setPointed(false);
+      }}
+    >
+      <Icon size={18} aria-hidden="true" /> {isLeft ? `Back to “${stepTitles(lesson)[next] ?? ''}”` : title}
+    </Button>
+  );
+}
+
+/** What the first input of a lesson step will hit. */
+function targetOf(
+  { now }: LessonStep,
+  faces: readonly { id: string; life: string; chip?: { text: string } | null }[],
+): string | null {
+  const [, action, ...words] = (now.inputs[0] ?? '').split(' ');
+  const target = action === 'partition' ? words.join(' ') : (words[0] ?? '');
+  if (target !== '$leader') return action === 'set' ? target.slice(0, target.lastIndexOf('.')) : target;
+  const role = useLab.getState().lab?.firstBreakRole;
+  return (
+    faces.find(({ life, chip }) => life === 'up' && role !== undefined && chip?.text === role)?.id ?? null
+  );
+}

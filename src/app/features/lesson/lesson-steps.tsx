@@ -1,0 +1,33 @@
+import { Check } from 'lucide-react';
+import styles from './lesson-steps.module.css';
+import { stepTitles } from '../../state/lesson/line';
+import { playLessonStep } from './player';
+import { useLessonStepPlace } from '../../state/lesson/store';
+
+/** The three lesson steps as steps: ticked, current, next or later. A click plays one. */
+export function LessonSteps() {
+  const { lesson, staged, next, seen, isOffered } = useLessonStepPlace();
+  if (!lesson) return null;
+  return (
+    <nav className={styles.steps} aria-label="Steps of this lab">
+      {stepTitles(lesson).map((title, index) => {
+        const isNext = isOffered && index === next;
+        const state =
+          index === staged?.index ? 'now' : isNext ? 'next' : seen.includes(index) ? 'done' : 'later';
+        return (
+          <button
+            key={title}
+            type="button"
+            data-state={state}
+            aria-current={state === 'now' ? 'step' : undefined}
+            aria-label={`Step ${index + 1}: ${title}${state === 'done' ? ', done' : ''}`}
+            onClick={() => void playLessonStep(index)}
+          >
+            <i>{state === 'done' ? <Check size={13} /> : index + 1}</i>
+            {title}
+          </button>
+        );
+      })}
+    </nav>
+  );
+}

@@ -1,0 +1,23 @@
+/** The broken invariants that the top bar tells, and their words. */
+import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
+
+interface Standing {
+  id: string;
+  brokenAtUs: number;
+}
+
+/**
+ * The main one comes first: by the lab's order, and else the newest.
+ * @param step index of the step that is playing or has just paused; null for none
+ */
+export function alarmsOf<T extends Standing>(
+  all: readonly T[],
+  lesson: Lesson | null,
+  step: number | null,
+): T[] {
+  const broken = all.filter(({ brokenAtUs }) => brokenAtUs >= 0);
+  if (lesson && step !== null)
+    return broken.filter(({ id }) => id === lessonStepsOf(lesson)[step]?.words?.breaks);
+  const order = Object.keys(lesson?.broken ?? {}).reverse();
+  return broken.sort((a, b) => order.indexOf(b.id) - order.indexOf(a.id) || b.brokenAtUs - a.brokenAtUs);
+}

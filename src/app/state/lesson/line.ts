@@ -1,0 +1,182 @@
+/** The line of a lesson step at a moment. Its numbers are those of both runs then, and it tells no outcome before its time. */
+import type { StagedLessonStep, Told, ToldPart, Track } from '../../../protocol/messages';
+import {
+  lessonStepsOf,
+  countedOf,
+  isCost,
+  type LessonStep,
+  type Lesson,
+  type Figure,
+} from '../../../scenario/lesson';
+import { counted } from '../../../scenario/wording';
+import { formatSince } from '../../../ui/format';
+
+/** The names of the two runs of a lesson step, as they stand behind a number. */
+export function namesOf(lesson: Lesson, lessonStep: LessonStep): { before: string; now: string } {
+  const own = 'harm' in lesson ? lesson.cure.words : undefined;
+  const cure = ('harm' in lesson && lesson.cure.setting) || 'the cure';
+  const isPitfall = 'harm' in lesson && lessonStep.id === 'price' && lesson.price.pitfall !== undefined;
+  const [before, now] = isPitfall
+    ? ['done right', 'done this way']
+    : (NAMES[lessonStep.claim] ?? [own?.before ?? `without ${cure}`, own?.now ?? 'with it']);
+  return { before: lessonStep.words?.before ?? before, now: lessonStep.words?.now ?? now };
+}
+
+const NAMES: Partial<Record<LessonStep['claim'], readonly [before: string, now: string]>> = {
+  harms: ['when calm', 'now'],
+  goesOn: ['when calm', 'now'],
+  stops: ['with one fault', 'now'],
+  isUnsafe: ['with the rule', 'without it'],
+};
+
+/** The trouble of a lesson step in a few words. A lesson step that repeats the first trouble has its words. */
+export function troubleOf(lesson: Lesson, { index, trouble }: StagedLessonStep): string {
+  const all = lessonStepsOf(lesson);
+  const [first, lessonStep] = [all[0], all[index]];
+  if (!first || !lessonStep || lessonStep.now.inputs.length === 0) return '';
+  const { words, button } = lessonStep.now.inputs.join() === first.now.inputs.join() ? first : lessonStep;
+  return lessonStep.words?.trouble ?? words?.trouble ?? (trouble || button);
+}
+
+/** A number of a run at a time of the run on screen; NaN when it has none then. */
+export function numberAt({ now, everyUs }: StagedLessonStep, track: Track, name: string, us: number): number {
+  const values = track.numbers[name] ?? [];
+  return values[Math.min(values.length - 1, Math.floor((us - now.atUs) / everyUs))] ?? NaN;
+}
+
+/** A number as the line and the chart write it. */
+export function written(value: number): string {
+  if (Number.isNaN(value)) return '–';
+  return Math.abs(value) < 10
+    ? String(Number(value.toPrecision(2)))
+    : counted(Math.round(value), '', '').trim();
+}
+
+/** The line at a time; null where the run's own line says more. */
+export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us: number): Told | null {
+  const lessonStep = lessonStepsOf(lesson)[staged.index];
+  if (!lessonStep) return null;
+  const phase =
+    us < staged.now.atUs ? 'early' : us < staged.toldUs ? 'during' : us <= staged.endUs ? 'told' : 'after';
+  const sentence = sentenceOf(lesson, lessonStep, staged, phase);
+  if (sentence === null) return null;
+  return {
+    parts: filled(sentence, lesson, lessonStep, staged, us),
+    rule: 'lessonStep',
+    tone: 'calm',
+    aboutInput: `${lessonStep.id} ${phase}`,
+    deed: troubleOf(lesson, staged),
+    answer: null,
+  };
+}
+
+/** What is said after the figures, when they bear out the claim and when they do not. */
+const VERDICTS: Readonly<Record<LessonStep['claim'], readonly [held: string, failed: string]>> = {
+  harms: ['', 'At this moment it does little harm.'],
+  cures: ['', 'At this moment the cure does not help much.'],
+  costs: ['', 'At this moment it costs little.'],
+  remains: ['The cure does not help here.', 'At this moment it does no harm.'],
+  goesOn: ['The protocol holds.', 'At this moment the protocol has not recovered yet.'],
+  stops: ['The protocol stops, and stays safe.', 'At this moment the protocol has not stopped.'],
+  isUnsafe: [
+    'Without the rule, a promise of safety breaks. With it, the same trouble breaks none.',
+    'At this moment the rule makes no difference.',
+  ],
+};
+
+function sentenceOf(
+  lesson: Lesson,
+  lessonStep: LessonStep,
+  staged: StagedLessonStep,
+  phase: string,
+): string | null {
+  const { words, claim, id } = lessonStep;
+  const { held, now, endUs } = staged;
+  const head = headOf(lesson, lessonStep, staged);
+  if (phase === 'early') return `${head} This begins at ${formatSince(now.atUs)}.`;
+  const isProtocol = !('harm' in lesson);
+  if (phase === 'during') {
+    if (words?.during !== undefined) return words.during;
+    const [was, is] = [lessonStep.before, lessonStep.now].map(({ figure }) => countedOf(lesson, id, figure));
+    return isProtocol ? null : was && is ? `${head} ${compared(lesson, lessonStep, 'total', was, is)}` : head;
+  }
+  if (phase === 'told' && held && words?.outcome !== undefined) return words.outcome;
+  if (phase === 'after' && (id === 'break' || isProtocol)) return null;
+  const verdict = VERDICTS[claim][held ? 0 : 1];
+  const { figure } = lessonStep.now;
+  const figures =
+    figure.stat === 'broken' ? '' : compared(lesson, lessonStep, 'figure', lessonStep.before.figure, figure);
+  if (phase === 'after' && figures) return `${head} Until ${formatSince(endUs)}: ${small(figures)}`;
+  if (figures) return `${head} ${figures} ${verdict}`.trim();
+  return `${head} ${isProtocol || !held ? verdict : 'A promise breaks that holds when it is done right.'}`;
+}
+
+/** The first sentence: what was done. */
+function headOf(lesson: Lesson, { id, button, now }: LessonStep, staged: StagedLessonStep): string {
+  const trouble = troubleOf(lesson, staged);
+  if (!('harm' in lesson) || id === 'break') return `${id === 'break' ? trouble : button}.`;
+  const { cure, price } = lesson;
+  if (id === 'cure') return `${cure.rival ? `${trouble}. ${button}` : cureTitle(cure)}.`;
+  if (button.endsWith('?')) return price.inputs && trouble ? `${trouble}.` : 'The cure has a price.';
+  if (price.pitfall) return `A pitfall: ${small(button)}.`;
+  if (price.isLimit) return `A limit: ${small(button)}.`;
+  return price.inputs && now.inputs.length > 0
+    ? `The price shows when you ${small(button)}.`
+    : 'The cure has a price.';
+}
+
+/** The names of the three steps. */
+export function stepTitles(lesson: Lesson): readonly string[] {
+  if (!('harm' in lesson)) return [lesson.holds, lesson.limit, lesson.rule].map(({ title }) => title);
+  const { pitfall, isLimit } = lesson.price;
+  return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
+}
+
+/** The words of the second button. */
+export function cureTitle({ button, setting, rival }: Extract<Lesson, { harm: unknown }>['cure']): string {
+  if (rival) return button;
+  return setting === undefined ? `Same moment: ${small(button)}` : `Same moment, with ${setting}`;
+}
+
+/** A figure of both runs, the old number first. */
+function compared(lesson: Lesson, lessonStep: LessonStep, name: string, was: Figure, is: Figure): string {
+  const { before, now } = namesOf(lesson, lessonStep);
+  if (was.says !== is.says) return `{#${name}.before ${was.says}}, {#${name} ${is.says}}.`;
+  // Words such as "ms at p95" cannot stand before their number.
+  const [label, unit] = /^(ms|s|of) /.test(is.says) ? ['', ` ${is.says}`] : [`${capital(is.says)}: `, ''];
+  if (lessonStep.id === 'break') return `${label}{#${name}${unit}}.`;
+  return `${label}{#${name}.before${unit} ${before}}, {#${name} ${now}}.`;
+}
+
+function capital(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function small(text: string): string {
+  return text.charAt(0).toLowerCase() + text.slice(1);
+}
+
+function filled(
+  sentence: string,
+  lesson: Lesson,
+  { id, claim, now }: LessonStep,
+  staged: StagedLessonStep,
+  us: number,
+): ToldPart[] {
+  return sentence.split(/[{}]/).flatMap((text, i): ToldPart[] => {
+    if (i % 2 === 0) return text === '' ? [] : [{ text }];
+    const [, name, other, words = ''] = /^#(\w+)(\.before)?(?: (.*))?$/.exec(text) ?? [];
+    if (name === undefined) {
+      const node = staged.roles[text] ?? text;
+      return [{ text: node, link: { node } }];
+    }
+    const found = numberAt(staged, other ? staged.before : staged.now, name, us);
+    // A count whose window has not begun has counted nothing.
+    const value = Number.isNaN(found) && now.figure.stat === 'count' ? 0 : found;
+    const [one = '', many = one] = words.split('|');
+    const isHarm =
+      value > 0 && ['harms', 'costs', 'remains'].includes(claim) && /^(total|figure)$/.test(name);
+    const mark = other ? 'before' : !isHarm ? 'now' : isCost(lesson, id) ? 'cost' : 'harm';
+    return [{ text: `${written(value)} ${value === 1 ? one : many}`.trim(), mark }];
+  });
+}

@@ -1,0 +1,145 @@
+/** The lesson steps of the open lab. Which one is on screen follows from the run, so undo and redo need no help. */
+import { create } from 'zustand';
+import { labEntries } from '../../../labs/index';
+import type { RunSpec, StagedLessonStep, Told } from '../../../protocol/messages';
+import { currentBranch } from '../../../run/history/log';
+import type { Lesson } from '../../../scenario/lesson';
+import type { Invitation, Lab } from '../../../scenario/types';
+import { runOf } from '../run/same-run';
+import { useLab, type LabState } from '../run/store';
+import { lessonStepSentence } from './line';
+
+interface LessonState {
+  /** The lab with its own scenario, and its lesson steps. */
+  lab: Lab | null;
+  lesson: Lesson | null;
+  /** The main button plays the lesson steps: the visitor has come by the bare address, or has asked for a lesson step. */
+  isOffered: boolean;
+  /** The lesson step that was played last. The others have the same press. */
+  last: StagedLessonStep | null;
+  /** Indices of the lesson steps that have been played. */
+  seen: readonly number[];
+  /** A lesson step is being made ready. */
+  isBusy: boolean;
+}
+
+const NO_LESSON: LessonState = {
+  lab: null,
+  lesson: null,
+  isOffered: false,
+  last: null,
+  seen: [],
+  isBusy: false,
+};
+
+export const useLesson = create<LessonState>(() => NO_LESSON);
+
+// Selectors of the lab's store read the lesson steps too. A paused run sends no frame that would make them look again.
+useLesson.subscribe(() => {
+  useLab.setState({});
+});
+
+export function enterLesson(lab: Lab, lesson: Lesson | null, isBare: boolean): void {
+  useLesson.setState({ ...NO_LESSON, lab, lesson, isOffered: isBare && lesson !== null });
+}
+
+/** The lesson steps of the lab on screen; null while it has another scenario than its own. */
+export function lessonFor({ lab }: Pick<LabState, 'lab'>): Lesson | null {
+  const state = useLesson.getState();
+  return lab === state.lab ? state.lesson : null;
+}
+
+/** The knobs with which the lab begins anew. */
+export function openingKnobs(): RunSpec['knobs'] {
+  const { lesson, isOffered } = useLesson.getState();
+  return (isOffered && lesson?.opening) || {};
+}
+
+/** The lesson step for which a run was opened: see `runOf`. */
+const played = new WeakMap<object, StagedLessonStep>();
+
+export function noteLessonStep(spec: RunSpec, staged: StagedLessonStep): void {
+  played.set(runOf(spec), staged);
+  useLesson.setState(({ seen }) => ({ isOffered: true, last: staged, seen: [...seen, staged.index] }));
+}
+
+export function sameKnobs(a: RunSpec['knobs'], b: RunSpec['knobs']): boolean {
+  return Object.keys({ ...a, ...b }).every((name) => a[name] === b[name]);
+}
+
+/** Tells whether the run on screen is that of a lesson step, with no other input. */
+export function isRunOf({ now, press }: StagedLessonStep, { spec, log }: LabState): boolean {
+  if (!spec || !log || spec.seed !== press.seed || !sameKnobs(spec.knobs, now.knobs)) return false;
+  const { inputs } = currentBranch(log);
+  return (
+    inputs.length === now.inputs.length &&
+    inputs.every(({ atUs, untilUs, action, target, args, muted }, i) => {
+      const one = now.inputs[i];
+      const isSame = one?.atUs === atUs && one.untilUs === untilUs && one.action === action;
+      return isSame && one.target === target && one.args.join() === args.join() && !muted;
+    })
+  );
+}
+
+/** The lesson step on screen; null before the first press, and after any other act. */
+export function lessonStepOn(state: LabState): StagedLessonStep | null {
+  const staged = state.spec && played.get(runOf(state.spec));
+  return staged && lessonFor(state) && isRunOf(staged, state) ? staged : null;
+}
+
+/** The lesson step that was played last, as a moment stores it: from 1, or 0 for none. Null where the lesson steps are not offered. */
+export function lessonStepNumber(): number | null {
+  const state = useLab.getState();
+  if (!useLesson.getState().isOffered || !lessonFor(state)) return null;
+  return isCalm(state) ? 0 : ((lessonStepOn(state) ?? useLesson.getState().last)?.index ?? -1) + 1;
+}
+
+/** The time of the press of that beat; null when none was played. */
+export function pressTime(): number | null {
+  const staged = lessonStepNumber() ? (lessonStepOn(useLab.getState()) ?? useLesson.getState().last) : null;
+  return staged && Math.round(staged.press.atSec * 1_000_000);
+}
+
+/** Tells whether the run has the opening knobs, and nothing has been done to it. */
+export function isCalm(state: LabState): boolean {
+  const { spec, log, trial } = state;
+  const lesson = lessonFor(state);
+  if (!lesson || !spec || !log || trial || lessonStepOn(state)) return false;
+  return sameKnobs(spec.knobs, lesson.opening ?? {}) && currentBranch(log).inputs.length === 0;
+}
+
+/** The line of the lesson step on screen; null where the run's own line speaks. */
+export function lessonStepNarration(state: LabState): Told | null {
+  const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
+  return lesson && staged && lessonStepSentence(lesson, staged, state.position.us);
+}
+
+/** Where the visitor stands in the lesson steps. */
+export function useLessonStepPlace() {
+  const { isOffered, last, seen, isBusy } = useLesson();
+  const lesson = useLab((state) => (state.trial ? null : lessonFor(state)));
+  const [staged, calm] = [useLab(lessonStepOn), useLab(isCalm)];
+  const next = staged ? staged.index + 1 : calm ? 0 : (last?.index ?? 0);
+  return { lesson, staged, isCalm: calm, next, seen, isBusy, isOffered: isOffered && lesson !== null };
+}
+
+/** What the line says before anything is done. The lab's own invitation is true of its released knobs only. */
+export function invitationOf(state: LabState): Invitation | undefined {
+  const { lesson, isOffered } = useLesson.getState();
+  const own = state.lab?.invitation;
+  if (!lesson || !isOffered || state.trial || !lessonFor(state)) return own;
+  const opening = lesson.opening ?? {};
+  const isOpening = state.spec !== null && sameKnobs(state.spec.knobs, opening);
+  if (isOpening && lesson.invitation) return lesson.invitation;
+  const isReleased = sameKnobs(state.spec?.knobs ?? {}, {});
+  const summary = labEntries.find(({ id }) => id === state.labId)?.summary ?? '';
+  const { button } = 'harm' in lesson ? lesson.break : lesson.holds;
+  return { is: (isReleased && own?.is) || summary, try: isOpening ? `${button}, and see what follows.` : '' };
+}
+
+export function useInvitation(): Invitation | undefined {
+  useLesson(({ isOffered }) => isOffered);
+  const is = useLab((state) => invitationOf(state)?.is);
+  const next = useLab((state) => invitationOf(state)?.try);
+  return is === undefined ? undefined : { is, try: next ?? '' };
+}

@@ -1,0 +1,63 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'exporter.users': 0,
+    'clerks.users': 0,
+    'supplier.users': 0,
+    'shoppers.retry': false,
+    'shoppers.breaker': false,
+    'shoppers.revalidates': false,
+  },
+  invitation: {
+    is: 'api always answers 200 OK, also when it fails. The monitor reads only that status.',
+    try: 'Crash db.',
+  },
+  chart: {
+    opposite: {
+      says: 'real answers',
+      metric: 'shoppers.requests.completed',
+      less: 'shoppers.hiddenFailures',
+    },
+    beside: { says: 'got 503', metric: 'shoppers.requests.{failed,rejected}' },
+  },
+  broken: { 'failures-have-their-status': 'A failure was sent as 200 OK' },
+  break: {
+    button: 'Crash the database',
+    inputs: ['0s crash db'],
+    words: {
+      breaks: 'failures-have-their-status',
+      trouble: 'db is down',
+      during:
+        '{db} is down, and {api} reports each failure in the body only. Failures sent as 200 OK: {#total}.',
+      outcome:
+        '{api} sent {#total failures} as 200 OK. The monitor reads only the status, so it shows no error.',
+    },
+  },
+  harm: { says: 'hidden failures', metric: 'shoppers.hiddenFailures', stat: 'count' },
+  cure: {
+    button: 'Answer with 503',
+    setting: 'an error status',
+    knobs: { 'api.errors': 'problem' },
+    words: {
+      during:
+        'Same crash, but {api} sends 503. Hidden failures: {#total.before without an error status}, {#total with it}.',
+      outcome:
+        'Requests still fail, but with 503 the monitor sees it. Hidden: {#total.before without an error status}, {#total with it}.',
+    },
+  },
+  price: {
+    button: 'Let the clients retry',
+    inputs: ['0s set shoppers.retry true', '0s crash db'],
+    figure: { says: 'retries', metric: 'shoppers.retries', stat: 'count' },
+    // The retries are the only amber of this step.
+    chart: { beside: undefined },
+    words: {
+      trouble: 'db is down',
+      during:
+        'A client that sees an error tries again. Retries: {#total.before without an error status}, {#total with it}.',
+      outcome:
+        'The price: a 503 makes clients try again, in vain while {db} is down. Retries: {#total.before without an error status}, {#total with it}.',
+    },
+  },
+};

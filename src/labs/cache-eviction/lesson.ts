@@ -1,0 +1,53 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'readers.keys': 6,
+    'readers.keySkew': 0.2,
+    'readers.ratePerSec': 8,
+    'readers.arrivals': 'even',
+    'readers.changeEvery': 3,
+    'readers.scanKeys': 5,
+    'links.latencyMs': 15,
+  },
+  invitation: {
+    is: 'Readers want six popular pages, and the cache has eight places.',
+    try: 'Start scans, which read other pages only once.',
+  },
+  chart: { opposite: { says: 'hits', metric: 'cache.hits' } },
+  break: {
+    button: 'Start scans',
+    inputs: ['0s set readers.keyOrder scans'],
+    words: {
+      trouble: 'scans begin',
+      during: 'Scans read keys that nobody will want again. Each of them takes a place in {cache}.',
+      outcome:
+        'The scans push the popular pages out of the {cache}. {#total reads} of evicted pages had to wait for the database.',
+    },
+  },
+  harm: { says: 'popular pages missed', metric: 'cache.missedAgain', stat: 'count' },
+  cure: {
+    button: 'Evict the least often used',
+    setting: 'LFU',
+    knobs: { 'cache.policy': 'lfu' },
+    words: {
+      before: 'with LRU',
+      now: 'with LFU',
+      during: 'The same scans, but {cache} counts uses, and evicts the key with the fewest: LFU.',
+      outcome:
+        'LFU counts uses, so scans only evict each other. Misses of popular pages: {#total.before with LRU}, {#total with LFU}.',
+    },
+  },
+  price: {
+    isHarm: true,
+    button: 'Make other pages popular',
+    inputs: ['0s set readers.firstKey 6'],
+    figure: { says: 'misses', metric: 'db.reads', stat: 'count' },
+    words: {
+      trouble: 'other pages become popular',
+      during: 'Now six other pages are popular. The old ones still have their high counts.',
+      outcome:
+        'The price: old favourites keep their places, and new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
+    },
+  },
+};

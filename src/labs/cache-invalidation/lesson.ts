@@ -1,0 +1,64 @@
+import type { FixLesson } from '../../scenario/lesson';
+import { lab } from './lab';
+
+/** The changes end before the step pauses, so that none is under way in its picture. */
+const WRITES = '0s..4s set clients.writeRatio 0.05';
+/** The servers face only what the step is about, so that no arrows cross. */
+const facing = (last: string) => ({
+  opening: { ...lab.opening, cards: ['clients', 'apps', last], columns: [1, 1, 1] },
+});
+
+export const lesson: FixLesson = {
+  opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 3 },
+  formerly: {
+    opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 2 },
+    inputs: ['0s set clients.writeRatio 0.05'],
+    price: { inputs: ['0s set clients.writeRatio 0.05', '0s cut bus->app2'] },
+  },
+  picture: facing('db'),
+  invitation: {
+    is: 'Three servers keep their own copies of the prices in db.',
+    try: 'Change some prices. Which price will a reader see?',
+  },
+  broken: { 'no-stale-read': 'A reader got an old price' },
+  break: {
+    button: 'Change the prices',
+    inputs: [WRITES],
+    words: {
+      breaks: 'no-stale-read',
+      trouble: 'prices change',
+      atSec: 5,
+      during: 'A new price goes through one server to {db}. The other servers keep their old copies.',
+      outcome:
+        'Each change passes only one server, so the others keep older prices. {#total reads} got a price that {db} no longer has.',
+    },
+  },
+  harm: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
+  cure: {
+    button: 'Tell every cache',
+    setting: 'invalidation',
+    knobs: { 'apps.onNews': 'invalidate' },
+    words: {
+      atSec: 5,
+      picture: facing('bus'),
+      during: 'The same changes. Now {bus} tells the other servers to forget their copy.',
+      outcome:
+        'The {bus} tells the other servers to forget a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
+    },
+  },
+  price: {
+    button: 'Cut app2 off from the bus',
+    inputs: [WRITES, '0s cut bus->app2', '0s cut app2->bus'],
+    figure: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
+    isLimit: true,
+    words: {
+      breaks: 'no-stale-read',
+      trouble: 'prices change, and app2 is cut off',
+      atSec: 5,
+      picture: facing('bus'),
+      during: 'The prices change again, but no message passes between {app2} and {bus}.',
+      outcome:
+        'The limit: a lost message leaves an old copy. {app2} is cut off from the {bus}, and {#total read|reads} got an old price.',
+    },
+  },
+};

@@ -1,0 +1,60 @@
+import type { FixLesson } from '../../scenario/lesson';
+import { lab } from './lab';
+
+export const lesson: FixLesson = {
+  opening: {
+    'app.strategy': 'writeBehind',
+    'clients.writeRatio': 0.3,
+    'clients.keys': 6,
+    'cache.ttlMs': 0,
+    'db.workers': 16,
+  },
+  picture: { opening: { ...lab.opening, unused: [['app', 'db']] } },
+  invitation: {
+    is: 'The cache confirms each new price at once, and saves it to db later: write-behind.',
+    try: 'Crash the cache in between.',
+  },
+  broken: {
+    'acknowledged-writes-survive': 'A confirmed write was lost',
+    'no-stale-read': 'A reader got an old price',
+  },
+  break: {
+    button: 'Crash the cache before it can flush',
+    inputs: ['0s..3s crash cache'],
+    when: { gauge: 'cache.unsentWrites', above: 3 },
+    words: {
+      breaks: 'acknowledged-writes-survive',
+      trouble: 'cache crashes',
+      during: '{cache} has crashed with prices that {db} does not have.',
+      outcome:
+        'The {cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
+      atSec: 1,
+    },
+  },
+  harm: { says: 'lost writes', metric: 'cache.writesLost', stat: 'count' },
+  cure: {
+    button: 'Write through',
+    setting: 'write-through',
+    knobs: { 'app.strategy': 'writeThrough' },
+    words: {
+      before: 'with write-behind',
+      now: 'with write-through',
+      during: 'The same crash, but a write is confirmed only when {db} has it.',
+      outcome:
+        'Now a write is confirmed only when {db} has it. Writes lost: {#total.before with write-behind}, {#total with write-through}.',
+      atSec: 1,
+    },
+  },
+  price: {
+    chart: { title: 'Mean write latency' },
+    button: 'Slow the database',
+    inputs: ['0s slow db 16'],
+    figure: { says: 'ms for a write', metric: 'app.writeTimeMs', stat: 'mean' },
+    words: {
+      trouble: 'db is slow',
+      during: 'No crash this time, but {db} is slow. Every write waits for it.',
+      outcome:
+        'The price: every write waits for the slow {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
+    },
+  },
+};

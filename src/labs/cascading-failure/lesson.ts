@@ -1,0 +1,55 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: { 'shop.bulkheadPermits': 8, 'backends.showsRate': true, 'gateway.showsRate': true },
+  invitation: {
+    is: 'Buyers need stock, and readers need reviews. Both share the 16 threads of shop.',
+    try: 'Make reviews slow. Buyers never use it: are they safe?',
+  },
+  break: {
+    button: 'Make reviews slow',
+    inputs: ['0s slow reviews 200'],
+    words: {
+      trouble: 'reviews is 200 times slower',
+      atSec: 6,
+      during:
+        '{reviews} is slow, and each reader holds a thread of {shop} while it waits. Failed so far: {#total buyer|buyers}.',
+      outcome:
+        'Readers wait for {reviews} and hold the threads of {shop}. {#total buyers} failed, who need only {stock}.',
+    },
+  },
+  harm: {
+    says: 'buyers failed',
+    metric: 'buyers.requests.{failed,rejected,timedOut,dropped}',
+    stat: 'count',
+  },
+  cure: {
+    button: 'Add bulkheads',
+    knobs: { 'shop.bulkhead': true },
+    setting: 'bulkheads',
+    words: {
+      during:
+        'Now at most eight threads may wait for {reviews}. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
+      outcome:
+        'Readers fill their eight threads, and eight stay for buyers. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
+      now: 'with them',
+      atSec: 6,
+    },
+  },
+  price: {
+    button: 'Send a rush of readers',
+    inputs: ['0s spike readers 3x'],
+    figure: {
+      says: 'readers failed',
+      metric: 'readers.requests.{failed,rejected,timedOut,dropped}',
+      stat: 'count',
+    },
+    words: {
+      trouble: 'three times the readers',
+      during:
+        'Now {reviews} is well, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
+      outcome:
+        'The price: the full bulkhead refuses readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
+    },
+  },
+};

@@ -1,0 +1,53 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  picture: {
+    opening: {
+      cards: ['crowds', 'gateway1', 'gateway2'],
+      columns: [1, 2],
+      opened: [
+        { id: 'crowds', asOne: true, wide: 0.26 },
+        { id: 'gateway2', shows: ['doorWithPhone', 'connections'] },
+      ],
+    },
+  },
+  invitation: {
+    is: 'Two gateways hold 10,000 clients each. A client that is cut off comes back at once.',
+    try: 'Stop gateway1.',
+  },
+  break: {
+    button: 'Stop gateway1',
+    inputs: ['0s do gateway1 endProcess'],
+    words: {
+      atSec: 1.8,
+      trouble: 'gateway1 stops',
+      during:
+        '{gateway1} stopped, and all its clients turn to {gateway2} at once. So far it has refused {#total attempt|attempts}.',
+      outcome:
+        '{gateway1} stopped, and all its clients come back at once, wave after wave. {gateway2} has refused {#total attempts}.',
+    },
+  },
+  harm: { says: 'attempts refused', metric: 'gateway*.refused', stat: 'count' },
+  cure: {
+    button: 'Come back at random times',
+    knobs: { 'crowds.jitterSec': 30 },
+    setting: 'jitter',
+    words: {
+      atSec: 1.8,
+      during:
+        'Same stop, but each client waits a random time first. Attempts refused: {#total.before without jitter}, {#total with it}.',
+      outcome:
+        'Each client waits a random time, so they come one by one. Attempts refused: {#total.before without jitter}, {#total with it}.',
+    },
+  },
+  price: {
+    button: 'What does it cost?',
+    figure: { says: 'clients still offline after 15 s', metric: 'crowd*.offline', stat: 'last', toSec: 15 },
+    words: {
+      during:
+        'Clients wait for their time, although {gateway2} has room. Offline: {#figure.before without jitter}, {#figure with it}.',
+      outcome:
+        'The price: clients stay away although {gateway2} has room. Still offline: {#figure.before without jitter}, {#figure with it}.',
+    },
+  },
+};

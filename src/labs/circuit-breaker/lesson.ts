@@ -1,0 +1,50 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'caller.breaker': false,
+    'caller.fallback': true,
+    'caller.workers': 16,
+    'links.latencyMs': 40,
+    'dependency.showsRate': true,
+  },
+  invitation: {
+    is: 'For each request, one worker of the caller waits up to a second for the dependency.',
+    try: 'Make the dependency hang. What do the workers do?',
+  },
+  break: {
+    button: 'Make the dependency hang',
+    inputs: ['0s set dependency.hangRatio 1'],
+    words: {
+      trouble: 'dependency hangs',
+      during:
+        '{dependency} hangs, and each call holds a worker of {caller} for a second. Failed so far: {#total request|requests}.',
+      outcome:
+        'The {caller} keeps calling although the {dependency} hangs. Its workers are stuck, so {#total requests} failed.',
+    },
+  },
+  harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 6 },
+  cure: {
+    button: 'Add a breaker',
+    knobs: { 'caller.breaker': true },
+    setting: 'a breaker',
+    words: {
+      during:
+        'Now a breaker counts the failed calls, and opens at one half. Failed: {#total.before without a breaker}, {#total with it}.',
+      outcome:
+        'The open breaker stops the calls, so the workers are free. Failed: {#total.before without a breaker}, {#total with it}.',
+    },
+  },
+  price: {
+    button: 'Let it fail for one second',
+    inputs: ['0s..1s set dependency.failureRatio 1'],
+    figure: { says: 'fallback answers', metric: 'requests.degraded', stat: 'count', toSec: 5 },
+    words: {
+      trouble: 'failed for 1 s',
+      during:
+        'Now {dependency} fails for only one second. Fallback answers: {#total.before without a breaker}, {#total with it}.',
+      outcome:
+        'The price: the {dependency} is well again, but the breaker stays open. Fallbacks: {#total.before without a breaker}, {#total with it}.',
+    },
+  },
+};

@@ -1,0 +1,55 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'models.saveTimeMs': 0,
+    'store.serviceTimeMs': 0,
+    'bus.window': 20,
+    'models.applyTimeMs': 0,
+    'bus.pollMs': 0,
+  },
+  invitation: {
+    is: 'Changes go into the store. Users read a copy, which the bus keeps up to date.',
+    try: 'Delay the events. Do users see their changes?',
+  },
+  chart: { says: 'own changes not seen' },
+  break: {
+    button: 'Delay the events',
+    inputs: ['0s latency bus->balances 1s'],
+    words: {
+      trouble: 'events are late',
+      during:
+        'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own change.',
+      outcome: 'The read side answered before the events came. {#total reads} missed the user’s own change.',
+      atSec: 3.5,
+    },
+  },
+  harm: { says: 'users miss their own change', metric: 'users.ownMissing', stat: 'count' },
+  cure: {
+    button: 'Wait for my version',
+    setting: 'reads that wait',
+    knobs: { 'users.ownReads': 'waitForVersion' },
+    words: {
+      before: 'without waiting',
+      now: 'with waiting',
+      during:
+        'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
+      outcome:
+        'Each read waited until the user’s own change had come. Not seen: {#total.before without waiting}, {#total with it}.',
+      atSec: 3.5,
+    },
+  },
+  price: {
+    button: 'Stop the events',
+    inputs: ['0s cut bus->balances'],
+    figure: { says: 'reads held up', metric: 'balances.waits', stat: 'count' },
+    words: {
+      before: 'before the cure',
+      trouble: 'events stop',
+      during: 'No event reaches {balances} any more. So far {#total read has|reads have} had to wait.',
+      outcome:
+        'The price: when the events stop, users who just paid see no balance. Stuck at {balances}: {#total read|reads}.',
+      atSec: 3,
+    },
+  },
+};

@@ -1,0 +1,64 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+const RESTART = ['0s..0.1s crash service-1', '0s..0.1s crash service-2'];
+const TOLD_SEC = 4;
+
+export const lesson: FixLesson = {
+  opening: {
+    'services.snapshotEvery': 0,
+    'store.pastEvents': 1000,
+    'services.replayTimeMs': 2,
+    'users.pastRatio': 0,
+  },
+  picture: {
+    opening: {
+      cards: ['users', 'services', 'store'],
+      columns: [1, 2],
+      opened: [{ id: 'users', wide: 0.28 }, { id: 'services', asOne: true }, { id: 'store' }],
+    },
+  },
+  invitation: {
+    is: 'An account is a list of events. Their sum is only in the memory of the services.',
+    try: 'Restart them. Where is the sum?',
+  },
+  broken: { 'replay-matches-live': 'A balance is not the sum of its events' },
+  break: {
+    button: 'Restart the services',
+    inputs: RESTART,
+    words: {
+      trouble: 'services restart',
+      during: 'The services have lost their sums. To get one back, they replay all events of the account.',
+      outcome:
+        'After the restart, each account was replayed from its first event. The slowest answer took {#figure ms}.',
+      atSec: TOLD_SEC,
+    },
+  },
+  chart: { title: 'Slowest response' },
+  harm: { says: 'ms for the slowest answer', metric: 'responseTimeMs', stat: 'max', toSec: 5 },
+  cure: {
+    button: 'Keep snapshots',
+    knobs: { 'services.snapshotEvery': 100 },
+    setting: 'snapshots',
+    words: {
+      during: 'Same restart, but a snapshot keeps the sum of the old events. Only newer ones are replayed.',
+      outcome:
+        'The replay begins at a snapshot. Slowest answer: {#figure.before ms without snapshots}, {#figure ms with them}.',
+      atSec: TOLD_SEC,
+    },
+  },
+  price: {
+    button: 'Save them without a version',
+    inputs: RESTART,
+    pitfall: { 'services.snapshotsWithoutVersion': true },
+    figure: { says: 'wrong balances', metric: 'service-*.wrongLoads', stat: 'count' },
+    words: {
+      breaks: 'replay-matches-live',
+      trouble: 'services restart',
+      before: 'with a version',
+      now: 'without',
+      during: 'Same restart, but the snapshots do not say which events they include.',
+      outcome: 'The pitfall: without a version, old events count twice. Wrong balances: {#total}.',
+      atSec: TOLD_SEC,
+    },
+  },
+};

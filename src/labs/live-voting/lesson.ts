@@ -1,0 +1,65 @@
+import type { FixLesson } from '../../scenario/lesson';
+import type { Opening } from '../../scenario/types';
+
+const split: Opening = {
+  cards: ['log', 'tallies', 'display'],
+  columns: [1, 1, 1],
+  opened: [
+    { id: 'log', asOne: true, shows: ['vote-tally:partitions'], wide: 0.6, apart: 140 },
+    { id: 'tallies', apart: 100 },
+    { id: 'display', wide: 0.42, isSpare: true },
+  ],
+};
+/** With one partition, two tallies have nothing to read. */
+const idle = ['tally1', 'tally2'].flatMap((tally) => ['log1', 'log2'].map((log) => [log, tally] as const));
+
+export const lesson: FixLesson = {
+  opening: { 'log-controller.partitions': 1 },
+  picture: { opening: { ...split, unused: idle } },
+  invitation: {
+    is: 'Votes go into a log with one partition. Each partition has one tally that counts its votes.',
+    try: 'Start the rush.',
+  },
+  broken: { 'tally-is-exact': 'The result differs from the valid votes' },
+  break: {
+    button: 'Start the rush',
+    inputs: ['0s spike voters 25x'],
+    words: {
+      trouble: '25 times the votes',
+      during: '25 times the votes come, and one partition means one tally. Votes not counted yet: {#figure}.',
+      outcome:
+        'The log takes every vote, but one partition has only one tally. {#figure votes} wait, while two tallies are idle.',
+    },
+  },
+  harm: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
+  cure: {
+    button: 'Split the log in three',
+    knobs: { 'log-controller.partitions': 3 },
+    words: {
+      picture: { opening: split },
+      before: 'with one partition',
+      now: 'with three',
+      during:
+        'Same rush, with three partitions. Votes that wait: {#figure.before with one partition}, {#figure with three}.',
+      outcome:
+        'Three partitions let three tallies count at once. Votes that wait: {#figure.before with one partition}, {#figure with three}.',
+    },
+  },
+  price: {
+    button: 'Split by option instead',
+    inputs: ['0s spike voters 25x'],
+    pitfall: { 'intake.partitionBy': 'option' },
+    figure: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
+    words: {
+      picture: { opening: split },
+      breaks: 'tally-is-exact',
+      before: 'split by voter',
+      now: 'split by option',
+      trouble: '25 times the votes',
+      during:
+        'Now the option chooses the partition. Votes that wait: {#figure.before split by voter}, {#figure split by option}.',
+      outcome:
+        'The pitfall: one tally falls behind, and some voters count twice. Waiting: {#figure.before split by voter}, {#figure by option}.',
+    },
+  },
+};

@@ -1,0 +1,54 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'clients.timeoutMs': 0,
+    'lb.serverTimeoutMs': 0,
+    'servers.queueCapacity': 1000,
+    'servers.workers': 6,
+    'servers.serviceTimeMs': 300,
+    'servers.serviceShape': 'erlang4',
+  },
+  invitation: {
+    is: 'The load balancer lb hands requests to four servers, each in turn.',
+    try: 'Make one server slow. Does lb notice?',
+  },
+  chart: { title: 'Queue depth', says: 'queued at s3' },
+  break: {
+    button: 'Make s3 slow',
+    inputs: ['0s slow s3 10'],
+    words: {
+      trouble: 's3 is ten times slower',
+      during:
+        '{s3} is ten times slower, but {lb} still gives it every fourth request. In its queue: {#total request|requests}.',
+      outcome:
+        'Round robin does not look at load. {s3} still gets its quarter, and its queue has grown to {#total request|requests}.',
+    },
+  },
+  harm: { says: 'requests that wait at s3', metric: 's3.queueLength', stat: 'last' },
+  cure: {
+    button: 'Send to the least busy',
+    knobs: { 'lb.strategy': 'leastConnections' },
+    setting: 'least connections',
+    words: {
+      before: 'with round robin',
+      now: 'with least connections',
+      during:
+        'Now {lb} picks the server with the fewest unanswered requests. Queue of {s3}: {#total.before with round robin}, {#total now}.',
+      outcome:
+        '{lb} picks the least busy server, so the slow {s3} gets few. Its queue: {#total.before with round robin}, {#total now}.',
+    },
+  },
+  price: {
+    button: 'Let s2 fail at once',
+    inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1'],
+    figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
+    words: {
+      trouble: 's2 fails at once',
+      during:
+        'Now {s2} fails every request at once. Failed: {#total.before with round robin}, {#total with least connections}.',
+      outcome:
+        'The price: {s2} fails so fast that it looks idle. Failed: {#total.before with round robin}, {#total with least connections}.',
+    },
+  },
+};

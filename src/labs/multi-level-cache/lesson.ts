@@ -1,0 +1,77 @@
+import type { FixLesson } from '../../scenario/lesson';
+import type { Opening } from '../../scenario/types';
+import { lab } from './lab';
+
+/** The apps go round the shared level only when it is down. */
+const funnel: Opening = {
+  ...lab.opening,
+  unused: [
+    ['app1', 'buffer'],
+    ['app2', 'buffer'],
+  ],
+};
+const versions: Opening = {
+  ...funnel,
+  opened: funnel.opened?.map((card) =>
+    card.id === 'clients' ? card : { ...card, shows: ['cache-level:versions'] },
+  ),
+};
+
+export const lesson: FixLesson = {
+  opening: {
+    'browser.on': false,
+    'cdn.on': false,
+    'proxy.on': false,
+    'apps.on': false,
+    'shared.on': false,
+    'buffer.on': false,
+  },
+  picture: { opening: funnel },
+  invitation: {
+    is: 'A read passes six caches on its way to the disk. All six are switched off.',
+    try: 'Send a crowd of readers.',
+  },
+  broken: { 'no-stale-read': 'A reader got an old page' },
+  break: {
+    button: 'Send a crowd',
+    inputs: ['0s set clients.ratePerSec 200'],
+    words: {
+      trouble: 'a crowd of readers',
+      during: 'The reads of the crowd fall through all levels to {disk}.',
+      outcome:
+        'No level answers a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
+    },
+  },
+  harm: { says: 'reads failed', metric: 'errorsPerSec', stat: 'count' },
+  cure: {
+    button: 'Switch the levels on',
+    setting: 'the caches',
+    words: {
+      during: 'The same crowd. Each level answers the keys that it holds, and passes only the rest on.',
+      outcome:
+        'Each level answers a part, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
+    },
+    knobs: {
+      'browser.on': true,
+      'cdn.on': true,
+      'proxy.on': true,
+      'apps.on': true,
+      'shared.on': true,
+      'buffer.on': true,
+    },
+  },
+  price: {
+    isHarm: true,
+    button: 'Change some pages',
+    inputs: ['0s set clients.writeRatio 0.1'],
+    figure: { says: 'reads of an old page', metric: 'staleReads', stat: 'count' },
+    words: {
+      breaks: 'no-stale-read',
+      trouble: 'pages are changed',
+      picture: { opening: versions },
+      during: 'Now some requests change a page. A change does not reach every cache.',
+      outcome:
+        'The price: a change does not reach every cache. Reads of an old page: {#total.before without the caches}, {#total with them}.',
+    },
+  },
+};

@@ -1,0 +1,56 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  invitation: {
+    is: 'Region east takes all writes. Standby west copies them, and dns sends it every fourth user.',
+    try: 'Lose the east, and see how long its users wait.',
+  },
+  figures: { lost: { says: 'writes lost', metric: 'lostWrites', stat: 'count' } },
+  broken: { 'primary-has-acknowledged-writes': 'A write was lost before it was copied' },
+  break: {
+    button: 'Lose the east',
+    inputs: ['0s crash east'],
+    words: {
+      trouble: 'east is lost',
+      during:
+        '{east} is lost. {dns} must notice it, {west} must take over, and users must ask anew: {#total request|requests} failed so far.',
+      outcome:
+        '{east} is lost. {dns} notices it late, and users keep the old address: {#total requests} failed.',
+    },
+  },
+  harm: {
+    says: 'requests failed in the last 2 s',
+    metric: 'errorsPerSec',
+    stat: 'count',
+    fromSec: 6,
+    toSec: 8,
+  },
+  cure: {
+    button: 'Keep both regions live, switch fast',
+    knobs: { 'regions.readiness': 'activeActive', 'dns.ttlMs': 1000, 'dns.checkEveryMs': 500 },
+    setting: 'fast failover',
+    words: {
+      breaks: 'primary-has-acknowledged-writes',
+      before: 'with slow failover',
+      now: 'with fast',
+      during:
+        'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
+      outcome:
+        '{west} is live and takes over sooner, with {#lost confirmed write|confirmed writes} lost. Requests failed: {#total.before with slow failover}, {#total with fast}.',
+    },
+  },
+  price: {
+    button: 'What does it cost?',
+    inputs: [],
+    figure: { says: 'servers run in west', metric: 'west.runningServers', stat: 'last' },
+    chart: { says: 'busy and spare servers in west' },
+    words: {
+      before: 'as a standby',
+      now: 'when live',
+      during:
+        'Nothing is broken now, and both regions are live. Servers that run in {west}: {#figure.before as a standby}, {#figure when live}.',
+      outcome:
+        'The price: each region pays for spares, in case the other fails. Busy and spare servers in {west}: {#figure.before as a standby}, {#figure when live}.',
+    },
+  },
+};

@@ -1,0 +1,48 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: { 'front.sampleRatio': 0.1, 'clients.ratePerSec': 20, 'collector.waitMs': 1500 },
+  invitation: {
+    is: 'A trace shows where a request spent its time. front traces one request in ten.',
+    try: 'Let pay fail. Will the errors have traces?',
+  },
+  broken: { 'errors-are-kept': 'An error has no trace' },
+  break: {
+    button: 'Let pay fail',
+    inputs: ['0s set pay.failureRatio 1'],
+    words: {
+      breaks: 'errors-are-kept',
+      trouble: 'pay fails',
+      during:
+        '{pay} fails. {front} chooses what to trace before it knows that: {#total error has|errors have} no trace so far.',
+      outcome:
+        '{front} chooses what to trace before it knows what will fail. So {#total errors} have no trace.',
+    },
+  },
+  harm: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },
+  cure: {
+    button: 'Decide when the trace has ended',
+    knobs: { 'front.sampleRatio': 1, 'collector.samplesTail': true },
+    setting: 'tail sampling',
+    words: {
+      before: 'with head sampling',
+      now: 'with tail sampling',
+      during:
+        'Now {collector} decides at the end of a trace. Errors without a trace: {#total.before with head sampling}, {#total now}.',
+      outcome:
+        '{collector} chooses at the end, and keeps every error. Without a trace: {#total.before with head sampling}, {#total now}.',
+    },
+  },
+  price: {
+    button: 'Send five times the traffic',
+    inputs: ['0s spike clients 5x'],
+    figure: { says: 'traces in memory', metric: 'collector.undecided', stat: 'last', toSec: 5 },
+    words: {
+      trouble: 'five times the traffic',
+      during:
+        'Nothing fails, but traffic grows. Traces in memory: {#total.before with head sampling}, {#total with tail sampling}.',
+      outcome:
+        'The price: {collector} must hold every trace until it ends. In memory: {#total.before with head sampling}, {#total now}.',
+    },
+  },
+};

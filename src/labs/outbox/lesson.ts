@@ -1,0 +1,54 @@
+import type { FixLesson } from '../../scenario/lesson';
+import { withOutbox, withoutOutbox } from './picture';
+
+export const lesson: FixLesson = {
+  opening: { 'orders.events': 'after', 'orders.attempts': 1, 'clients.ratePerSec': 6 },
+  picture: { opening: withoutOutbox },
+  invitation: {
+    is: 'A service stores an order, and then publishes its event for shipping.',
+    try: 'Crash broker. Is every order shipped?',
+  },
+  chart: { says: 'orders never shipped' },
+  broken: { 'no-event-lost': 'An order was stored, but never announced' },
+  break: {
+    button: 'Crash the broker for 2 s',
+    inputs: ['0s..2s crash broker'],
+    words: {
+      breaks: 'no-event-lost',
+      trouble: 'broker crashes',
+      during:
+        '{broker} is down for 2 s, but {orders} goes on storing. So far {#total order has|orders have} no event.',
+      outcome:
+        'While {broker} was down, orders were stored but never announced. {#total orders} will never be shipped.',
+      atSec: 5,
+    },
+  },
+  harm: { says: 'orders saved without an event', metric: 'orders.halfDone', stat: 'count' },
+  cure: {
+    button: 'Write the event with the order',
+    setting: 'an outbox',
+    knobs: { 'orders.events': 'outbox' },
+    words: {
+      picture: { opening: withOutbox() },
+      during:
+        'Now each event is stored with its order. Never shipped: {#total.before without an outbox}, {#total with it}.',
+      outcome:
+        'The outbox kept the events, and {relay} sent them later. Never shipped: {#total.before without an outbox}, {#total with it}.',
+      atSec: 5,
+    },
+  },
+  price: {
+    button: 'Lose the broker’s answers',
+    inputs: ['0s cut broker->relay'],
+    figure: { says: 'repeats ignored', metric: 'shipments.repeatsKeptOut', stat: 'count' },
+    words: {
+      picture: { opening: withOutbox('Repeats') },
+      trouble: 'confirmations lost',
+      during:
+        '{relay} hears no answer from {broker}, so it sends its events again. Repeats so far: {#total}.',
+      outcome:
+        'The price: {relay} sends events again when confirmations are lost. An inbox had to ignore {#total repeat|repeats}.',
+      atSec: 4.6,
+    },
+  },
+};

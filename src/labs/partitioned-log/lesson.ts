@@ -1,0 +1,68 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'consumers.commits': 'before',
+    'producers.lingerMs': 1000,
+    'producers.ratePerSec': 24,
+    'controller.partitions': 3,
+  },
+  picture: {
+    opening: {
+      cards: ['brokers', 'consumers', 'group', 'results'],
+      columns: [3, 1],
+      opened: [
+        { id: 'brokers', asOne: true, high: 0.95 },
+        { id: 'consumers', asOne: true, high: 1.9 },
+        { id: 'group', high: 1.1 },
+        { id: 'results', wide: 0.28 },
+      ],
+    },
+  },
+  invitation: {
+    is: 'Consumer c2 reads orders from a log. It marks a batch as done, or commits it, before the work.',
+    try: 'Crash it in between.',
+  },
+  chart: { opposite: { says: 'handled', metric: 'results.effects' } },
+  break: {
+    button: 'Crash c2 amid a batch',
+    inputs: ['0s crash c2'],
+    when: { gauge: 'c2.inHand', above: 3 },
+    words: {
+      atSec: 5.5,
+      trouble: 'c2 crashes',
+      during:
+        '{c2} crashed with records that it has committed, but not worked on. Another consumer will begin after the commit.',
+      outcome:
+        '{c2} committed, and crashed before the work. The next one began after the commit: {#total records} were skipped.',
+    },
+  },
+  harm: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
+  cure: {
+    button: 'Commit after the work',
+    knobs: { 'consumers.commits': 'after' },
+    words: {
+      atSec: 5.5,
+      before: 'with commit first',
+      now: 'with work first',
+      during:
+        'Same crash, but {c2} commits only after the work. Records skipped: {#total.before with commit first}, {#total with work first}.',
+      outcome:
+        'Now only finished work is committed. Skipped: {#total.before with commit first}, {#total with work first}.',
+    },
+  },
+  price: {
+    isHarm: true,
+    button: 'Crash c2 before it can commit',
+    inputs: ['0s..1.5s cut c2->group', '1.5s crash c2'],
+    figure: { says: 'records done twice', metric: 'results.repeats', stat: 'count' },
+    words: {
+      atSec: 5.5,
+      trouble: 'commits lost; crash',
+      during:
+        '{c2} works, but crashes before it can commit. Records done twice: {#total.before with commit first}, {#total with work first}.',
+      outcome:
+        'The price: work that was not committed is done again. Records done twice: {#total.before with commit first}, {#total with work first}.',
+    },
+  },
+};

@@ -1,0 +1,48 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: { 'shops.ratePerSec': 3, 'shops.keys': 1 },
+  invitation: {
+    is: 'The broker sends a copy of each message to its subscribers, mail and screen.',
+    try: 'Crash screen. What does it miss?',
+  },
+  chart: { says: 'messages missed', opposite: { says: 'deliveries to screen', metric: 'screen.got' } },
+  break: {
+    button: 'Crash screen for 4 s',
+    inputs: ['0s..4s crash screen'],
+    words: {
+      trouble: 'screen down for 4 s',
+      during:
+        '{screen} is down for 4 s, and {broker} keeps nothing for it. It notices the gap only when it is back.',
+      outcome:
+        '{broker} kept nothing for {screen} while it was down. It has missed {#total messages} for good.',
+      atSec: 6.5,
+    },
+  },
+  harm: { says: 'messages missed', metric: 'screen.missed', stat: 'count' },
+  cure: {
+    button: 'Make the subscription durable',
+    setting: 'a durable subscription',
+    knobs: { 'screen.subscription': 'durable' },
+    words: {
+      before: 'when nothing is kept',
+      now: 'when copies are kept',
+      during:
+        'Now {broker} keeps the copies while {screen} is down. Messages missed: {#total.before when nothing is kept}, {#total now}.',
+      outcome:
+        '{broker} kept the copies until {screen} was back. Missed: {#total.before when nothing is kept}, {#total now}.',
+      atSec: 6.5,
+    },
+  },
+  price: {
+    button: 'What does it cost?',
+    figure: { says: 'copies that broker holds', metric: 'broker.waiting', stat: 'last', toSec: 3.9 },
+    // broker sends copies until it notices the crash, and keeps these too.
+    words: {
+      before: 'when not durable',
+      during: 'The copies for {screen} pile up. {broker} holds {#figure copy|copies} so far.',
+      outcome: 'The price: copies for {screen} pile up in {broker}. It holds {#figure copies} already.',
+      atSec: 3.9,
+    },
+  },
+};

@@ -1,0 +1,68 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'gateways.limiter': false,
+    'clients.clients': 2,
+    'clients.ratePerSec': 6,
+    'api.serviceTimeMs': 64,
+  },
+  picture: {
+    opening: {
+      cards: ['clients', 'bot', 'gateways', 'api'],
+      columns: [2, 1, 1],
+      opened: [
+        { id: 'gateways', asOne: true, apart: 165 },
+        { id: 'api', shows: ['load'], wide: 1.25 },
+      ],
+    },
+  },
+  invitation: {
+    is: 'Two clients and one bot share api. The gateways let every request through.',
+    try: 'Let the bot flood. Who pays for it?',
+  },
+  chart: { says: 'requests of clients failed' },
+  break: {
+    button: 'Let the bot flood',
+    inputs: ['0s spike bot 24x'],
+    words: {
+      trouble: 'bot sends 24 times as much',
+      during:
+        '{bot} sends 48 requests a second, and nothing stops it. Of {clients}, {#total request|requests} failed.',
+      outcome:
+        '{bot} floods the queue of {api}. Whenever that was full, anybody was refused: {#total requests} of {clients} failed.',
+    },
+  },
+  harm: {
+    says: 'honest requests failed',
+    metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
+    stat: 'count',
+  },
+  cure: {
+    button: 'Give each client a bucket',
+    knobs: { 'gateways.limiter': true },
+    setting: 'a limit',
+    words: {
+      during:
+        'Now each request costs a token from its sender’s bucket. Failed for {clients}: {#total.before without a limit}, {#total with it}.',
+      outcome:
+        '{bot} drains its own bucket, and only its own. Failed for {clients}: {#total.before without a limit}, {#total with it}.',
+    },
+  },
+  price: {
+    button: 'Send a rush of honest clients',
+    inputs: ['0s spike clients 4x'],
+    figure: {
+      says: 'requests of clients failed',
+      metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
+      stat: 'count',
+    },
+    words: {
+      trouble: 'clients send four times as much',
+      during:
+        'Now {bot} is quiet, and {clients} send four times as much. Failed: {#total.before without a limit}, {#total with it}.',
+      outcome:
+        'The price: the limit refuses {clients} although {api} has room. Failed: {#total.before without a limit}, {#total with it}.',
+    },
+  },
+};

@@ -1,0 +1,55 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: {
+    'servers.inMemory': true,
+    'big.inMemory': true,
+    'lb.strategy': 'ipHash',
+    'autoscaler.on': false,
+  },
+  invitation: {
+    is: 'A balancer sends each user to one of four servers, which keeps the login in its memory.',
+    try: 'Add a fifth server. What can go wrong?',
+  },
+  broken: { 'sessions-kept': 'A user was logged out' },
+  break: {
+    button: 'Add a fifth server',
+    inputs: ['0s join s5'],
+    words: {
+      breaks: 'sessions-kept',
+      trouble: 's5 joins',
+      during:
+        '{lb} moves some users to the new {s5}, which does not know them. Logged out so far: {#total user|users}.',
+      outcome:
+        'Nothing crashed, but {#total users} were logged out. {lb} moved them to {s5}, and their logins stayed behind.',
+    },
+  },
+  harm: { says: 'users logged out', metric: 'clients.sessionsLost', stat: 'count' },
+  cure: {
+    button: 'Keep sessions in a store',
+    knobs: { 'servers.inMemory': false, 'big.inMemory': false },
+    setting: 'a session store',
+    words: {
+      during:
+        'Now all servers ask {sessions} for the login. Logged out: {#total.before without a store}, {#total with it}.',
+      outcome:
+        'The logins are in {sessions}, so the new {s5} finds them too. Logged out: {#total.before without a store}, {#total with it}.',
+    },
+  },
+  price: {
+    button: 'Crash the session store',
+    inputs: ['0s crash sessions'],
+    figure: {
+      says: 'requests failed',
+      metric: 'clients.errors',
+      stat: 'count',
+    },
+    words: {
+      trouble: 'sessions is down',
+      during:
+        'Now {sessions} crashes, and every request needs it. Failed: {#total.before without a store}, {#total with it}.',
+      outcome:
+        'The price: all servers depend on {sessions}. Requests failed: {#total.before without a store}, {#total with it}.',
+    },
+  },
+};

@@ -1,0 +1,54 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: { 'registry.leaseMs': 12_000 },
+  invitation: {
+    is: 'The registry lists the servers that send it heartbeats. The balancer calls them.',
+    try: 'Crash s2. How long does it stay listed?',
+  },
+  broken: { 'healthy-stay-listed': 'Healthy servers were dropped from the list' },
+  break: {
+    button: 'Crash s2',
+    inputs: ['0s crash s2'],
+    words: {
+      trouble: 's2 crashes',
+      during:
+        '{s2} crashed. Callers ask it as long as it stands in their copy of the list: {#total request|requests} failed so far.',
+      outcome:
+        '{s2} is dead, but {registry} lists it until its lease ends. So it is still called, and {#total requests} failed.',
+    },
+  },
+  harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
+  cure: {
+    button: 'Shorten the leases',
+    knobs: {
+      'instances.heartbeatMs': 500,
+      'registry.leaseMs': 1300,
+      'registry.sweepMs': 0,
+      'registry.cacheMs': 0,
+      'callers.fetchMs': 500,
+    },
+    setting: 'short leases',
+    words: {
+      before: 'with long leases',
+      now: 'with short ones',
+      during:
+        'Same crash, with short leases and fresh lists. Requests failed: {#total.before with long leases}, {#total with short ones}.',
+      outcome:
+        'The short lease of {s2} ran out, and it left the list. Failed: {#total.before with long leases}, {#total with short ones}.',
+    },
+  },
+  price: {
+    button: 'Lose the heartbeats',
+    inputs: ['s1', 's2', 's3'].map((id) => `0s cut ${id}<->registry`),
+    figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 4 },
+    words: {
+      breaks: 'healthy-stay-listed',
+      trouble: 'heartbeats are lost',
+      during:
+        'All servers are well, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',
+      outcome:
+        'The price: lost heartbeats soon drop healthy servers. Failed: {#total.before with long leases}, {#total with short ones}.',
+    },
+  },
+};

@@ -1,0 +1,68 @@
+import type { FixLesson } from '../../scenario/lesson';
+import type { Opening } from '../../scenario/types';
+
+const direct: Opening = {
+  cards: ['sync', 'chain', 'stock'],
+  columns: [1, 1, 1],
+  opened: [
+    { id: 'sync', wide: 0.42, apart: 170 },
+    { id: 'chain', shows: ['order-desk:direct'], apart: 170 },
+  ],
+};
+const queued: Opening = {
+  cards: ['async', 'desk', 'queue', 'worker', 'stock'],
+  columns: [1, 2, 1, 1],
+  opened: [
+    { id: 'async', wide: 0.7, apart: 170 },
+    { id: 'desk', high: 0.7, wide: 1.15 },
+    { id: 'queue', shows: ['waiting'] },
+    { id: 'worker', shows: ['load'], wide: 0.85, isSpare: true },
+  ],
+};
+
+export const lesson: FixLesson = {
+  opening: { 'async.ratePerSec': 0, 'chain.workers': 36, 'stock.showsRate': true },
+  picture: { opening: direct },
+  invitation: {
+    is: 'For each order the shop calls stock while the customer waits.',
+    try: 'Crash stock. What happens to the orders?',
+  },
+  break: {
+    button: 'Crash stock',
+    inputs: ['0s crash stock'],
+    words: {
+      trouble: 'stock is down',
+      during: '{stock} is down, and each call of {chain} waits for it. Failed so far: {#total order|orders}.',
+      outcome: 'A call works only while the other side is up. Without {stock}, {#total orders} failed.',
+    },
+  },
+  harm: { says: 'orders failed', metric: '{sync,async}.failures', stat: 'count' },
+  cure: {
+    button: 'Send the orders through a queue',
+    knobs: { 'sync.ratePerSec': 0, 'async.ratePerSec': 10 },
+    setting: 'a queue',
+    words: {
+      picture: { opening: queued },
+      before: 'without a queue',
+      now: 'with a queue',
+      during:
+        'Now {desk} puts each order into {queue}, and answers at once. Failed: {#total.before without a queue}, {#total with it}.',
+      outcome:
+        '{stock} is still down, but {queue} keeps the orders for later. Failed: {#total.before without a queue}, {#total with it}.',
+    },
+  },
+  price: {
+    isHarm: true,
+    button: 'Let stock sell out',
+    inputs: ['0s set stock.declineRatio 1'],
+    figure: { says: 'orders declined later', metric: '{sync,async}.declinedLater', stat: 'count' },
+    words: {
+      picture: { opening: queued },
+      trouble: 'stock is sold out',
+      during:
+        '{stock} declines every order, but {desk} still accepts them. Taken back: {#total.before without a queue}, {#total with it}.',
+      outcome:
+        'The price: accepted is not done. Orders accepted, then declined: {#total.before without a queue}, {#total with it}.',
+    },
+  },
+};

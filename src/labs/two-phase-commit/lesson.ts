@@ -1,0 +1,50 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  // Trips take their rows in turn. Else one waits for the lock of another, and for longer with a third phase.
+  opening: { 'coordinator.backAfterSec': 30, 'trips.keyOrder': 'loop' },
+  formerly: {
+    opening: { 'coordinator.backAfterSec': 30 },
+    inputs: ['0s set coordinator.crashAt afterRecord'],
+  },
+  invitation: {
+    is: 'Flight, hotel and car vote, and the coordinator decides.',
+    try: 'Crash it during a vote. Who must wait?',
+  },
+  break: {
+    button: 'Crash it during a vote',
+    // Only up to the vote are both protocols alike, so only there do both runs crash in the same trip.
+    inputs: ['0s set coordinator.crashAt afterPrepare'],
+    words: {
+      trouble: 'coordinator crashes',
+      during:
+        '{coordinator} crashes in the next trip. A database that has voted yes keeps its lock until it hears the decision.',
+      outcome:
+        'Only {coordinator} may decide, and it is down, so {#figure locks} stay blocked. Only hotel guests, who book no trip, still get answers.',
+    },
+  },
+  harm: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
+  cure: {
+    button: 'Add a third phase',
+    knobs: { 'coordinator.protocol': 'threePhase' },
+    setting: 'a third phase',
+    words: {
+      during:
+        'Same crash, with one more phase between vote and decision: pre-commit. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
+      outcome:
+        'With a third phase the others can decide without {coordinator}. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
+      before: 'with two phases',
+      now: 'with three',
+    },
+  },
+  price: {
+    button: 'What does it cost?',
+    inputs: [],
+    figure: { says: 'messages', metric: '*.messages', stat: 'count' },
+    words: {
+      during: 'Nothing is broken now. Messages so far: {#total.before with two phases}, {#total with three}.',
+      outcome:
+        'The price: every trip needs one more round, also when all is well. Messages: {#total.before with two phases}, {#total with three}.',
+    },
+  },
+};

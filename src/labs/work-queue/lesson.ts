@@ -1,0 +1,51 @@
+import type { FixLesson } from '../../scenario/lesson';
+
+export const lesson: FixLesson = {
+  opening: { 'queue.delivery': 'atMostOnce', 'consumers.prefetch': 20 },
+  invitation: {
+    is: 'A queue hands jobs to three consumers, and forgets each job that it sends.',
+    try: 'Crash a consumer as soon as it is busy.',
+  },
+  chart: { opposite: { says: 'jobs done', metric: 'ledger.effects' } },
+  break: {
+    button: 'Crash a busy consumer',
+    inputs: ['0s crash c1'],
+    when: { gauge: 'c1.busyWorkers', above: 2 },
+    words: {
+      trouble: 'c1 crashes',
+      atSec: 5.8,
+      during:
+        '{c1} crashed with its jobs, and {queue} kept no copy. Known to be lost so far: {#total job|jobs}.',
+      outcome:
+        '{queue} kept no copy of the jobs that went to {c1}. {#total jobs} are lost, and nobody will do them.',
+    },
+  },
+  harm: { says: 'jobs lost', metric: 'queue.losses', stat: 'count' },
+  cure: {
+    button: 'Acknowledge after the work',
+    knobs: { 'queue.delivery': 'atLeastOnce' },
+    setting: 'acknowledgements',
+    words: {
+      atSec: 5.8,
+      now: 'with them',
+      during:
+        'Now {queue} keeps each job until a consumer says that it is done. Lost: {#total.before without that}, {#total with it}.',
+      outcome:
+        '{c1} never said “done”, so {queue} sent its jobs to the others. Lost: {#total.before without acknowledgements}, {#total with them}.',
+    },
+  },
+  price: {
+    isHarm: true,
+    button: 'Lose the acknowledgements',
+    inputs: ['0s cut c1->queue'],
+    figure: { says: 'jobs done twice', metric: 'ledger.repeatsKeptOut', stat: 'count' },
+    words: {
+      trouble: '“done” from c1 is lost',
+      atSec: 6.2,
+      during:
+        'Now {c1} does its jobs, but its “done” does not reach {queue}. Done twice so far: {#total job|jobs}.',
+      outcome:
+        'The price: {queue} cannot tell a lost “done” from a crash. It sent finished jobs again: {#total} were done twice.',
+    },
+  },
+};

@@ -1,0 +1,105 @@
+/** Plays the lesson steps of a lab, and checks what each of them claims. */
+import { US_PER_S } from '../../kernel/time';
+import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../scenario/lesson';
+import type { Catalogue } from '../../scenario/catalogue';
+import type { Lab } from '../../scenario/types';
+import type { Session } from '../session';
+import { beginFigure } from './figure';
+import { play, type Played, type Press } from './play';
+
+export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
+  held: boolean;
+  says: string;
+}
+
+/** A harm is at least this large, and so many times what the calm run has. The cure leaves at most that part of it. */
+const CLEARLY = 3;
+/** A price is at least so many times the figure without the cure. */
+const DEARER = 1.2;
+
+type Result = Pick<Played, 'value' | 'broken'>;
+
+/** Invariants of progress break by design while a protocol stands still. */
+function isSafe({ broken }: Result): boolean {
+  return broken.every((id) => id.endsWith('-in-time'));
+}
+
+type Claim = (now: Result, before: Result, least: number) => boolean;
+
+/** Each claim, and the words behind the figures of its two runs. */
+const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, before: string, now: string]>> = {
+  harms: [(now, calm, least) => now.value >= Math.max(least, CLEARLY * calm.value), 'when calm', 'now'],
+  cures: [(now, before) => before.value > 0 && CLEARLY * now.value <= before.value, 'before', 'now'],
+  costs: [(now, before) => now.value > 0 && now.value >= DEARER * before.value, 'before', 'now'],
+  remains: [(now) => now.value > 0, 'without the cure', 'with it'],
+  goesOn: [(now) => now.value > 0 && isSafe(now), 'when calm', 'now'],
+  stops: [(now) => now.value === 0 && isSafe(now), 'before', 'now'],
+  isUnsafe: [
+    (now, before) => now.value > 0 && before.value === 0 && isSafe(before),
+    'with the rule',
+    'without it',
+  ],
+};
+
+/** Tells whether the figures of two runs are as a lesson step claims. */
+export function bearsOut(lesson: Lesson, { claim }: LessonStep, now: Result, before: Result): boolean {
+  return CLAIMS[claim][0](now, before, ('harm' in lesson ? lesson.harm.atLeast : undefined) ?? CLEARLY);
+}
+
+type Watched = Played & { at: (sec: number) => Played };
+
+/** A run, and its figure at each time from the press. */
+function watched(catalogue: Catalogue, lab: Lab, one: Play, press: Press, like?: Played): Watched {
+  const values = new Map<number, number>();
+  let read = (): number => NaN;
+  const watch = (session: Session, us: number | null): void => {
+    if (us === Math.round((one.figure.fromSec ?? 0) * US_PER_S)) read = beginFigure(session, one.figure);
+    if (us !== null) values.set(us, read());
+  };
+  const run = play(catalogue, lab, one, press, { like, watch });
+  return { ...run, at: (sec) => ({ ...run, value: values.get(Math.round(sec * US_PER_S)) ?? run.value }) };
+}
+
+export function judgeLesson(
+  catalogue: Catalogue,
+  lab: Lab,
+  lesson: Lesson,
+  press: Press,
+): LessonStepVerdict[] {
+  const known = new Map<Play, Watched>();
+  const played = (one: Play): Watched => {
+    const run = known.get(one) ?? watched(catalogue, lab, one, press, one.like && played(one.like));
+    known.set(one, run);
+    return run;
+  };
+  return lessonStepsOf(lesson).map((lessonStep) => {
+    const [now, before] = [played(lessonStep.now), played(lessonStep.before)];
+    const flaws = [
+      ...now.refusals,
+      ...before.refusals,
+      ...(lessonStep.id === 'break' ? now.brokenBefore : []).map(
+        (id) => `The promise ${id} breaks before the press.`,
+      ),
+    ];
+    const atSec = lessonStep.words?.atSec;
+    if (atSec !== undefined && !bearsOut(lesson, lessonStep, now.at(atSec), before.at(atSec)))
+      flaws.push(`The claim does not hold after ${atSec} s, when it is told.`);
+    const held = bearsOut(lesson, lessonStep, now, before) && flaws.length === 0;
+    return {
+      id: lessonStep.id,
+      button: lessonStep.button,
+      held,
+      says: [compared(lessonStep, now, before), ...new Set(flaws)].join(' '),
+    };
+  });
+}
+
+function compared(lessonStep: LessonStep, now: Played, before: Played): string {
+  const [, then, later] = CLAIMS[lessonStep.claim];
+  const [was, is] = [before, now].map(({ value }) =>
+    String(value >= 10 ? Math.round(value) : Number(value.toPrecision(2))),
+  );
+  const [first, second] = [lessonStep.before.figure.says, lessonStep.now.figure.says];
+  if (first !== second) return `${was} ${first}, and ${is} ${second}.`;
+  return `${first.charAt(0).toUpperCase()}${first.slice(1)}: ${was} ${then}, ${is} ${later}.`;
+}
