@@ -7,7 +7,7 @@ export interface Finding {
   /** The nodes that it names, each with two or three words for its card. It shows at the first. */
   nodes: readonly { id: string; says: string }[];
   /** The values of these nodes that clash, as JSON. The wrong one is first. */
-  deeds: readonly { node: string; value: string }[];
+  actions: readonly { node: string; value: string }[];
   /** The earlier events that took part, each in a sentence. */
   notes: readonly { event: number; says: string }[];
   /** It was found in the history, so its own event has no part in it. */

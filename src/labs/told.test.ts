@@ -32,13 +32,13 @@ async function livedIn(id: string): Promise<{ lab: Lab; session: Session }> {
   return { lab, session };
 }
 
-function breakIt(session: Session, deed: string, untilSec = ''): void {
+function breakIt(session: Session, action: string, untilSec = ''): void {
   adopt(session, createLog());
   session.refusals.take();
-  adopt(session, createLog(inputsOf([`${AT_SEC}s${untilSec} ${deed}`])));
+  adopt(session, createLog(inputsOf([`${AT_SEC}s${untilSec} ${action}`])));
 }
 
-/** The line so many seconds after the deed. */
+/** The line so many seconds after the action. */
 function lineAt(session: Session, afterSec: number): Told {
   session.advance((AT_SEC + afterSec) * US_PER_S);
   const told = tell(session);
@@ -80,7 +80,7 @@ function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, u
   );
 }
 
-/** Nodes that a line names although they stand exactly as in the run without the deed. */
+/** Nodes that a line names although they stand exactly as in the run without the action. */
 function untouched(session: Session, { parts, aboutInput }: Told, calm: Map<string, unknown>): string[] {
   // These sentences say that a node has not changed.
   if (/has not noticed yet|on with the last copy/.test(textOf(parts))) return [];
@@ -92,7 +92,7 @@ function untouched(session: Session, { parts, aboutInput }: Told, calm: Map<stri
   return named.filter((id) => isDeepStrictEqual(states.get(id), calm.get(id)));
 }
 
-/** Since the deed somebody was refused or got no answer, although the line denies it. */
+/** Since the action somebody was refused or got no answer, although the line denies it. */
 function deniesLoss({ sim }: Session, { rule }: Told): boolean {
   if (!DENIALS.includes(rule)) return false;
   const clients = sim.model.nodes.flatMap(({ kind }, index) => (kind.isSource === true ? [index] : []));
@@ -153,9 +153,9 @@ it.each([
   ['cache-invalidation', 'no-stale-read', 2, 'crash bus'],
 ])(
   'in %s the chain of a broken invariant has the others that took part',
-  async (id, invariantId, least, deed) => {
+  async (id, invariantId, least, action) => {
     const { session } = await livedIn(id);
-    breakIt(session, deed);
+    breakIt(session, action);
     session.advance((AT_SEC + 8) * US_PER_S);
     const { world, model } = session.sim;
     const index = model.invariants.findIndex((one) => one.id === invariantId);
@@ -163,6 +163,6 @@ it.each([
     expect(why?.steps[0].kind).toBe('invariant');
     const others = why?.steps.filter(({ part, depth }) => part === 'reason' && depth === 1) ?? [];
     expect(others.length + 1).toBeGreaterThanOrEqual(least);
-    expect(why?.steps.map(({ text }) => text)).toContain(`you: ${deed.split(' ').toReversed().join(' ')}`);
+    expect(why?.steps.map(({ text }) => text)).toContain(`you: ${action.split(' ').toReversed().join(' ')}`);
   },
 );

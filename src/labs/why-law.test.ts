@@ -59,7 +59,7 @@ function messagesOf(session: Session, { request, captions }: Replay): { kind: st
   return found;
 }
 
-const DEEDS = { crashed: 'crash', killed: 'kill', paused: 'pause', split: 'partition', told: 'do' };
+const ACTIONS = { crashed: 'crash', killed: 'kill', paused: 'pause', split: 'partition', told: 'do' };
 
 /** How many captions each pattern has checked. */
 const matches = new Map<string, number>();
@@ -122,7 +122,7 @@ function checkClaims(session: Session, replay: Replay): void {
       /[yY]ou (crashed|killed|paused|split|told)/,
       ([verb], { atUs }) =>
         session.branch.inputs.some(
-          (input) => input.action === DEEDS[verb as keyof typeof DEEDS] && input.atUs <= atUs,
+          (input) => input.action === ACTIONS[verb as keyof typeof ACTIONS] && input.atUs <= atUs,
         ),
     ],
   ];

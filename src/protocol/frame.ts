@@ -73,7 +73,7 @@ export interface Frame {
   /** The time and the reason why the run cannot continue, in a sentence; null when it can. */
   stopped: string | null;
   /**
-   * The line about the newest deed, when that is not what the last frame said; null before the first deed, when the
+   * The line about the newest action, when that is not what the last frame said; null before the first action, when the
    * lab's invitation stands there.
    */
   told?: Told | null;

@@ -40,7 +40,7 @@ export interface Result {
 export function markOf(guide: Guide | OwnGuide): string {
   if (!('id' in guide)) return digitsOf(sorted([guide.lab, guide.revision, guide.title, guide.stops]));
   if (!isOutage(guide)) return guideRevision(guide);
-  const deeds = guide.stops.map(({ inputs, onCall }) => [
+  const actions = guide.stops.map(({ inputs, onCall }) => [
     inputs,
     onCall && [
       onCall.untilSec,
@@ -48,7 +48,7 @@ export function markOf(guide: Guide | OwnGuide): string {
       onCall.acts.map((act) => act.inputs),
     ],
   ]);
-  return digitsOf([guideRevision(guide), deeds]);
+  return digitsOf([guideRevision(guide), actions]);
 }
 
 function sorted(data: unknown): unknown {

@@ -304,12 +304,12 @@ export class ShownRun {
     };
   }
 
-  /** The line about the newest deed, when that is news. The run does not wait for the words. */
+  /** The line about the newest action, when that is news. The run does not wait for the words. */
   private told(nowMs: number): Frame['told'] {
     const { session } = this;
     if (this.teller) return this.teller.news(session, this.charts);
-    const hasDeed = session.branch.inputs.some(({ atUs }) => atUs <= session.playheadUs + 1);
-    if (!hasDeed || nowMs - this.wordsAskedForMs < WORDS_AGAIN_MS) return undefined;
+    const hasAction = session.branch.inputs.some(({ atUs }) => atUs <= session.playheadUs + 1);
+    if (!hasAction || nowMs - this.wordsAskedForMs < WORDS_AGAIN_MS) return undefined;
     const load = PARTS.telling.load();
     if (load === null) {
       this.teller = new PARTS.telling.code.Teller();

@@ -17,7 +17,7 @@ export async function stillFor(
   const { session } = run;
   session.advance(finite(us));
   run.showAtSpeed(speed);
-  // On the page the run without the deed may lag behind. Here it must not.
+  // On the page the run without the action may lag behind. Here it must not.
   const without = withouts.get(session) ?? new Without(Infinity);
   withouts.set(session, without);
   const told = tell(session, without, run.charts);

@@ -19,7 +19,7 @@ function play(rig: Rig, ms: number): (Told | null)[] {
 }
 
 describe('the line', () => {
-  it('comes at once after a deed, then four times a second at most, and only when it differs', async () => {
+  it('comes at once after an action, then four times a second at most, and only when it differs', async () => {
     const rig = await rigWithRun();
     expect(play(rig, 1_000)).toEqual([]);
     await rig.ask('act', crash);
@@ -31,7 +31,7 @@ describe('the line', () => {
     for (const [i, told] of lines.entries()) expect(told).not.toEqual(lines[i - 1]);
   });
 
-  it('is taken back by a jump to before the deed, and is the same when the run comes there again', async () => {
+  it('is taken back by a jump to before the action, and is the same when the run comes there again', async () => {
     const rig = await rigWithRun();
     play(rig, 1_000);
     await rig.ask('act', crash);
@@ -44,7 +44,7 @@ describe('the line', () => {
     expect(rig.lastFrame.told).toEqual(told);
   });
 
-  it('is the same in a run that is opened long after the deed as in one that was played there', async () => {
+  it('is the same in a run that is opened long after the action as in one that was played there', async () => {
     const spike = { action: 'spike', target: 'clients', args: [3] };
     const inputs = [spike, crash].map((act, i) => ({
       ...act,

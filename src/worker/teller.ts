@@ -1,4 +1,4 @@
-/** The line that speaks, for one run: sent when it has changed. Loaded at the first deed. */
+/** The line that speaks, for one run: sent when it has changed. Loaded at the first action. */
 import type { Told } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { tell, Without } from '../run/narration/index';
@@ -9,7 +9,7 @@ export class Teller {
   /** The line that the page has, as text. The page begins with none. */
   private sent = 'null';
 
-  /** The last line lacks its comparison with the run without the deed. Each further line takes that run further. */
+  /** The last line lacks its comparison with the run without the action. Each further line takes that run further. */
   get isBehind(): boolean {
     return this.without.isBehind;
   }

@@ -49,7 +49,7 @@ describe('while gateways and room servers are killed', BUSY, () => {
         fc.constantFrom('crash', 'crash', 'pause', 'isolate'),
         fc.constantFrom('gateway1', 'gateway2', 'server1', 'server2'),
       )
-      .map(([fromMs, forMs, deed, id]) => `${fromMs}ms..${fromMs + forMs}ms ${deed} ${id}`);
+      .map(([fromMs, forMs, action, id]) => `${fromMs}ms..${fromMs + forMs}ms ${action} ${id}`);
     const agrees = (faults: string[], seed: number): void => {
       const inputs = [...faults, '15s set writers.ratePerSec 0'];
       const session = runFor(lab, 24, {

@@ -37,7 +37,7 @@ function failedSince(session: Session, fromUs: number): number {
 
 /** Numbers of requests and names of clients that the counters contradict. */
 function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
-  const deedUs = session.branch.inputs.find(({ id }) => id === aboutInput)?.atUs ?? 0;
+  const actionUs = session.branch.inputs.find(({ id }) => id === aboutInput)?.atUs ?? 0;
   const { metrics } = session.sim.world;
   const text = textOf(parts);
   const clients = clientsOf(session, text);
@@ -54,8 +54,8 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
     const times = session.branch.inputs.map(({ atUs }) => atUs).filter((us) => us >= link.asked[0]);
     const failed = chartedErrors(session, ids, Math.min(...times));
     if (count !== failed) return [`${failed} requests have failed`];
-    // Before the deed, other clients may have lost requests by an older fault.
-    const fromUs = Math.max(link.asked[0], deedUs);
+    // Before the action, other clients may have lost requests by an older fault.
+    const fromUs = Math.max(link.asked[0], actionUs);
     const own = sum(clients.map(({ index }) => askedBetween(metrics, fromUs, Infinity, index).givenUp));
     if (failedSince(session, fromUs) > own) return ['other clients are hit too'];
     // *So far* and *in all* say that this is the number of the lesson chart.

@@ -11,7 +11,7 @@ import {
 } from '../../scenario/lesson';
 import type { KnobValues } from '../../scenario/build';
 import type { Session } from '../session';
-import { done } from '../narration/deed-words';
+import { done } from '../narration/action-words';
 import { textOf } from '../narration/parts';
 import { beginFigure } from './figure';
 import { bearsOut } from './judge';

@@ -5,16 +5,16 @@ import { withLinks } from './parts';
 import type { ToldPart } from './told';
 
 export function absenceWords(look: Look, when: 'whileGone' | 'whenBack'): ToldPart[] | null {
-  const { victim, deed } = look;
+  const { victim, action } = look;
   // The words assume that everything else works.
-  if (!victim || !look.isVictimGone || deed.alsoOpen.length > 0) return null;
+  if (!victim || !look.isVictimGone || action.alsoOpen.length > 0) return null;
   return wordsOf(look, victim, victim, when);
 }
 
 /** What a node that is back still waits for, as any node of its system says it. */
 export function comingBack(look: Look): ToldPart[] | null {
-  const { world, session, deed, atUs, nowUs } = look;
-  if (deed.alsoOpen.length > 0) return null;
+  const { world, session, action, atUs, nowUs } = look;
+  if (action.alsoOpen.length > 0) return null;
   const running = world.nodes.filter(({ up }) => up);
   const faults = session.branch.inputs.filter(
     (one) => !one.muted && one.atUs >= atUs && one.atUs <= nowUs && takesAway(one),

@@ -1,4 +1,4 @@
-/** The answers of the system to a deed: declared changes of mode, and news in the log that there was none of before. */
+/** The answers of the system to an action: declared changes of mode, and news in the log that there was none of before. */
 import type { Tells } from '../../kernel/tells';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
@@ -16,10 +16,10 @@ export interface Answered {
   isNote?: boolean;
 }
 
-/** The answers to the deed: another leader first, then those about the victim, else any declared one. */
+/** The answers to the action: another leader first, then those about the victim, else any declared one. */
 export function answersOf(look: Look, sinceUs: number): Answered[] {
-  const { action } = look.deed.input;
-  const ends = endsOf(look.deed.input);
+  const { action } = look.action.input;
+  const ends = endsOf(look.action.input);
   const led = newLeader(look, sinceUs);
   const news = look.marks
     .filter(({ atUs }) => atUs >= sinceUs)
@@ -34,12 +34,12 @@ export function answersOf(look: Look, sinceUs: number): Answered[] {
       .map((note) => ({ parts: noteWords(look, note), atUs: note.atUs, isNote: true })),
   ];
   // What is done about the victim of another fault is no answer to this one.
-  const others = look.deed.alsoOpen.flatMap(endsOf);
+  const others = look.action.alsoOpen.flatMap(endsOf);
   const rest = together(turns.filter(({ it }) => !others.includes(it)));
   return [...(led ? [led] : []), ...(about.length > 0 ? about : rest)];
 }
 
-/** Tells whether notes of the same sort came before the deed. */
+/** Tells whether notes of the same sort came before the action. */
 function isUsual({ marks, usualFromUs, atUs }: Look, note: Mark): boolean {
   const sort = ({ node, text }: Mark): string => `${node} ${text.replace(/\d+/g, '#')}`;
   return marks.some(
@@ -87,7 +87,7 @@ export function leaderless(look: Look): ToldPart[] | null {
   return null;
 }
 
-/** A machine that has left its usual mode since the deed, about a node that runs, and is not back in it. */
+/** A machine that has left its usual mode since the action, about a node that runs, and is not back in it. */
 export function notBack(look: Look): ToldPart[] | null {
   const { sim, model } = look.session;
   for (const one of look.world.nodes) {

@@ -2,24 +2,24 @@
 import { cardOf, type DrawnCard } from '../../builder/cards';
 import { isHelper, partOf, unitOf } from '../../builder/palette';
 import type { Session } from '../session';
-import type { Deed } from './deed';
+import type { UserAction } from './user-action';
 import { endsOf } from './group-faults';
 import { link, say } from './parts';
 import type { ToldPart } from './told';
 
 /** A router has the name of its card and stands for it, unless a fault has hit it inside the card. */
-function isRouterHit({ name, nodes }: DrawnCard, { input, alsoOpen }: Deed): boolean {
+function isRouterHit({ name, nodes }: DrawnCard, { input, alsoOpen }: UserAction): boolean {
   return [input, ...alsoOpen]
     .map(endsOf)
     .some((ends) => ends.includes(name) && ends.every((end) => nodes.some(({ id }) => id === end)));
 }
 
-function wordsFor({ spec: { scenario } }: Session, deed: Deed, name: string): ToldPart[] | null {
+function wordsFor({ spec: { scenario } }: Session, action: UserAction, name: string): ToldPart[] | null {
   const card = cardOf(scenario, name);
   const node = scenario.nodes.find(({ id }) => id === name);
   if (card && card.nodes.length > card.members.length) {
     if (!node) return say`every ${unitOf(card.part)[0]} of ${link(card.name, { node: card.front.id })}`;
-    if (!isHelper(node) || (node === card.front && !isRouterHit(card, deed))) return null;
+    if (!isHelper(node) || (node === card.front && !isRouterHit(card, action))) return null;
     return say`the ${partOf(node)?.name ?? ''} of ${link(card.name, { node: name })}`;
   }
   if (node) return null;
@@ -29,7 +29,7 @@ function wordsFor({ spec: { scenario } }: Session, deed: Deed, name: string): To
 
 const nameIn = (part?: ToldPart): string => (part?.link && 'node' in part.link ? part.link.node : '');
 
-export function asDrawn(session: Session, deed: Deed, parts: readonly ToldPart[]): ToldPart[] {
+export function asDrawn(session: Session, action: UserAction, parts: readonly ToldPart[]): ToldPart[] {
   const drawn: ToldPart[] = [];
   for (let i = 0; i < parts.length; i++) {
     const name = nameIn(parts[i]);
@@ -38,7 +38,7 @@ export function asDrawn(session: Session, deed: Deed, parts: readonly ToldPart[]
     if (card && nameIn(parts[i + 2]) === name && parts[i + 1].text === ' and ') {
       drawn.push({ text: `the ${unitOf(card.part)[1]} of ${card.name}` });
       i += 2;
-    } else drawn.push(...(wordsFor(session, deed, name) ?? [parts[i]]));
+    } else drawn.push(...(wordsFor(session, action, name) ?? [parts[i]]));
   }
   return say`${drawn}`;
 }

@@ -1,4 +1,4 @@
-/** The reason for the harm of a deed, as the kind of a node that takes part in it explains it. */
+/** The reason for the harm of an action, as the kind of a node that takes part in it explains it. */
 import { parseLinkTarget } from '../../kernel/input';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { SimNode } from '../../kernel/world';
@@ -9,7 +9,7 @@ import type { ToldPart } from './told';
 
 /** The words of the first node that has some; null when none has. */
 export function explanation(look: Look): ToldPart[] | null {
-  const { target, action } = look.deed.input;
+  const { target, action } = look.action.input;
   const ends = parseLinkTarget(target);
   const isGone = look.isVictimGone || action === 'cut';
   const sources = sourcesOf(look);
@@ -44,9 +44,9 @@ function sendsTo({ world, session }: Look, from: SimNode, to: SimNode): boolean 
 
 /** What a part can still do without the victim helps nobody while the workers of its caller are used up. */
 function stalledCaller(look: Look, part: SimNode): ToldPart[] | null {
-  const { victim, deed, world, session } = look;
+  const { victim, action, world, session } = look;
   // Nobody waits for a process that refuses.
-  if (!victim || !look.isVictimGone || deed.input.action === 'kill' || !sendsTo(look, part, victim))
+  if (!victim || !look.isVictimGone || action.input.action === 'kill' || !sendsTo(look, part, victim))
     return null;
   const isPeer = session.model.nodes[part.index].group === session.model.nodes[victim.index].group;
   const awaited = isPeer ? victim : part;

@@ -2,7 +2,7 @@
 import type { World } from '../../kernel/world';
 import { answersOf, type Answered } from './answers';
 import { Look } from './look';
-import { failsAnyway, fateOfRequests, lostByDeed, type Fate } from './requests';
+import { failsAnyway, fateOfRequests, lostByAction, type Fate } from './requests';
 import type { ToldPart, ToldRule, ToldTone } from './told';
 
 /** The words of a rule: a clause, and at most one more. */
@@ -20,30 +20,30 @@ export interface Facts {
   answers: readonly Answered[];
   /** The share of requests that went through the node before; null when that says nothing. */
   through: number | null;
-  /** The number of requests lost by the deed, when others were lost anyway; null while that is not known. */
-  byDeed: number | null;
-  /** The same run without the deed; null while it is not known. It costs as much as the run. */
+  /** The number of requests lost by the action, when others were lost anyway; null while that is not known. */
+  byAction: number | null;
+  /** The same run without the action; null while it is not known. It costs as much as the run. */
   there: () => Look | null;
 }
 
-/** @param without gives the same run without the deed; null while it is not known */
+/** @param without gives the same run without the action; null while it is not known */
 export function factsOf(look: Look, without: () => Readonly<World> | null): Facts {
   const fate = fateOfRequests(look);
   const isMixed =
-    fate.since.without > 0 && (!fate.wasCalm || failsAnyway(fate) || look.deed.alsoOpen.length > 0);
+    fate.since.without > 0 && (!fate.wasCalm || failsAnyway(fate) || look.action.alsoOpen.length > 0);
   let known: Look | null | undefined;
   const there = (): Look | null => {
     if (known !== undefined) return known;
     const world = without();
-    return (known = world && new Look(look.session, look.deed, look.charts, world));
+    return (known = world && new Look(look.session, look.action, look.charts, world));
   };
-  const other = isMixed && look.deed.healedUs === null ? there() : null;
+  const other = isMixed && look.action.healedUs === null ? there() : null;
   return {
     look,
     fate,
     there,
-    byDeed: other && lostByDeed(look, fate, other.metrics),
-    answers: answersOf(look, look.deed.healedUs ?? look.atUs),
+    byAction: other && lostByAction(look, fate, other.metrics),
+    answers: answersOf(look, look.action.healedUs ?? look.atUs),
     // It explains the losses of all clients, when there were none before.
     through: fate.from.length === 0 && fate.wasCalm ? throughOf(look) : null,
   };

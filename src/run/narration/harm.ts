@@ -23,7 +23,7 @@ interface Found {
   size: number;
   /** Something still waits, or more goes wrong. */
   goesOn: boolean;
-  /** The number is a sum since the deed. */
+  /** The number is a sum since the action. */
   isTotal: boolean;
   /** The excess over the usual value. */
   score: number;
@@ -31,7 +31,7 @@ interface Found {
 }
 
 /**
- * The worst harm since the deed that its kind has declared; null when there is none.
+ * The worst harm since the action that its kind has declared; null when there is none.
  * @param goesOn true for harm that goes on only, false for harm that is over only
  * @param since what follows a sum of harm that goes on
  */
@@ -49,7 +49,7 @@ function lastingOf(look: Look): { one: SimNode; harm: Harm }[] {
   );
 }
 
-/** The worst lasting loss since the deed; null when there is none. */
+/** The worst lasting loss since the action; null when there is none. */
 export function lossOf(look: Look): ToldPart[] | null {
   const found = lastingOf(look).flatMap(({ one, harm }) => measure(look, one, harm) ?? []);
   return found.sort((a, b) => b.score - a.score).at(0)?.parts ?? null;
@@ -72,13 +72,13 @@ export function harmsOf(look: Look): Map<string, number> {
 
 function allHarm(look: Look, goesOn?: boolean): Found[] {
   const all: Found[] = [];
-  const { input, healedUs } = look.deed;
+  const { input, healedUs } = look.action;
   const cutOff = input.action === 'isolate' && !healedUs ? endsOf(input) : [];
   for (const one of look.world.nodes) {
     // A node that is cut off does not know.
     if (!one.present || cutOff.includes(one.id)) continue;
     // The queue of a twin is not the work of a slow node.
-    if (look.deed.input.action === 'slow' && one !== look.victim && isTwin(look, one)) continue;
+    if (look.action.input.action === 'slow' && one !== look.victim && isTwin(look, one)) continue;
     for (const harm of look.kindOf(one).tells?.harm ?? []) {
       const found = measure(look, one, harm);
       if (!found || (goesOn !== undefined && found.goesOn !== goesOn)) continue;
@@ -132,7 +132,7 @@ function isUnusual(now: number, usual: number): boolean {
   return now >= (usual > 0 ? 2 * usual + 2 : 1);
 }
 
-/** A gauge of lasting losses is higher than at the deed. */
+/** A gauge of lasting losses is higher than at the action. */
 function grown(look: Look, index: number): Excess | null {
   const now = Math.round(look.metrics.gauges[index]);
   const usual = look.gauge(index, Math.max(0, look.atUs - US_PER_S), look.atUs);
@@ -149,27 +149,27 @@ function piledUp(look: Look, index: number): Excess | null {
 }
 
 function countedUp(look: Look, metrics: readonly string[], { stays }: Harm): Excess | null {
-  const { nowUs, deed, usualFromUs } = look;
-  // A crash loses data at its very instant, so the window that the deed divides counts in full.
+  const { nowUs, action, usualFromUs } = look;
+  // A crash loses data at its very instant, so the window that the action divides counts in full.
   const divided = stays && windowsBetween(look.metrics, look.atUs, look.atUs + 1, nowUs).at(0);
   const atUs = divided ? Math.min(look.atUs, divided.fromUs) : look.atUs;
   const count = (fromUs: number, toUs?: number): number =>
     metrics.reduce((sum, metric) => sum + look.count(metric, fromUs, toUs), 0);
   const usualIn = (lengthUs: number): number =>
     atUs > usualFromUs ? (count(usualFromUs, atUs) * lengthUs) / (atUs - usualFromUs) : 0;
-  // Where some are counted at any time, those after the healing are not the work of the deed.
-  const untilUs = usualIn(1) > 0 ? (deed.healedUs ?? nowUs) : nowUs;
+  // Where some are counted at any time, those after the healing are not the work of the action.
+  const untilUs = usualIn(1) > 0 ? (action.healedUs ?? nowUs) : nowUs;
   const now = Math.round(count(atUs, untilUs));
   const usual = usualIn(untilUs - atUs);
   if (!isUnusual(now, usual)) return null;
-  const lately = count(Math.min(nowUs, Math.max((deed.healedUs ?? atUs) + SETTLED_US, nowUs - LATELY_US)));
+  const lately = count(Math.min(nowUs, Math.max((action.healedUs ?? atUs) + SETTLED_US, nowUs - LATELY_US)));
   const goesOn = isUnusual(lately, usualIn(LATELY_US));
   return goesOn
     ? { now: Math.round(count(atUs)), usual: usualIn(nowUs - atUs), goesOn }
     : { now, usual, goesOn };
 }
 
-/** The invariant that broke last since the deed, with the first sentence of what it says; null when none broke. */
+/** The invariant that broke last since the action, with the first sentence of what it says; null when none broke. */
 export function newestBreak({
   world,
   session,

@@ -1,8 +1,8 @@
-/** The rules of the line after a deed has been undone. */
+/** The rules of the line after an action has been undone. */
 import { US_PER_S } from '../../kernel/time';
 import { absenceWords, comingBack } from './absence';
 import { answersOf, notBack } from './answers';
-import { alsoWords } from './deed-words';
+import { alsoWords } from './action-words';
 import type { Facts, Said } from './facts';
 import { harmOf, hasLoss, lossOf } from './harm';
 import type { Look } from './look';
@@ -26,7 +26,7 @@ function stillInForce({ look, answers }: Facts): ToldPart[] | null {
 
 /** Requests from the time of the fault that are not decided yet. */
 function leftOver({ look, fate }: Facts): ToldPart[] | null {
-  const { asked, answered, givenUp } = look.asked(fate.since.fromUs, look.deed.healedUs ?? 0);
+  const { asked, answered, givenUp } = look.asked(fate.since.fromUs, look.action.healedUs ?? 0);
   const waiting = asked - answered - givenUp;
   return waiting > 0
     ? say`${countWords(waiting, 'request', 'requests')} from the time of the fault may still time out`
@@ -50,7 +50,7 @@ function stillFailing(facts: Facts): ToldPart[] | null {
   // Users who wait for an answer send no new request that could be judged.
   if (share === null && silent && isStuck) return stillNobody(facts);
   if (share === null || share <= 0.08 || (!silent && look.dueUs - since.lastUs >= STILL_US)) return null;
-  if (coming && look.deed.alsoOpen.length === 0) return null;
+  if (coming && look.action.alsoOpen.length === 0) return null;
   if (share > 0.93 && silent) return stillNobody(facts);
   const words = errorRateWords(look, from, 'is still') ?? inFlightWords(facts);
   return say`but ${words ?? say`some requests${whose(from)} failed a moment ago`}`;
@@ -65,22 +65,22 @@ function diedMeanwhile({ world, atUs }: Look): ToldPart[] | null {
 /** The counters do not show yet that requests are answered as before. */
 function unproven({ look, fate: { since, silent, wasCalm } }: Facts): ToldPart[] | null {
   if (silent && look.usualCount('requests.completed', US_PER_S) > 0) return say`no answer comes`;
-  const isFailing = wasCalm && since.lastUs > Math.max(look.deed.healedUs ?? 0, look.dueUs - STILL_US);
+  const isFailing = wasCalm && since.lastUs > Math.max(look.action.healedUs ?? 0, look.dueUs - STILL_US);
   return isFailing ? say`some requests failed a moment ago` : null;
 }
 
-/** The words about a deed that has been undone, and about its cost. They say nothing more while that is not known. */
+/** The words about an action that has been undone, and about its cost. They say nothing more while that is not known. */
 export function afterwards(facts: Facts): Said | null {
   const { look } = facts;
   const broken = brokenInvariant(facts);
   if (broken) return broken;
-  const open = look.deed.alsoOpen.length > 0 ? alsoWords(look.deed.alsoOpen) : null;
+  const open = look.action.alsoOpen.length > 0 ? alsoWords(look.action.alsoOpen) : null;
   if (look.sinceUs < Math.max(US_PER_S, look.patienceUs))
     return open && { rule: 'healing', tone: 'warn', parts: open };
   const still = { rule: 'still', tone: 'warn', addition: open } as const;
   const failing = stillFailing(facts);
   // A node may end a fault after a newer one has begun. “Without this fault” would then be ambiguous.
-  const isNewest = look.deed.alsoOpen.every(({ atUs }) => atUs <= look.atUs);
+  const isNewest = look.action.alsoOpen.every(({ atUs }) => atUs <= look.atUs);
   if (failing)
     return (
       (isNewest ? olderHarm(facts) : null) ?? {

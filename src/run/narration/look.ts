@@ -1,4 +1,4 @@
-/** The data of a line: the run at its playhead, beside what was usual before the deed. */
+/** The data of a line: the run at its playhead, beside what was usual before the action. */
 import { askedBetween, type AskedSums } from '../../kernel/asked';
 import type { AnyNodeKind } from '../../kernel/contract';
 import { quantile } from '../../kernel/histogram';
@@ -10,11 +10,11 @@ import type { SimNode, World } from '../../kernel/world';
 import type { ChartContext } from '../../scenario/signals';
 import type { Mark } from '../history/marks';
 import type { Session } from '../session';
-import type { Deed } from './deed';
+import type { UserAction } from './user-action';
 
-/** The values in this time before a deed are the usual ones. */
+/** The values in this time before an action are the usual ones. */
 const USUAL_US = 8 * US_PER_S;
-/** Answers may be slower after a deed. A request is overdue after this time all the same. */
+/** Answers may be slower after an action. A request is overdue after this time all the same. */
 const SLOWEST_US = 2.5 * US_PER_S;
 const LEAST_PATIENCE_US = 200 * US_PER_MS;
 
@@ -25,12 +25,12 @@ export function takesAway(input: Input): boolean {
 
 export class Look {
   readonly session: Session;
-  readonly deed: Deed;
+  readonly action: UserAction;
   readonly charts: ChartContext;
   readonly world: Readonly<World>;
   readonly metrics: Metrics;
   readonly nowUs: number;
-  /** When the deed began, and where what was usual before it begins. */
+  /** When the action began, and where what was usual before it begins. */
   readonly atUs: number;
   readonly usualFromUs: number;
   /** The usual time limit of an answer: before that, silence means nothing. */
@@ -43,18 +43,18 @@ export class Look {
   /** @param world that of another run at the same time, to look at its numbers */
   constructor(
     session: Session,
-    deed: Deed,
+    action: UserAction,
     charts: ChartContext,
     world: Readonly<World> = session.sim.world,
   ) {
     const { sim, playheadUs } = session;
     this.session = session;
-    this.deed = deed;
+    this.action = action;
     this.charts = charts;
     this.world = world;
     this.metrics = world.metrics;
     this.nowUs = playheadUs;
-    this.atUs = Math.min(deed.beganUs, playheadUs);
+    this.atUs = Math.min(action.beganUs, playheadUs);
     this.usualFromUs = Math.max(0, this.atUs - USUAL_US);
     this.marks = session.marks.filter(({ event }) => event <= sim.world.events);
     const usual = quantile(this.responseTimes(this.usualFromUs, this.atUs), 0.99);
@@ -64,20 +64,20 @@ export class Look {
     this.dueUs = playheadUs - Math.max(this.patienceUs, slowUs);
   }
 
-  /** The node that the deed was done to, unless it was done to something else. */
+  /** The node that the action was done to, unless it was done to something else. */
   get victim(): SimNode | undefined {
-    const index = this.session.model.nodeIndex.get(this.deed.input.target);
+    const index = this.session.model.nodeIndex.get(this.action.input.target);
     return index === undefined ? undefined : this.world.nodes[index];
   }
 
-  /** The deed keeps its node from answering anybody. */
+  /** The action keeps its node from answering anybody. */
   get isVictimGone(): boolean {
-    return takesAway(this.deed.input);
+    return takesAway(this.action.input);
   }
 
-  /** The time since the deed was done, or undone. */
+  /** The time since the action was done, or undone. */
   get sinceUs(): number {
-    return this.nowUs - (this.deed.healedUs ?? this.atUs);
+    return this.nowUs - (this.action.healedUs ?? this.atUs);
   }
 
   kindOf({ index }: SimNode): AnyNodeKind {

@@ -4,7 +4,7 @@ import { grouped } from '../../nodes/serving/phrases';
 import { formatLatency } from '../../scenario/signal-format';
 import { firstInputUs } from '../metrics/lesson';
 import { endedBy, keptInvariant, newLeader } from './answers';
-import { alsoWords, deedNoun } from './deed-words';
+import { alsoWords, actionNoun } from './action-words';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
 import { harmOf, newestBreak } from './harm';
@@ -79,13 +79,13 @@ export function whose(from: Fate['from']): ToldPart[] {
 /** The system's answer, or its part in the harm. Another open fault comes first: the two may harm only together. */
 function cause(facts: Facts): ToldPart[] | null {
   const { look, answers } = facts;
-  const { alsoOpen } = look.deed;
+  const { alsoOpen } = look.action;
   return alsoOpen.length > 0
     ? alsoWords(alsoOpen)
     : (explanation(look) ?? notEnough(facts) ?? answers.at(0)?.parts ?? harmOf(look));
 }
 
-/** A new leader sounds like the end of the trouble. Long after it, clearly more requests fail than before the deed. */
+/** A new leader sounds like the end of the trouble. Long after it, clearly more requests fail than before the action. */
 function notEnough({ look, fate }: Facts): ToldPart[] | null {
   const led = newLeader(look, look.atUs);
   const fromUs = look.dueUs - RECENT_US;
@@ -100,12 +100,12 @@ function notEnough({ look, fate }: Facts): ToldPart[] | null {
 /** The share of requests that fail now, beside the share that needed the node: a plain loss, or a cascade. */
 function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart[] | null {
   if (from.length > 0 || share === null || share < 0.05 || since.without < 5) return null;
-  const it = node(look.deed.input.target);
+  const it = node(look.action.input.target);
   if (through !== null && through > 0.93) return say`every request goes through ${it}`;
   const errorRate = errorRateWords(look, from);
   if (errorRate && through !== null && Math.min(share, currentSignals(look, from).errorRate) > through + 0.3)
     return say`${errorRate}, though only ${shareWords(through)} requests needed ${it} before`;
-  if (through !== null && look.deed.input.action === 'slow') return say`${it} answers too late`;
+  if (through !== null && look.action.input.action === 'slow') return say`${it} answers too late`;
   if (through !== null && share > through / 2 && !refuser(look))
     return say`they are those that need ${it}: about ${shareWords(through)}`;
   return errorRate;
@@ -114,11 +114,11 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
 /** A killed process differs from a crash in this: nobody waits for a timeout. */
 function refused(facts: Facts): ToldPart[] | null {
   const share = reach(facts);
-  if (facts.look.deed.input.action !== 'kill' || !facts.look.victim) return share;
+  if (facts.look.action.input.action !== 'kill' || !facts.look.victim) return share;
   return share ? say`${share}. Its machine refuses calls at once` : say`its machine refuses calls at once`;
 }
 
-/** @param because names the cause, when that is not the deed of the line */
+/** @param because names the cause, when that is not the action of the line */
 export function outage(facts: Facts, because: ToldPart[] = []): Said | null {
   const { fate, look } = facts;
   const { since, share, from } = fate;
@@ -132,7 +132,7 @@ export function outage(facts: Facts, because: ToldPart[] = []): Said | null {
 
 /** A node that is gone is the cause itself, however often it is tried. */
 function storm({ look }: Facts): ToldPart[] | null {
-  return look.isVictimGone || look.deed.alsoOpen.length > 0 ? null : retryLoad(look);
+  return look.isVictimGone || look.action.alsoOpen.length > 0 ? null : retryLoad(look);
 }
 
 export function waits(facts: Facts): Said | null {
@@ -182,13 +182,13 @@ export function ended(facts: Facts): Said | null {
       };
 }
 
-/** What follows the number of failed requests: since when they count, and how many are the work of the deed. */
+/** What follows the number of failed requests: since when they count, and how many are the work of the action. */
 export function blame(facts: Facts): string {
-  const { look, fate, byDeed } = facts;
-  if (byDeed === null || byDeed === fate.since.givenUp) return soFar(facts);
-  const same = byDeed < 0 ? 'fewer than' : 'as many as';
-  const part = byDeed > 0 ? `${grouped(byDeed)} of them because of` : `${same} without`;
-  return `since then, ${part} this ${deedNoun(look.deed)}`;
+  const { look, fate, byAction } = facts;
+  if (byAction === null || byAction === fate.since.givenUp) return soFar(facts);
+  const same = byAction < 0 ? 'fewer than' : 'as many as';
+  const part = byAction > 0 ? `${grouped(byAction)} of them because of` : `${same} without`;
+  return `since then, ${part} this ${actionNoun(look.action)}`;
 }
 
 export function loses(facts: Facts): Said | null {

@@ -1,6 +1,6 @@
-/** Harm that is the work of an older fault: the run without the newest deed has it too. */
+/** Harm that is the work of an older fault: the run without the newest action has it too. */
 import { takesDown, type Input } from '../../kernel/input';
-import { alsoWords, deedNoun } from './deed-words';
+import { alsoWords, actionNoun } from './action-words';
 import { factsOf, type Facts, type Said } from './facts';
 import { endsOf, inputsIn } from './group-faults';
 import { harmOf, harmsOf, lossOf, newestBreak } from './harm';
@@ -11,22 +11,22 @@ import { sourcesOf } from './requests';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
-/** Two runs differ a little by chance. A deed adds to a harm when it makes it larger by this part. */
+/** Two runs differ a little by chance. An action adds to a harm when it makes it larger by this part. */
 const MORE = 0.1;
 /** What piles up differs more: it must be so many times larger. */
 const MUCH_MORE = 1.25;
-/** An outage has begun before a deed when no answer came for so long. */
+/** An outage has begun before an action when no answer came for so long. */
 const SILENT_US = 500_000;
 
-/** The harm that goes on, with its real cause; null when there is none, or the newest deed has a part in it. */
+/** The harm that goes on, with its real cause; null when there is none, or the newest action has a part in it. */
 export function olderHarm(facts: Facts): Said | null {
   const { look } = facts;
   // Clients that do not run ask no more, so they lose no more.
-  const oldest = look.deed.alsoOpen.findLast((one) => !stopsSource(look, one));
+  const oldest = look.action.alsoOpen.findLast((one) => !stopsSource(look, one));
   if (!oldest || sourcesOf(look).every(({ up }) => !up)) return null;
-  const deed = { ...look.deed, input: oldest, beganUs: oldest.atUs, alsoOpen: [] };
+  const action = { ...look.action, input: oldest, beganUs: oldest.atUs, alsoOpen: [] };
   const olderIn = ({ world }: Look): Facts =>
-    factsOf(new Look(look.session, deed, look.charts, world), () => null);
+    factsOf(new Look(look.session, action, look.charts, world), () => null);
   const older = olderIn(look);
   const isAlone = isOnlyCause(older, look);
   const said = harmWords(older, isAlone ? say` because ${alsoWords([oldest])}` : []);
@@ -35,29 +35,29 @@ export function olderHarm(facts: Facts): Said | null {
   if (there && (losesMore(look, there) || !isSameNews(older, olderIn(there))))
     return olderOutage(older, facts);
   const harmsMore = there !== null && addsHarm(look, there);
-  // Failed requests come first, whatever else the deed does.
+  // Failed requests come first, whatever else the action does.
   if (harmsMore && said.rule === 'harm') return null;
   if (there && isAlone) return { ...said, addition: harmsMore ? ownWords(look) : null };
-  // Until the run without the deed is known, the line blames no single fault.
-  const open = alsoWords(look.deed.alsoOpen);
-  const addition = there ? say`it would be so without this ${deedNoun(look.deed)} too: ${open}` : open;
+  // Until the run without the action is known, the line blames no single fault.
+  const open = alsoWords(look.action.alsoOpen);
+  const addition = there ? say`it would be so without this ${actionNoun(look.action)} too: ${open}` : open;
   return { ...(harmWords(older, []) ?? said), addition };
 }
 
-/** An outage that began before the newest deed is counted from its beginning, also when that deed adds to it. */
+/** An outage that began before the newest action is counted from its beginning, also when that action adds to it. */
 function olderOutage(older: Facts, { look, fate }: Facts): Said | null {
   const down = older.look.atUs < look.atUs && !fate.wasCalm ? outage(older) : null;
   const hit = older.fate.from.length > 0 ? older.fate.from : sourcesOf(look);
   const isUnbroken = hit.every(
     ({ id }) => look.count(`${id}.requests.completed`, look.atUs - SILENT_US) === 0,
   );
-  return down && isUnbroken ? { ...down, addition: alsoWords(look.deed.alsoOpen) } : null;
+  return down && isUnbroken ? { ...down, addition: alsoWords(look.action.alsoOpen) } : null;
 }
 
 /** The work that nobody does without the newest victim. */
 function ownWords(look: Look): ToldPart[] | null {
   const missed = look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.missed : undefined;
-  return missed === undefined ? null : say`without ${node(look.deed.input.target)}, ${missed}`;
+  return missed === undefined ? null : say`without ${node(look.action.input.target)}, ${missed}`;
 }
 
 function stopsSource(look: Look, input: Input): boolean {
@@ -77,12 +77,12 @@ function isSameNews(here: Facts, there: Facts): boolean {
   );
 }
 
-/** All was calm before the older fault, and nothing but the newest deed was done since. */
+/** All was calm before the older fault, and nothing but the newest action was done since. */
 function isOnlyCause(
-  { look: { deed, usualFromUs }, fate }: Facts,
-  { session, nowUs, deed: newest }: Look,
+  { look: { action, usualFromUs }, fate }: Facts,
+  { session, nowUs, action: newest }: Look,
 ): boolean {
-  const own = [deed.input, newest.input].flatMap(inputsIn);
+  const own = [action.input, newest.input].flatMap(inputsIn);
   const others = session.branch.inputs.filter((one) => !one.muted && !own.includes(one) && one.atUs <= nowUs);
   return fate.wasCalm && others.every(({ atUs, untilUs }) => (untilUs ?? atUs) < usualFromUs);
 }
@@ -102,16 +102,16 @@ function harmWords(older: Facts, because: ToldPart[]): Said | null {
   return { rule: 'harm', tone: 'warn', parts: say`${loss ? say`${loss} so far` : harm}${comma}` };
 }
 
-/** Requests fare worse than in the run without the deed. */
+/** Requests fare worse than in the run without the action. */
 function losesMore(here: Look, there: Look): boolean {
-  // Requests that were under way can be lost by the deed too.
+  // Requests that were under way can be lost by the action too.
   const [lost, lostThere] = [here, there].map((look) => lostSince(look, look.atUs - look.patienceUs));
   if (lost - lostThere > MORE * lostSince(there, there.atUs)) return true;
   // Clients that wait for an answer before they ask again lose few requests, but they get fewer answers.
   return !isSourceHit(here) && MUCH_MORE * answersSince(here) + 1 < answersSince(there);
 }
 
-/** Something else is worse than in the run without the deed. */
+/** Something else is worse than in the run without the action. */
 function addsHarm(here: Look, there: Look): boolean {
   const harmsThere = harmsOf(there);
   return (

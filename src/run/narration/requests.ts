@@ -1,4 +1,4 @@
-/** The fate of the requests of clients since a deed, and the clients that feel it. */
+/** The fate of the requests of clients since an action, and the clients that feel it. */
 import { askedBetween, type AskedSums } from '../../kernel/asked';
 import type { Metrics } from '../../kernel/metrics';
 import { firstWindowAfter } from '../../kernel/first-window';
@@ -54,9 +54,9 @@ export interface Fate {
   isStuck: boolean;
   /** The newest ones that can be judged; null while there are too few. */
   share: number | null;
-  /** Nearly all requests got a good answer before the deed. */
+  /** Nearly all requests got a good answer before the action. */
   wasCalm: boolean;
-  /** The share that failed before the deed. */
+  /** The share that failed before the action. */
   usualShare: number;
   /** Good answers come in again, whatever becomes of those that were asked before. */
   coming: boolean;
@@ -119,11 +119,11 @@ export function errorsSince(
 }
 
 function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[]): Fate {
-  const { atUs, nowUs, dueUs, patienceUs, deed } = look;
+  const { atUs, nowUs, dueUs, patienceUs, action } = look;
   const columns = sources.flatMap((source) => columnsOf(look, look.metrics, source));
   // In a window that is not due yet, only the quick ends would count.
   const judgedUs = startOf(columns, dueUs);
-  const lately = stretch(look, columns, Math.max(deed.healedUs ?? atUs, judgedUs - JUDGED_US), judgedUs);
+  const lately = stretch(look, columns, Math.max(action.healedUs ?? atUs, judgedUs - JUDGED_US), judgedUs);
   const underWayUs = startOf(columns, atUs - patienceUs);
   const usual = stretch(look, columns, look.usualFromUs, underWayUs);
   const longAgo = stretch(look, columns, atUs - patienceUs, nowUs - STUCK_AFTER * patienceUs);
@@ -160,7 +160,7 @@ function isSilent(look: Look, sources: readonly SimNode[]): boolean {
   return nowUs - Math.max(lastUs, atUs) > Math.max(500 * US_PER_MS, 3 * longestUs);
 }
 
-/** The rare failures of a calm system have added up to a notable part of all since the deed. */
+/** The rare failures of a calm system have added up to a notable part of all since the action. */
 export function failsAnyway({ wasCalm, usualShare, since }: Fate): boolean {
   return wasCalm && usualShare * since.due >= Math.max(NOTABLE.count, NOTABLE.share * since.givenUp);
 }
@@ -184,11 +184,11 @@ export function fateOfRequests(look: Look): Fate {
 }
 
 /**
- * The number of lost requests that would not have been lost without the deed; below 0 when the deed has saved some.
+ * The number of lost requests that would not have been lost without the action; below 0 when the action has saved some.
  * @param without the numbers of the same run without it
  * @returns null when other requests were asked there: clients that wait for an answer before they ask again
  */
-export function lostByDeed(look: Look, { since, from }: Fate, without: Metrics): number | null {
+export function lostByAction(look: Look, { since, from }: Fate, without: Metrics): number | null {
   const sources = from.length > 0 ? from : sourcesOf(look);
   const columns = sources.flatMap((source) => columnsOf(look, without, source));
   const there = stretch(look, columns, since.fromUs, since.toUs);

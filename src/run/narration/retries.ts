@@ -28,7 +28,7 @@ function whoGets({ session }: Look, name: string, members: readonly ModelNode[])
 
 /** The part that retries load most, with its requests now and before; null when there is none. */
 export function retryLoad(look: Look): ToldPart[] | null {
-  const fromUs = Math.max(look.deed.healedUs ?? look.atUs, look.nowUs - LATELY_US);
+  const fromUs = Math.max(look.action.healedUs ?? look.atUs, look.nowUs - LATELY_US);
   if (look.nowUs - fromUs < US_PER_S) return null;
   const ratesOf = (nodes: readonly ModelNode[]): { now: number; usual: number } => {
     const names = [...new Set(nodes)].map(({ id }) => `${id}.requests.arrived`);

@@ -1,4 +1,4 @@
-/** The rules of the line while a deed lasts: the first that has something to say speaks. */
+/** The rules of the line while an action lasts: the first that has something to say speaks. */
 import { unaffectedBy } from '../../kernel/contract';
 import { meanOf, quantile } from '../../kernel/histogram';
 import { takesDown } from '../../kernel/input';
@@ -6,7 +6,7 @@ import { findingIn } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { absenceWords } from './absence';
-import { alsoWords, deedNoun } from './deed-words';
+import { alsoWords, actionNoun } from './action-words';
 import { leaderless, newLeader, tellsOf } from './answers';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
@@ -51,7 +51,7 @@ export const RULES: readonly Rule[] = [
   unnoticed,
 ];
 
-/** An invariant that broke since the deed, and not long ago. A single case is told whole, and stays. */
+/** An invariant that broke since the action, and not long ago. A single case is told whole, and stays. */
 export function brokenInvariant(facts: Facts): Said | null {
   const { look } = facts;
   const found = findingIn({ model: look.session.model, world: look.world });
@@ -62,13 +62,13 @@ export function brokenInvariant(facts: Facts): Said | null {
   const broken = newestBreak(look);
   if (!broken || look.nowUs - broken.atUs >= INVARIANT_US) return null;
   const parts = say`${broken.parts} ${link('(see the first case)', { event: broken.event })}`;
-  const { alsoOpen, healedUs } = look.deed;
+  const { alsoOpen, healedUs } = look.action;
   const said = { rule: 'invariant', tone: 'bad', parts } as const;
   if (alsoOpen.length === 0) return { ...said, addition: explanation(look) ?? lostSoFar(facts) };
   const there = healedUs === null ? facts.there() : null;
   const open = alsoWords(alsoOpen);
   return there && newestBreak(there)?.id === broken.id
-    ? { ...said, addition: say`it would be so without this ${deedNoun(look.deed)} too: ${open}` }
+    ? { ...said, addition: say`it would be so without this ${actionNoun(look.action)} too: ${open}` }
     : { ...said, addition: open };
 }
 
@@ -78,14 +78,14 @@ function lostSoFar(facts: Facts): ToldPart[] | null {
 
 function acted(facts: Facts): Said | null {
   const { look } = facts;
-  const { action, args } = look.deed.input;
+  const { action, args } = look.action.input;
   if (action !== 'do' || !look.victim) return null;
   const count = (metric: string): number => Math.round(look.count(metric, look.atUs));
   const told = tellsOf(look, look.victim)?.afterAction?.({
     action: String(args[0]),
     actor: look.victim,
     nodes: look.world.nodes.filter(({ present }) => present),
-    isAlone: look.deed.alsoOpen.length === 0,
+    isAlone: look.action.alsoOpen.length === 0,
     count,
   });
   return told
@@ -96,9 +96,9 @@ function acted(facts: Facts): Said | null {
 function crashedSource(facts: Facts): Said | null {
   const { look } = facts;
   const { victim } = look;
-  if (!victim || !takesDown(look.deed.input.action) || look.kindOf(victim).isSource !== true) return null;
+  if (!victim || !takesDown(look.action.input.action) || look.kindOf(victim).isSource !== true) return null;
   const areOthers = sourcesOf(look).some((one) => one.up && one.pauses === 0 && one !== victim);
-  if (areOthers && look.deed.alsoOpen.length > 0 && outage(facts)) return null;
+  if (areOthers && look.action.alsoOpen.length > 0 && outage(facts)) return null;
   // The others may be neither drawn nor charted.
   const charted = chartedClients(look);
   const isLastCharted = charted.includes(victim) && charted.every(({ up }) => !up);
@@ -108,10 +108,10 @@ function crashedSource(facts: Facts): Said | null {
 }
 
 function unaffected({ look }: Facts): Said | null {
-  const { victim, deed } = look;
+  const { victim, action: userAction } = look;
   if (!victim) return null;
   const reasons = unaffectedBy(look.kindOf(victim), victim.params);
-  const { action } = deed.input;
+  const { action } = userAction.input;
   if (!Object.hasOwn(reasons, action)) return null;
   return { rule: 'unaffected', tone: 'calm', parts: say`nothing changes: it ${reasons[action]}` };
 }
@@ -120,7 +120,7 @@ function takeover(facts: Facts): Said | null {
   const { look } = facts;
   const led = newLeader(look, look.atUs);
   if (!led) return null;
-  const { alsoOpen } = look.deed;
+  const { alsoOpen } = look.action;
   // The change may be the work of another fault, so the time since this one says nothing.
   if (alsoOpen.length > 0)
     return { rule: 'takeover', tone: 'good', parts: say`${led.parts} now`, addition: alsoWords(alsoOpen) };
@@ -131,7 +131,7 @@ function takeover(facts: Facts): Said | null {
 /** Whoever led is gone, and nobody has taken over yet. */
 function waitsForLeader({ look }: Facts): Said | null {
   const parts = leaderless(look);
-  const { alsoOpen } = look.deed;
+  const { alsoOpen } = look.action;
   const addition = parts && (alsoOpen.length > 0 ? alsoWords(alsoOpen) : explanation(look));
   return parts && { rule: 'leaderless', tone: 'warn', parts: say`${parts} now`, addition };
 }
@@ -156,7 +156,7 @@ function unhurt(facts: Facts): ToldPart[] | null {
 }
 
 function holdsUp({ look }: Facts): Said | null {
-  const { action, args } = look.deed.input;
+  const { action, args } = look.action.input;
   const says =
     action === 'slow' && Number(args[0]) > 1 && look.victim && tellsOf(look, look.victim)?.whileSlow;
   return says ? { rule: 'harm', tone: 'warn', parts: say`${says}`, addition: harmOf(look) } : null;
@@ -202,9 +202,9 @@ function goesOn({ look, fate }: Facts, victim: SimNode): ToldPart[] | null {
 }
 
 /** Other nodes of the same kind run and can be reached. */
-function hasOthers({ victim, world, deed }: Look): boolean {
+function hasOthers({ victim, world, action }: Look): boolean {
   const isCutOff = (id: string): boolean =>
-    deed.alsoOpen.some((fault) => fault.action === 'isolate' && endsOf(fault).includes(id));
+    action.alsoOpen.some((fault) => fault.action === 'isolate' && endsOf(fault).includes(id));
   return world.nodes.some(
     (one) => one.up && one.pauses === 0 && !isCutOff(one.id) && one !== victim && one.kind === victim?.kind,
   );
@@ -213,7 +213,7 @@ function hasOthers({ victim, world, deed }: Look): boolean {
 function needless({ look }: Facts): Said | null {
   const only = look.victim && tellsOf(look, look.victim)?.neededOnly;
   // Another fault may be just what it is needed for.
-  if (only === undefined || look.deed.alsoOpen.length > 0) return null;
+  if (only === undefined || look.action.alsoOpen.length > 0) return null;
   return { rule: 'needless', tone: 'calm', parts: say`nothing follows for now: it is needed only ${only}` };
 }
 
@@ -222,7 +222,7 @@ function unasked({ look, fate }: Facts): Said | null {
   const isAnyRunning = sourcesOf(look).some(({ up, pauses }) => up && pauses === 0);
   const isSilent = fate.silent && look.sinceUs >= Math.max(2 * US_PER_S, 2 * look.patienceUs);
   if (isAnyRunning && !isSilent) return null;
-  const { alsoOpen } = look.deed;
+  const { alsoOpen } = look.action;
   const { asked, answered, givenUp } = look.asked(0);
   const isWaiting = isAnyRunning && asked > answered + givenUp;
   return {
@@ -235,13 +235,13 @@ function unasked({ look, fate }: Facts): Said | null {
 
 /** Before two patiences have passed nobody can know. Where that takes long, the line says why. */
 function early({ look }: Facts): Said | null {
-  const { patienceUs, sinceUs, victim, deed, atUs } = look;
+  const { patienceUs, sinceUs, victim, action, atUs } = look;
   if (sinceUs >= Math.max(2 * US_PER_S, 2 * patienceUs)) return null;
   const said = { rule: 'early', tone: 'calm' } as const;
   if (sinceUs > 2 * US_PER_S)
     return { ...said, parts: say`no client has noticed yet: answers may take ${timeWords(patienceUs)}` };
-  const lost = victim && takesDown(deed.input.action) ? look.count(`${victim.id}.requests.lost`, atUs) : 0;
-  // A window that the deed divides counts in part.
+  const lost = victim && takesDown(action.input.action) ? look.count(`${victim.id}.requests.lost`, atUs) : 0;
+  // A window that the action divides counts in part.
   const inside = Math.round(lost);
   if (inside === 0) return { ...said, parts: say`no client has noticed yet` };
   const were = `${countWords(inside, 'request')} ${inside === 1 ? 'was' : 'were'}`;

@@ -1,4 +1,4 @@
-/** Answers that come later than before the deed. */
+/** Answers that come later than before the action. */
 import { meanOf, quantile } from '../../kernel/histogram';
 import { US_PER_S } from '../../kernel/time';
 import type { Look } from './look';
@@ -15,7 +15,7 @@ export function slowness(look: Look): ToldPart[] | null {
   const usual = look.responseTimes(look.usualFromUs, look.atUs);
   // Where few are asked, it takes longer until there are enough answers.
   const now = [2, 4]
-    .map((sec) => Math.max(look.deed.healedUs ?? look.atUs, look.nowUs - sec * US_PER_S))
+    .map((sec) => Math.max(look.action.healedUs ?? look.atUs, look.nowUs - sec * US_PER_S))
     .map((fromUs) => look.responseTimes(fromUs, look.nowUs))
     .find(({ count }) => count >= FEWEST_ANSWERS);
   if (!now || usual.count < FEWEST_ANSWERS) return null;
@@ -27,7 +27,7 @@ export function slowness(look: Look): ToldPart[] | null {
     const [before, after] = [quantile(usual, share), quantile(now, share)];
     if (after < times * before || after < before + 20) continue;
     // Between hits and misses of a cache a median jumps by chance. That must not look like lasting harm.
-    if (look.deed.healedUs !== null && after <= quantile(usual, 0.99)) continue;
+    if (look.action.healedUs !== null && after <= quantile(usual, 0.99)) continue;
     // Where fast and slow answers are mixed, the median jumps between them while the mean stays.
     if (share === 0.5 && meanOf(now) < 1.25 * meanOf(usual)) continue;
     return higherLatencyWords(look) ?? say`some requests are slower than before`;

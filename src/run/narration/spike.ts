@@ -16,7 +16,7 @@ const RISEN = 1.5;
 
 /** Why an open spike is smaller than ordered; null when it is not, or that is not known yet. */
 export function weakSpike(look: Look): ToldPart[] | null {
-  const { input, healedUs } = look.deed;
+  const { input, healedUs } = look.action;
   const factor = Number(input.args[0]);
   if (input.action !== 'spike' || healedUs !== null || factor <= RISEN) return null;
   const it = node(input.target);

@@ -6,7 +6,7 @@ import { inputsOf, runFor } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
-import { deedWords } from './deed-words';
+import { userActionWords } from './action-words';
 import { tell } from './index';
 import { fill, textOf } from './parts';
 
@@ -17,7 +17,7 @@ function lineOf(lab: Lab, seconds: number, ...inputs: string[]): string | null {
 }
 
 describe('the line', () => {
-  it('says nothing before the first deed, or when all deeds are still to come', () => {
+  it('says nothing before the first action, or when all actions are still to come', () => {
     expect(lineOf(balancing, 5)).toBeNull();
     expect(lineOf(balancing, 5, '10s crash s2')).toBeNull();
   });
@@ -42,7 +42,7 @@ describe('the line', () => {
     ]);
   });
 
-  it('says how many requests were lost by the deed, where others are lost anyway', () => {
+  it('says how many requests were lost by the action, where others are lost anyway', () => {
     const line = lineOf(balancing, 23, '5s slow s1 5', '20s crash s2');
     expect(line).toBe(
       's2 crashed. 46 requests failed since then, 18 of them because of this fault. s1 is still slow.',
@@ -113,7 +113,7 @@ describe('deeds in words', () => {
   ])('%s', (words, says) => {
     const [input] = inputsOf([`1s ${words}`]);
     expect(
-      textOf(deedWords(model, { input, beganUs: 0, healedUs: null, alsoHealed: [], alsoOpen: [] })),
+      textOf(userActionWords(model, { input, beganUs: 0, healedUs: null, alsoHealed: [], alsoOpen: [] })),
     ).toBe(says);
   });
 });

@@ -1,4 +1,4 @@
-/** The line that speaks, as data: what followed from the newest deed of the user. Types only. */
+/** The line that speaks, as data: what followed from the newest action of the user. Types only. */
 
 /** The subject of a part of the line: the page lights it when the part is pointed at. */
 export type ToldLink =
@@ -51,8 +51,8 @@ export interface Told {
   tone: ToldTone;
   /** Id of the input that it is about: for *Undo*, and for the band in the chart. */
   aboutInput: string;
-  /** The deed in a few words: `s2 crashed`. */
-  deed: string;
+  /** The action in a few words: `s2 crashed`. */
+  action: string;
   /** The first answer of the system, without its reason; null when it has done nothing. */
   answer: { atUs: number; text: string } | null;
 }

@@ -1,11 +1,11 @@
-/** The same run without one deed. What is lost there too was not the deed's work. */
+/** The same run without one action. What is lost there too was not the action's work. */
 import { Simulation } from '../../kernel/simulation';
 import { RunStopped } from '../../kernel/stopped';
 import { copyWorld, type World } from '../../kernel/world';
 import { checkpointAtTime } from '../history/checkpoints';
 import type { Branch } from '../history/log';
 import type { Session } from '../session';
-import type { Deed } from './deed';
+import type { UserAction } from './user-action';
 import { inputsIn, type Fault } from './group-faults';
 
 /** Events that are handled at most at one look: some ten milliseconds. */
@@ -26,7 +26,7 @@ export class Without {
   }
 
   /** Its world at the playhead; null while it has not come there yet: the next look takes it further. */
-  at(session: Session, { input }: Deed): Readonly<World> | null {
+  at(session: Session, { input }: UserAction): Readonly<World> | null {
     const { playheadUs, branch } = session;
     if (this.inputs !== branch.inputs || this.id !== input.id || this.atUs > playheadUs) {
       this.begin(session, input);
@@ -39,7 +39,7 @@ export class Without {
       this.atUs = isThere ? playheadUs : sim.world.nowUs;
       return isThere ? sim.world : null;
     } catch (error) {
-      // Without the deed the run ends earlier, so there is nothing to compare.
+      // Without the action the run ends earlier, so there is nothing to compare.
       if (error instanceof RunStopped) return null;
       throw error;
     }

@@ -7,7 +7,7 @@ import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { unlinked } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
-import { done, undone } from '../narration/deed-words';
+import { done, undone } from '../narration/action-words';
 import { spell } from '../../scenario/wording';
 import { describe, DROP_WORDS, ownEventWords } from '../words';
 import { arrivalWords, letterOf } from './letters';
@@ -16,7 +16,7 @@ import type { Heard } from './scout';
 /** What an event begins with, as a clause. */
 export function triggerWords(model: Model, trigger: NonNullable<NextEvent>): string {
   if (trigger.kind === 'input')
-    return `the run reaches ${seeksCase(model) ? 'this' : 'what you did'}: ${deedOf(model, trigger)}`;
+    return `the run reaches ${seeksCase(model) ? 'this' : 'what you did'}: ${actionOf(model, trigger)}`;
   if (trigger.kind === 'deliver') return arrivalWords(model, trigger.subject as Message, false);
   const own = ownEventWords(model, trigger.node, trigger.subject as Named | CallTimer);
   return own.replaceAll('{me}', `{${model.nodes[trigger.node].id}}`);
@@ -34,7 +34,7 @@ export function eventWords(model: Model, heard: Heard): string[] {
   const own = steps.flatMap(({ says, of }) => (of === undefined || of === first ? [says] : []));
   // The step of an action says itself what was done.
   if (trigger.kind === 'input' && (trigger.input.action !== 'do' || own.length === 0))
-    return [deedOf(model, trigger), ...own, ...broken];
+    return [actionOf(model, trigger), ...own, ...broken];
   if (own.length > 0) return [...own, ...broken];
   // A lost message did not arrive.
   if (entries.at(0)?.kind === 'drop') return [entryWords(model, entries[0])];
@@ -49,7 +49,7 @@ export function eventWords(model: Model, heard: Heard): string[] {
 /** The fault that each healing action ends. */
 const ENDED_BY: Partial<Record<string, string>> = { restart: 'crash', resume: 'pause', restore: 'cut' };
 
-function deedOf(model: Model, { input, ends }: Pick<Edge, 'input' | 'ends'>): string {
+function actionOf(model: Model, { input, ends }: Pick<Edge, 'input' | 'ends'>): string {
   if (input.action === 'heal') return 'all faults are healed';
   const ended = ends ? input.action : ENDED_BY[input.action];
   const parts = ended === undefined ? done(model, input) : undone({ ...input, action: ended });

@@ -64,9 +64,9 @@ function blamed(told: Case, blame: Blame): Caption {
       ? `{${node}} has missed messages from ${names}`
       : `{${node}} ${isAll ? 'cannot reach' : 'loses messages to'} ${names}`;
     const isDown = blame.loss.why === 'down' && !isOld;
-    const deed =
+    const action =
       isDown && blame.others.length > 1 ? `you took them down` : you(isDown ? blame.others[0] : 'link');
-    return caption(at, 'cut off', `${what}: ${deed}.`, `{${node}} loses messages: ${you('link')}.`);
+    return caption(at, 'cut off', `${what}: ${action}.`, `{${node}} loses messages: ${you('link')}.`);
   }
   if (!loss) {
     const says = `Messages between {${hop?.from ?? node}} and {${node}} are late: ${you('link')}.`;

@@ -23,7 +23,7 @@ export function togetherCaption(told: Case, cause: Blamed | null): Blamed | null
   const needed = neededFaults(told);
   const last = needed.at(-1);
   if (!last || needed.length < 2) return null;
-  const deeds = deedsWords(told.model, needed);
+  const actions = actionsWords(told.model, needed);
   const all = needed.length === 2 ? 'both faults' : `${numberWord(needed.length)} faults`;
   const at = cause?.caption ?? { node: told.trouble.node, atUs: told.one.start.atUs };
   return {
@@ -31,15 +31,15 @@ export function togetherCaption(told: Case, cause: Blamed | null): Blamed | null
     caption: caption(
       at.atUs > last.input.atUs ? at : { node: at.node, atUs: last.input.atUs },
       all,
-      `It took ${all}: you ${deeds}.`,
-      `You ${deeds}.`,
+      `It took ${all}: you ${actions}.`,
+      `You ${actions}.`,
       `It took ${all} together.`,
     ),
   };
 }
 
 /** `crashed {s1} and {s2}`, `crashed {s1} and paused {s2}`. */
-function deedsWords(model: Model, faults: readonly Clip[]): string {
+function actionsWords(model: Model, faults: readonly Clip[]): string {
   const all = faults.map(({ input }) => actWords(model, input));
   const verbs = all.map((words) => /^\w+ (?=\S+$)/.exec(words)?.[0] ?? '');
   const short = all.map((words, i) => (verbs[i] === verbs[i - 1] ? words.slice(verbs[i].length) : words));

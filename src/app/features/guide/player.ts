@@ -13,7 +13,7 @@ import { useShare } from '../../state/share';
 import { setOpenViews } from '../../state/open-views';
 import { doJob } from './do-job';
 import { awaitsCause, outcomeOf } from './on-call';
-import { deedIn } from './deeds';
+import { actionIn } from './guide-actions';
 import { mayStepOn } from './steps';
 import { NO_GUIDE, NO_WORK, useGuide, type Knobs } from '../../state/guide';
 
@@ -337,14 +337,14 @@ function watch(state: LabState, before: LabState): void {
 
 function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void {
   const inputs = state.log ? currentBranch(state.log).inputs : [];
-  const deed = deedIn(inputs, given, task, sameKnob(state, task?.target ?? ''));
-  if (deed === 'other') {
+  const action = actionIn(inputs, given, task, sameKnob(state, task?.target ?? ''));
+  if (action === 'other') {
     const hasWaited = useGuide.getState().phase === 'standing' && !state.step;
     useGuide.setState({ phase: 'astray' });
     resetPace();
     // Whoever does something wants to see what follows. A run that the visitor has paused, or steps through, stays so.
     if (hasWaited) controller.play();
-  } else if (deed === 'task' && task) {
+  } else if (action === 'task' && task) {
     if (inputs.at(-1)?.args[0] !== task.args[0]) notify(`The guide goes on with ${inputWords(task)}.`);
     void doTask();
   }

@@ -3,7 +3,7 @@ import type { Told } from '../../../protocol/messages';
 import { aloud, hold, type Held } from './hold';
 
 function line(rule: Told['rule'], text: string, aboutInput = 'i1'): Told {
-  return { parts: [{ text }], rule, tone: 'bad', aboutInput, deed: '', answer: null };
+  return { parts: [{ text }], rule, tone: 'bad', aboutInput, action: '', answer: null };
 }
 
 /** The line that stands at each time, when the run says these lines one after the other. */

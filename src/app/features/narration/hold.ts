@@ -16,7 +16,7 @@ const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', '
 
 /** The line on the screen. */
 export interface Held {
-  /** Null before the first deed. */
+  /** Null before the first action. */
   told: Told | null;
   /** When these words came. */
   sinceMs: number;

@@ -96,7 +96,7 @@ function Invitation() {
 function Telling({ told }: { told: Told }) {
   const last = useHistory(({ past }) => past.at(-1)?.words);
   const isHealed = useLab((state) => healRefusal(state) !== null);
-  // The line of a lesson step names the lesson step, so the deed is that of the run's own line.
+  // The line of a lesson step names the lesson step, so the action is that of the run's own line.
   const ofRun = useLab((state) => (told.rule === 'lessonStep' ? state.told : told));
   const isSelecting = useLab(({ selection }) => selection !== null);
   const { isOffered, staged } = useLessonStepPlace();

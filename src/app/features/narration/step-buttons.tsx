@@ -9,12 +9,12 @@ import styles from './speaking-line.module.css';
 /** Goes back to where the system notices the newest fault, or its end, and pauses there. */
 export function StepThroughButton({ input }: { input: string }) {
   const atUs = useLab((state) => {
-    const deed = state.log?.branches
+    const action = state.log?.branches
       .find(({ id }) => id === state.log?.current)
       ?.inputs.find(({ id }) => id === input);
-    if (!deed || !hasProtocol(state)) return null;
+    if (!action || !hasProtocol(state)) return null;
     const endUs = state.clips.find((clip) => clip.input.id === input)?.endsAtUs ?? Infinity;
-    return endUs <= state.position.us ? endUs : deed.atUs;
+    return endUs <= state.position.us ? endUs : action.atUs;
   });
   if (atUs === null) return null;
   return (

@@ -1,6 +1,6 @@
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { deedOf, partOf, titleOf } from './script';
+import { actionOf, partOf, titleOf } from './script';
 import styles from './stage.module.css';
 import { goOn, standAt } from './talk';
 import { BEFORE, isOver, usePhase, useTalk } from './talk-store';
@@ -34,7 +34,7 @@ export function Progress() {
         ))}
       </div>
       <span>{outside ?? [place, partOf(talk, at)].filter(Boolean).join(' · ')}</span>
-      <span className={styles.deed}>{!isMoving && deedOf(talk, phase)}</span>
+      <span className={styles.deed}>{!isMoving && actionOf(talk, phase)}</span>
     </>
   );
 }

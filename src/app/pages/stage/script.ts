@@ -50,7 +50,7 @@ export function titleOf(talk: Talk, at: number): string {
 }
 
 /** The violet words at the foot of the stage: what the next press does, or else what was done last. */
-export function deedOf(talk: Talk, phase: Phase): string {
+export function actionOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
   if (at === BEFORE) return 'Press PageDown or → to start the talk';
   if (isOver(talk)) return 'PageUp goes back · Esc leaves';
@@ -69,7 +69,7 @@ export function deedOf(talk: Talk, phase: Phase): string {
 /** The same for the speaker, who is told of every press. */
 export function pressOf(talk: Talk, phase: Phase): string {
   const { at, stops } = talk;
-  if (at === BEFORE || isOver(talk) || phase !== 'standing') return deedOf(talk, phase);
+  if (at === BEFORE || isOver(talk) || phase !== 'standing') return actionOf(talk, phase);
   if (at + 1 === stops.length) return 'This is the last stop. PageDown shows the end.';
   if (guideStop(talk, at)?.onCall)
     return 'A click on the stage names the cause, or tries an act. PageDown shows the cause, and then what they did.';

@@ -65,7 +65,7 @@ export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us:
     rule: 'lessonStep',
     tone: 'calm',
     aboutInput: `${lessonStep.id} ${phase}`,
-    deed: troubleOf(lesson, staged),
+    action: troubleOf(lesson, staged),
     answer: null,
   };
 }

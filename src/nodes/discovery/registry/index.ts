@@ -17,7 +17,7 @@ import { noteListing } from '../../serving/listed';
 import type { RegistryMessages } from '../../serving/messages';
 import { REGISTRY } from '../kinds';
 import { beliefs } from './beliefs';
-import { noteDeed } from './deeds';
+import { noteAction } from './recent-actions';
 import { registryParams } from './params';
 import { afterChange, delayUpdate, onLateUpdate, onRound, setRounds, updateAnswer } from './rounds';
 import { answerOf, type RegistryContext, type RegistryParams, type RegistryState } from './state';
@@ -134,7 +134,7 @@ export const kind = defineNode({
       refuse: ({ plans }) => (plans.active ? 'The answer is not broken.' : null),
       run: (ctx, state) => {
         state.plans = createPlans(listedIn(state.listing), state.plans.made + 1);
-        noteDeed(ctx, 'repairs', state.plans.made);
+        noteAction(ctx, 'repairs', state.plans.made);
         ctx.log('answers with its list again');
         afterChange(ctx, state);
         return null;

@@ -7,16 +7,16 @@ import { sentOf } from '../../serving/insides/sent';
 import type { RaceStep } from '../../serving/insides/tries';
 import { counted } from '../../serving/phrases';
 import { REGISTRY } from '../kinds';
-import { deedsName, type Deed } from './deeds';
+import { actionsName, type RegistryAction } from './recent-actions';
 
 const MOST_STEPS = 12;
 /** In real seconds. */
 const ARROW_SEC = 0.5;
 
-function stepOf({ does, plan }: Deed): RaceStep {
+function stepOf({ does, plan }: RegistryAction): RaceStep {
   const says = [`plan ${plan}`, String(plan)];
   const old = [`old plan ${plan}`, `old ${plan}`, String(plan)];
-  const steps: Record<Deed['does'], RaceStep> = {
+  const steps: Record<RegistryAction['does'], RaceStep> = {
     writes: { does: 'writes', says, leaves: says },
     fails: { does: 'fails', says, note: ['no plan to replace', 'fails'] },
     waits: { does: 'waits', says: [`is delayed with plan ${plan}`, `delayed: plan ${plan}`, ...says] },
@@ -43,26 +43,26 @@ function stepOf({ does, plan }: Deed): RaceStep {
   return steps[does];
 }
 
-/** The deeds since the last delay, and the one before it. Of a long row of equal deeds only the last ones stay. */
-function stepsOf(all: readonly Deed[]): RaceStep[] {
+/** The actions since the last delay, and the one before it. Of a long row of equal actions only the last ones stay. */
+function stepsOf(all: readonly RegistryAction[]): RaceStep[] {
   const delay = all.findLastIndex(({ does }) => does === 'waits');
   if (delay < 0) return all.slice(-4).map(stepOf);
   // The write that fails in the round of the clean-up is a part of that step.
-  const deeds = all
+  const actions = all
     .slice(Math.max(0, delay - 1))
     .filter(({ does }, i, some) => does !== 'fails' || some[i - 1]?.does !== 'deletes');
-  const repair = deeds.findIndex(({ does }) => does === 'repairs');
+  const repair = actions.findIndex(({ does }) => does === 'repairs');
   const isPassed = (i: number): boolean => {
     const kept = repair < 0 ? 3 : i > repair ? 1 : 2;
     return (
       i >= 0 &&
-      i + kept < deeds.length &&
-      deeds.slice(i, i + kept + 1).every(({ does }) => does === deeds[i].does)
+      i + kept < actions.length &&
+      actions.slice(i, i + kept + 1).every(({ does }) => does === actions[i].does)
     );
   };
-  return deeds
-    .flatMap((deed, i): RaceStep[] =>
-      !isPassed(i) ? [stepOf(deed)] : isPassed(i - 1) ? [] : [{ does: 'skips', says: ['…'] }],
+  return actions
+    .flatMap((action, i): RaceStep[] =>
+      !isPassed(i) ? [stepOf(action)] : isPassed(i - 1) ? [] : [{ does: 'skips', says: ['…'] }],
     )
     .slice(-MOST_STEPS);
 }
@@ -99,7 +99,7 @@ export function plans(seen: Watched): Lent {
   const { node, world } = seen;
   const state = stateOf(node, REGISTRY);
   if (!state) return { instruments: [] };
-  const steps = stepsOf((world.notes.get(deedsName(node.id)) as Deed[] | undefined) ?? []);
+  const steps = stepsOf((world.notes.get(actionsName(node.id)) as RegistryAction[] | undefined) ?? []);
   const isRepaired = steps.some(({ does }) => does === 'repairs');
   return {
     said: NO_NUMBER,

@@ -12,7 +12,7 @@ import {
   type Plan,
 } from '../../../patterns/registry/index';
 import { noteListing } from '../../serving/listed';
-import { noteDeed } from './deeds';
+import { noteAction } from './recent-actions';
 import { answerOf, type RegistryContext, type RegistryState } from './state';
 
 /** Eureka's `renewalPercentThreshold`. */
@@ -83,23 +83,23 @@ export function updateAnswer(ctx: RegistryContext, { plans, listing }: RegistryS
   const active = plans.active?.number ?? 0;
   if (cleanUp(plans)) {
     ctx.log('deletes an old update, which was in use: the answer is empty');
-    noteDeed(ctx, 'deletes', active);
+    noteAction(ctx, 'deletes', active);
   }
   const isApplied = applyPlan(plans, makePlan(plans, listedIn(listing)), false);
-  noteDeed(ctx, isApplied ? 'writes' : 'fails', plans.made);
+  noteAction(ctx, isApplied ? 'writes' : 'fails', plans.made);
 }
 
 /** Makes an update that arrives after the next one. */
 export function delayUpdate(ctx: RegistryContext, state: RegistryState): void {
   const plan = makePlan(state.plans, listedIn(state.listing));
-  noteDeed(ctx, 'waits', plan.number);
+  noteAction(ctx, 'waits', plan.number);
   ctx.setTimer('late update', 1.5 * intervalUs(ctx.params.cacheMs), plan);
 }
 
 export function onLateUpdate(ctx: RegistryContext, state: RegistryState, { data }: Timer): void {
   const plan = data as Plan;
   const isApplied = applyPlan(state.plans, plan, ctx.params.takesOlderPlans);
-  noteDeed(ctx, isApplied ? 'overwrites' : 'refuses', plan.number);
+  noteAction(ctx, isApplied ? 'overwrites' : 'refuses', plan.number);
   ctx.log(`${isApplied ? 'applies' : 'refuses'} the late update ${plan.number}`);
   afterChange(ctx, state);
 }

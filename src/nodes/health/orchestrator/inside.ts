@@ -30,20 +30,21 @@ function probes(seen: Orchestrator): Lanes {
   const all = state.watched.map(({ known }) => known);
   const isKept = params.keepsUnready || doubtsItself(all, params.doubtsBelow);
   const rows = state.watched.map(({ id, known: { mode, restarts, startedAtUs, sinceUs } }) => {
-    const deed = [
+    const action = [
       ...(restarts > 0 ? [{ atUs: startedAtUs, says: 'restart' }] : []),
       ...(mode === 'unready' && !isKept ? [{ atUs: sinceUs, says: 'taken out' }] : []),
     ].findLast(({ atUs }) => atUs > nowUs - spanUs);
     const signs = sent.flatMap(({ bar: { to, fromUs, end } }) =>
       to === id && end ? [{ atUs: fromUs, hasFailed: end !== 'answer' }] : [],
     );
-    return { name: id, signs, note: noteOf(seen, id, mode, isKept), deed };
+    return { name: id, signs, note: noteOf(seen, id, mode, isKept), action };
   });
-  const deeds = [...(params.keepsUnready ? [] : ['take out']), ...(params.restarts ? ['restart'] : [])].join(
-    ' or ',
-  );
-  const says = deeds
-    ? [`health checks: ${deeds} a server that fails`, `${deeds} who fails`]
+  const actions = [
+    ...(params.keepsUnready ? [] : ['take out']),
+    ...(params.restarts ? ['restart'] : []),
+  ].join(' or ');
+  const says = actions
+    ? [`health checks: ${actions} a server that fails`, `${actions} who fails`]
     : ['nobody acts on failed probes', 'nobody acts'];
   return {
     is: 'attempts',
@@ -51,7 +52,7 @@ function probes(seen: Orchestrator): Lanes {
     word: 'probe',
     spanUs,
     rows,
-    defence: { says, isOff: deeds === '' },
+    defence: { says, isOff: actions === '' },
   };
 }
 

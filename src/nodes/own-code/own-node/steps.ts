@@ -65,19 +65,19 @@ function otherWords(effect: Exclude<Effect, Sending>): string {
   }
 }
 
-function deedsOf(effects: readonly Effect[]): string[] {
+function actionsOf(effects: readonly Effect[]): string[] {
   const sendings = new Map<string, Sending[]>();
-  const deeds: (Sending[] | Exclude<Effect, Sending>)[] = [];
+  const actions: (Sending[] | Exclude<Effect, Sending>)[] = [];
   for (const effect of effects) {
-    if (effect.does !== 'send') deeds.push(effect);
+    if (effect.does !== 'send') actions.push(effect);
     else {
       const key = `${effect.line} ${effect.type}`;
       const alike = sendings.get(key) ?? [];
-      if (alike.push(effect) === 1) deeds.push(alike);
+      if (alike.push(effect) === 1) actions.push(alike);
       sendings.set(key, alike);
     }
   }
-  return deeds.map((one) =>
+  return actions.map((one) =>
     Array.isArray(one) ? sendWords(one) + inLine(one[0].line) : unlinked(otherWords(one)) + inLine(one.line),
   );
 }
@@ -88,11 +88,11 @@ export const sayEvent: Wording<{ came: Came; done: readonly Effect[]; hasStopped
   me,
 ) => {
   const news = done.filter(({ does }) => does !== 'set timer' && does !== 'clear timer');
-  const deeds = deedsOf(news.length > 0 ? news : done.filter(({ does }) => does === 'set timer'));
+  const actions = actionsOf(news.length > 0 ? news : done.filter(({ does }) => does === 'set timer'));
   const began = cameWords(came, me);
   let length = began.length;
-  const told = deeds.filter((deed, i) => (length += deed.length + 2) <= MOST_LETTERS || i === 0);
-  const more = deeds.length - told.length;
+  const told = actions.filter((action, i) => (length += action.length + 2) <= MOST_LETTERS || i === 0);
+  const more = actions.length - told.length;
   if (more > 0) told.push(`does ${more} more ${more === 1 ? 'thing' : 'things'}`);
   if (hasStopped) told.push('stops');
   return {

@@ -36,13 +36,13 @@ const clientsOf = ({ world }: Watched) => world.nodes.find(({ kind }) => kind ==
 function stakeOf({ finding, node, world: { events } }: Watched) {
   const hasFailed = events >= (finding?.event ?? Infinity);
   const lack = finding?.lack && events >= finding.lack.sinceEvent ? finding.lack : undefined;
-  const deed = hasFailed ? finding?.deeds.at(0) : undefined;
+  const action = hasFailed ? finding?.actions.at(0) : undefined;
   return {
     isMissed: lack !== undefined,
     isLacking: lack !== undefined && (lack.node === node.id || hasFailed),
     sought: finding?.value ? (parsed(finding.value) ?? undefined) : undefined,
-    wrong: deed && parsed(deed.value),
-    isBlamed: deed?.node === node.id,
+    wrong: action && parsed(action.value),
+    isBlamed: action?.node === node.id,
   };
 }
 type Stake = ReturnType<typeof stakeOf>;

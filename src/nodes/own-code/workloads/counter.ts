@@ -61,7 +61,7 @@ function outOfRange(op: Op, adds: readonly Op[]): Finding | null {
     nodes: [op.node],
     value: String(isHigh ? most : least),
     expected: String(sum),
-    deeds: [{ node: op.node, value }],
+    actions: [{ node: op.node, value }],
     ops: [op],
     symptom: isHigh ? 'too high' : 'too low',
     ...refusalFor(Number(value) - most, adds),
@@ -78,7 +78,7 @@ function noSum(op: Op, adds: readonly Op[]): Finding | null {
   return {
     says: `${op.node} reads ${value} at the end. The confirmed adds come to ${sumOf(must)}, and no choice of those that may count gives ${rest} more.`,
     nodes: [op.node],
-    deeds: [{ node: op.node, value }],
+    actions: [{ node: op.node, value }],
     ops: [op],
     symptom: 'wrong sum',
   };

@@ -168,7 +168,7 @@ function explain(op: Op, others: readonly Op[]): Finding {
     says: `${tell(op).replace(/^a /, 'A ')}, but ${rest}.`,
     nodes: [op.node, ...(other ? [other.node] : [])],
     value: other ? left(other) || value : value,
-    deeds: [{ node: op.node, value }],
+    actions: [{ node: op.node, value }],
     ops: [op, ...(other ? [other] : [])],
     ...(other && did && { earlier: causeAt(other, `${did}.`) }),
   });

@@ -60,7 +60,7 @@ export type Finding = {
   /** The value at stake, as JSON. */
   value?: string;
   /** For the cards: the values that clash as JSON, the wrong one first. */
-  deeds?: readonly { node: string; value: string }[];
+  actions?: readonly { node: string; value: string }[];
   /** The operations that clash, the wrong one first. */
   ops?: readonly Op[];
   /** The right answer, in a few letters. */

@@ -48,7 +48,7 @@ function wrongReceipt({ node, ask, got: [receipt] }: Op, charge: Charge | undefi
   return {
     says: `${node} gave ${shown(receipt)} as the receipt of ${order}. The bank’s receipt is ${expected}.`,
     nodes,
-    deeds: [{ node, value: receipt || 'nothing' }],
+    actions: [{ node, value: receipt || 'nothing' }],
     expected,
   };
 }

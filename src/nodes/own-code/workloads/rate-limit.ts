@@ -56,7 +56,7 @@ function tooMany(op: Op, { ops }: Known): Finding | null {
       return {
         says: `From ${seconds(first.askedUs)} to ${seconds(untilUs)}, your nodes allowed ${index + 1} requests. The bucket has only ${most} tokens for that time. It holds ${TOKENS}, and gains one in each full 200 ms.`,
         nodes: [op.node],
-        deeds: [{ node: op.node, value: 'true' }],
+        actions: [{ node: op.node, value: 'true' }],
         expected: 'false',
         earlier: causeAt(first, `${first.node} allowed the first of them.`),
       };

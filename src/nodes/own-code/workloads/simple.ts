@@ -25,7 +25,7 @@ export const echo: Workload = {
       says: `A client sent ${shown(sent, got)} to ${op.node} and got back ${shown(got, sent)}.${help}`,
       nodes: [op.node],
       value: sent,
-      deeds: [{ node: op.node, value: got || 'nothing' }],
+      actions: [{ node: op.node, value: got || 'nothing' }],
       expected: shown(sent, got),
     };
   },
@@ -50,7 +50,7 @@ export const uniqueIds: Workload = {
       says: `${op.node} gave the id ${shown(id)} at ${seconds(op.atUs)}. ${twin.node} had given it at ${seconds(twin.atUs)}.`,
       nodes: [op.node, twin.node],
       value: id,
-      deeds: [{ node: op.node, value: id }],
+      actions: [{ node: op.node, value: id }],
       ops: [op, twin],
       symptom: 'repeats',
       earlier: causeAt(twin, `${twin.node} first gave ${shown(id)}.`),

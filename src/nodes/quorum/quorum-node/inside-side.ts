@@ -22,7 +22,7 @@ function takenBy(node: SeenNode) {
   return state ? takenNow(state, node.params as QuorumParams) : 'nothing';
 }
 
-function deedOf({ node, params }: Node, isMinority: boolean): LogStep {
+function actionOf({ node, params }: Node, isMinority: boolean): LogStep {
   const taken = takenBy(node);
   if (taken === 'markedReads') return { text: 'Only reads', state: 'waits' };
   if (taken === 'nothing')
@@ -75,6 +75,6 @@ export function side(seen: Node): LogList | null {
     ...list,
     name: `Reaches ${reached} of ${length}`,
     above: { text: RULES[params.whenSplit], state: 'late' },
-    below: deedOf(seen, 2 * reached <= length),
+    below: actionOf(seen, 2 * reached <= length),
   };
 }

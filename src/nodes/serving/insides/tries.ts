@@ -22,7 +22,7 @@ export type Lanes = {
     /** It began with the last sign. */
     lease?: { fromUs: number; untilUs: number };
     /** Something that was done to the server: `restart`. */
-    deed?: { atUs: number; says: string };
+    action?: { atUs: number; says: string };
   }[];
 };
 

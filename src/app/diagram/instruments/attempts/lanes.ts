@@ -67,15 +67,18 @@ function leaseWords({ lease }: Row, nowUs: number): string[] {
 
 function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
   const { xOf, left, right, y, high } = band;
-  const { deed, signs } = row;
-  const wide = widthOf(deed?.says ?? '', PLATE) + 12;
-  const at = { x: Math.max(left + wide / 2, Math.min(right - wide / 2, xOf(deed?.atUs ?? 0) + wide / 2)), y };
+  const { action, signs } = row;
+  const wide = widthOf(action?.says ?? '', PLATE) + 12;
+  const at = {
+    x: Math.max(left + wide / 2, Math.min(right - wide / 2, xOf(action?.atUs ?? 0) + wide / 2)),
+    y,
+  };
   const gap =
     signs.length > 1 ? (xOf(signs.at(-1)?.atUs ?? 0) - xOf(signs[0]?.atUs ?? 0)) / (signs.length - 1) : 20;
   const reach = Math.max(2, Math.min(7, high / 3, gap / 2.4));
   const drawn = signs.flatMap(({ atUs, hasFailed }) => {
     const point = { x: xOf(atUs), y };
-    if (deed && Math.abs(point.x - at.x) < wide / 2 + 6) return [];
+    if (action && Math.abs(point.x - at.x) < wide / 2 + 6) return [];
     if (hasFailed) return cross(point, Math.min(5, reach));
     return word === 'probe' ? tick(point) : heart(point, reach);
   });
@@ -83,8 +86,8 @@ function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
     box({ x: left, y: y - high / 2, width: right - left, height: high }, 8, { fill: 'hover', tint: 0.7 }),
     ...leaseMarks(row, band),
     ...drawn,
-    ...(deed
-      ? [box(around(at, wide, Math.min(24, high)), 6, { fill: 'warn' }), text(deed.says, at, PLATE)]
+    ...(action
+      ? [box(around(at, wide, Math.min(24, high)), 6, { fill: 'warn' }), text(action.says, at, PLATE)]
       : []),
   ];
 }

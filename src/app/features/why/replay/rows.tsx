@@ -45,8 +45,8 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
       </span>
     );
   };
-  const deed = act && `${act.says} at ${formatSince(act.fromUs)}`;
-  const isBefore = act && deed && xOf(act.toUs) - xOf(act.fromUs) < widthOf(deed, BOLD) + 20;
+  const action = act && `${act.says} at ${formatSince(act.fromUs)}`;
+  const isBefore = act && action && xOf(act.toUs) - xOf(act.fromUs) < widthOf(action, BOLD) + 20;
   return (
     <div ref={axis} className={styles.rows}>
       <div className={styles.marks}>
@@ -71,16 +71,16 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
           {tries.map(bar)}
         </div>
       )}
-      {act && deed && (
+      {act && action && (
         <div className={classes(styles.row, styles.act)}>
           <b>{isOfReport ? 'the fault' : 'your act'}</b>
           {isBefore ? (
             <span className={styles.before}>
-              {deed}
+              {action}
               {act.toUs > act.fromUs && act.toUs < toUs && `, until ${formatSince(act.toUs)}`}
             </span>
           ) : (
-            bar({ ...act, says: deed }, 0)
+            bar({ ...act, says: action }, 0)
           )}
         </div>
       )}

@@ -13,7 +13,7 @@ export function finding({ found, foundAt }: Memo): Finding | null {
     symptom,
     earlier,
     passage,
-    deeds = [],
+    actions = [],
     notes = [],
     isOfPast,
   } = found;
@@ -25,7 +25,7 @@ export function finding({ found, foundAt }: Memo): Finding | null {
     ...foundAt,
     says,
     value,
-    deeds,
+    actions,
     // Of two notes about one event, the later says more.
     notes: [...new Map(notes.map((note) => [note.event, note])).values()],
     ...(isOfPast && { isOfPast }),

@@ -136,7 +136,7 @@ function lineOfAnswer({ ops, symptom, isOfPast }: FoundViolation, { handlerOf }:
 
 function sketchOf(found: FoundViolation, reason: Partial<Reason>, { last }: Memo, events: number): Sketch {
   const { cause, passage, arrows = [], tags, faults = [] } = reason;
-  const { ops, deeds = [], symptom, earlier } = found;
+  const { ops, actions = [], symptom, earlier } = found;
   // An error or a claim shows with the message that was being handled.
   const handled = !ops && last?.ended === events ? [arrowOf(last, { isWrong: true })] : [];
   const isTold = symptom === 'two leaders' && arrows.length > 0;
@@ -148,7 +148,7 @@ function sketchOf(found: FoundViolation, reason: Partial<Reason>, { last }: Memo
     arrows: [...arrows, ...handled, ...(isTold ? [] : clientArrows(found))],
     tags:
       tags ??
-      (ops ? [] : deeds).map(({ node, value }, i) => ({
+      (ops ? [] : actions).map(({ node, value }, i) => ({
         node,
         says: `${i === 0 ? 'claims' : 'claimed'} ${brief(parsed(value), 24)}`,
         since: i === 0 ? events : (earlier?.events ?? 0),

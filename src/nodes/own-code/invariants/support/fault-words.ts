@@ -24,7 +24,7 @@ const names = (ids: readonly string[]): string =>
   ids.length > MOST_NAMES ? `${ids[0]} and ${ids.length - 1} more nodes` : listed(ids.toSorted());
 const was = ({ length }: readonly unknown[]): string => (length > 1 ? 'were' : 'was');
 
-function deed(group: readonly Spell[], nodes: number): string {
+function userAction(group: readonly Spell[], nodes: number): string {
   const [{ action, target, value }] = group;
   const targets = [...new Set(group.map((one) => one.target))];
   const who = names(targets);
@@ -86,8 +86,8 @@ export function faultsInWords(
   const untold = shown.filter((group) => !group.every((one) => told.includes(one)));
   const clauses = untold.map((group) =>
     isCrash(group[0])
-      ? `${deed(group, nodes)} at ${seconds(group[0].atUs)}`
-      : `${deed(group, nodes)} (${span(group[0])})`,
+      ? `${userAction(group, nodes)} at ${seconds(group[0].atUs)}`
+      : `${userAction(group, nodes)} (${span(group[0])})`,
   );
   const more = spells.length - shown.flat().length;
   if (more > 0) clauses.push(`and ${more} more`);
@@ -99,7 +99,7 @@ export function faultsInWords(
       // Two durations in a row are hard to read.
       const end = value === 0 ? ` for ${formatDuration(endedUs - atUs)}` : `, until ${seconds(endedUs)}`;
       const lasted = endedUs === Infinity ? '' : end;
-      return { event, says: `${deed(group, nodes).replace(/^the/, 'The')}${lasted}.` };
+      return { event, says: `${userAction(group, nodes).replace(/^the/, 'The')}${lasted}.` };
     }),
   };
 }

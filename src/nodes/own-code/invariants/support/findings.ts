@@ -36,7 +36,7 @@ export function clashOfClaims(
       kind: 'answer',
       says: `${node.id} says that ${thing} is ${now}. At ${seconds(first.atUs)}, ${first.node} said ${then}.`,
       nodes: [node.id, first.node],
-      deeds: [
+      actions: [
         { node: node.id, value },
         { node: first.node, value: first.value },
       ],

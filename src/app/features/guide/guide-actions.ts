@@ -5,7 +5,7 @@ import { formatInput } from '../../../scenario/words';
 type Input = Clip['input'];
 
 /** `trying`: the visitor turns the knob of the task, and has not reached its value. */
-type Deed = 'nothing' | 'task' | 'trying' | 'other';
+type GuideAction = 'nothing' | 'task' | 'trying' | 'other';
 
 const CURES = ['heal', 'restart', 'resume', 'restore'];
 
@@ -37,12 +37,12 @@ function fulfils(input: Input, task: Input): boolean {
  * What the inputs of a run have beyond those of the guide.
  * @param knob all names of the knob that the task sets
  */
-export function deedIn(
+export function actionIn(
   inputs: readonly Input[],
   expected: readonly Input[],
   task: Input | null,
   knob: ReadonlySet<string>,
-): Deed {
+): GuideAction {
   const active = inputs.filter(({ muted }) => !muted);
   const known = new Set(expected.map(formatInput));
   const own = active.filter((input) => !known.has(formatInput(input)));

@@ -1,4 +1,4 @@
-/** Deeds of the user in words, when they are done and when they are undone. */
+/** Actions of the user in words, when they are done and when they are undone. */
 import {
   actionSpec,
   parseLinkTarget,
@@ -8,18 +8,18 @@ import {
 } from '../../kernel/input';
 import { formatDuration } from '../../kernel/time';
 import type { Model } from '../../kernel/model';
-import type { Deed } from './deed';
+import type { UserAction } from './user-action';
 import { fill, node, say } from './parts';
 import { numberWord } from './quantities';
 import type { ToldPart } from './told';
 
-/** The deed, or its end: the first sentence of a line, without its full stop. */
-export function deedWords(model: Model, { input, healedUs, alsoHealed }: Deed): ToldPart[] {
+/** The action, or its end: the first sentence of a line, without its full stop. */
+export function userActionWords(model: Model, { input, healedUs, alsoHealed }: UserAction): ToldPart[] {
   if (healedUs === null) return done(model, input);
   return alsoHealed.length > 0 ? say`All faults are healed` : undone(input);
 }
 
-/** The deed, also when it is over. */
+/** The action, also when it is over. */
 export function done(model: Model, input: Input): ToldPart[] {
   const { action, target, args } = input;
   const value = Number(args[0]);
@@ -58,8 +58,8 @@ export function done(model: Model, input: Input): ToldPart[] {
   }
 }
 
-/** What the line calls the deed after *this*. */
-export function deedNoun({ input }: Deed): string {
+/** What the line calls the action after *this*. */
+export function actionNoun({ input }: UserAction): string {
   return ({ set: 'setting', do: 'action' } as Record<string, string | undefined>)[input.action] ?? 'fault';
 }
 

@@ -1,10 +1,10 @@
-/** The newest deed of the user: what the line is about. */
+/** The newest action of the user: what the line is about. */
 import { US_PER_S } from '../../kernel/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
 import { joined, type Fault } from './group-faults';
 
-export interface Deed {
+export interface UserAction {
   input: Fault;
   /** When it was done. Once it is undone: when the first of the faults began that overlap with it or with each other. */
   beganUs: number;
@@ -22,8 +22,8 @@ const HEALS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
 /** A fault that comes so soon after the end of another one finds the system still disturbed. */
 const SETTLES_US = 2 * US_PER_S;
 
-/** The deed that was done or undone last; null before the first. */
-export function newestDeed({ model, branch, marks, playheadUs }: Session): Deed | null {
+/** The action that was done or undone last; null before the first. */
+export function newestAction({ model, branch, marks, playheadUs }: Session): UserAction | null {
   // An act is done one microsecond after the playhead: while the run stands it counts already.
   const nowUs = playheadUs + 1;
   const inputs = branch.inputs.filter(({ atUs }) => atUs <= nowUs);
