@@ -54,14 +54,14 @@ test('after the crash of the leader, the steps show both phases of Paxos with th
   await expect(board.locator('[data-next]')).toHaveCount(1);
 
   const line = page.locator('div[aria-live]').filter({ hasText: 'Next' });
-  const said: string[] = [];
+  const texts: string[] = [];
   for (let presses = 0; presses < 25; presses++) {
     const now = (await line.textContent()) ?? '';
-    said.push(now);
+    texts.push(now);
     if (now.includes('is chosen for slot')) break;
     await page.getByRole('button', { name: /^(Deliver it|Let time pass)$/ }).click();
     await expect(line).not.toHaveText(now);
   }
-  expect(said.join('\n')).toMatch(/Phase 1[^]*promises s\d[^]*Phase 2[^]*accepts[^]*is chosen for slot/);
+  expect(texts.join('\n')).toMatch(/Phase 1[^]*promises s\d[^]*Phase 2[^]*accepts[^]*is chosen for slot/);
   await expect(count).toContainText(/has received \d votes: enough/);
 });

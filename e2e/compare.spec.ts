@@ -50,9 +50,9 @@ test('a pinned run stays beside one with another knob, under the same faults, an
   expect(await barriers(page, 'section[aria-label="Comparison"]')).toEqual([]);
 
   await expect(comparison.getByText(/^They differ from/)).toBeVisible();
-  const said = await comparison.getByText(/^They differ from/).innerText();
+  const text = await comparison.getByText(/^They differ from/).innerText();
   await page.locator('body').press('d');
-  await clock(page).toBeCloseTo(Number(/from ([\d.]+) s/.exec(said)?.[1]), 2);
+  await clock(page).toBeCloseTo(Number(/from ([\d.]+) s/.exec(text)?.[1]), 2);
   await comparison.getByRole('button', { name: 'Unpin' }).click();
   await expect(comparison.getByRole('button', { name: 'Pin as baseline' })).toBeVisible();
 });

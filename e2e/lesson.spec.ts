@@ -84,7 +84,7 @@ test('a link keeps the lesson step and the request that Why? replays, also in a 
   await setSpeed(page, '1×');
   await button(page, 'Crash the leader').click();
   await expect(line(page)).toContainText('a new leader was elected');
-  const told = await line(page).locator('p').innerText();
+  const sentence = await line(page).locator('p').innerText();
   await button(page, 'Why?').click();
   const replay = page.getByRole('region', { name: 'Replay' });
   const question = await replay.getByRole('heading').innerText();
@@ -95,7 +95,7 @@ test('a link keeps the lesson step and the request that Why? replays, also in a 
     await page.goto(address);
     await expect(replay.getByRole('heading')).toHaveText(question);
     await replay.getByRole('button', { name: /^Back to/ }).click();
-    await expect(page.getByText(told).first()).toBeVisible();
+    await expect(page.getByText(sentence).first()).toBeVisible();
     await expect(page.getByRole('button', { name: 'Crash three of five' })).toBeVisible();
   }
 });

@@ -16,16 +16,16 @@ test(
     await button(page, 'Step through it').click();
     const says = lineOf(page).getByRole('paragraph').first();
     await expect(says).toContainText('s3 hears from no leader and times out');
-    const said: string[] = [];
-    while (said.length < 25 && !said.at(-1)?.includes('It leads term 2')) {
+    const texts: string[] = [];
+    while (texts.length < 25 && !texts.at(-1)?.includes('It leads term 2')) {
       const before = await says.innerText();
       await mainButton(page).click();
       await expect(says).not.toHaveText(before);
-      said.push(await says.innerText());
+      texts.push(await says.innerText());
     }
-    expect(said).toContain('s1 refuses s2: it has voted for s3 in term 2.');
-    expect(said).toContain('s3 gets the yes of s1, and has 2 of the 3 votes it needs.');
-    expect(said.at(-1)).toContain('It leads term 2');
+    expect(texts).toContain('s1 refuses s2: it has voted for s3 in term 2.');
+    expect(texts).toContain('s3 gets the yes of s1, and has 2 of the 3 votes it needs.');
+    expect(texts.at(-1)).toContain('It leads term 2');
     expect(await barriers(page)).toEqual([]);
     await button(page, 'Play on').click();
     await expect(button(page, 'Pause')).toBeVisible();

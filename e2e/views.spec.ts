@@ -32,10 +32,10 @@ test('space-time tells what is in sight, in words and by keys, and goes to it', 
   await diagram.focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowDown');
-  const told = await diagram.getByRole('status').textContent();
-  expect(told).toMatch(/^[\d.]+ s: /);
+  const sentence = await diagram.getByRole('status').textContent();
+  expect(sentence).toMatch(/^[\d.]+ s: /);
   await page.keyboard.press('Enter');
-  await clock(page).toBeCloseTo(Number.parseFloat(told ?? ''), 2);
+  await clock(page).toBeCloseTo(Number.parseFloat(sentence ?? ''), 2);
 });
 
 test('a click on an arrow of the diagram goes to its moment', async ({ page }) => {

@@ -66,9 +66,9 @@ test('an election goes step by step', async ({ tab }) => {
   const before = await tab.pauses();
   expect(before.modes.s3).toBe('candidate');
   for (let steps = 0; steps < 25 && !(await tab.says()).includes('It leads term 2'); steps++) {
-    const said = await tab.says();
+    const text = await tab.says();
     await tab.click(/^(Deliver it|Let time pass)/);
-    await expect.poll(() => tab.says()).not.toBe(said);
+    await expect.poll(() => tab.says()).not.toBe(text);
   }
   expect((await tab.pauses()).modes.s3).toBe('leader');
 });

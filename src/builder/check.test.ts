@@ -15,11 +15,11 @@ import { draw, made, SHOP, tuned } from './testing/draw';
 const shop = draw(SHOP);
 
 /** Presses *Do it for me* for as long as it is there. */
-function doneForMe(scenario: Scenario, said: string[] = []): { scenario: Scenario; said: string[] } {
+function doneForMe(scenario: Scenario, texts: string[] = []): { scenario: Scenario; said: string[] } {
   const { says, fixes } = check(kinds, scenario);
-  return fixes.length > 0 && said.length < 20
-    ? doneForMe(made(fixes[0].edit), [...said, says])
-    : { scenario, said: [...said, says] };
+  return fixes.length > 0 && texts.length < 20
+    ? doneForMe(made(fixes[0].edit), [...texts, says])
+    : { scenario, said: [...texts, says] };
 }
 
 describe('the line', () => {
@@ -93,8 +93,8 @@ describe('the line', () => {
     const slow = tuned(draw(`clients topic ${name} clients>news ${link}`), {
       [`${name}.serviceTimeMs`]: 200,
     });
-    const { scenario, said } = doneForMe(slow);
-    expect(said[0]).toBe(says);
+    const { scenario, said: texts } = doneForMe(slow);
+    expect(texts[0]).toBe(says);
     expect(runSystem(slow, 10).mean('news.waiting', 8)).toBeGreaterThan(100);
     expect(runSystem(scenario, 10).mean('news.waiting', 8)).toBeLessThan(20);
   });

@@ -51,9 +51,13 @@ describe('run', () => {
       '--input',
       '6s crash relay',
     ];
-    const { told, traceHash } = JSON.parse(sim(...words, '--json').out) as RunSummary & { told: string };
-    expect(told).toMatch(/^relay crashed\. Nobody is served because database is still down: \d+ requests/);
-    expect(sim(...words).out).toMatch(new RegExp(`hash ${traceHash}[^]*\n\n${told}\n$`));
+    const { told: sentence, traceHash } = JSON.parse(sim(...words, '--json').out) as RunSummary & {
+      told: string;
+    };
+    expect(sentence).toMatch(
+      /^relay crashed\. Nobody is served because database is still down: \d+ requests/,
+    );
+    expect(sim(...words).out).toMatch(new RegExp(`hash ${traceHash}[^]*\n\n${sentence}\n$`));
     expect(summary()).toHaveProperty('told', null);
   });
 

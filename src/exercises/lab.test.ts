@@ -13,11 +13,11 @@ import { inspectNode } from '../run/cards/inspecting';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { eventWords, triggerWords } from '../run/stepping/event-words';
-import { stepBack, tellStep } from '../run/stepping/index';
+import { stepBack, narrateStep } from '../run/stepping/index';
 import { letterOf } from '../run/stepping/letters';
 import { Scout } from '../run/stepping/scout';
-import type { ToldStep } from '../run/stepping/told-step';
-import { tell } from '../run/narration/index';
+import type { NarratedStep } from '../run/stepping/narrated-step';
+import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { explainWhy } from '../run/trace/why';
 import { builtIn, loadParts } from '../scenario/parts';
@@ -80,8 +80,8 @@ function badWords({ session }: Run, events: number): string[] {
 }
 
 /** Presses *Step back* up to the first step towards the failure. */
-function wayBack({ session }: Run): ToldStep[] {
-  const steps: ToldStep[] = [];
+function wayBack({ session }: Run): NarratedStep[] {
+  const steps: NarratedStep[] = [];
   for (let step; steps.length < 25 && (step = stepBack(session, steps.at(-1)?.follows ?? null));) {
     steps.push(step);
     if (saysOf(step).startsWith('Step 1 of')) break;
@@ -109,7 +109,7 @@ describe.each(exercises)('a run of $id', ({ id }) => {
       [step] = pressNext(session, 1, undefined, step);
       expect(new Scout(session, step.event - 1).peek()?.atUs).toBe(atUs);
     }
-    expect(saysOf(tellStep(session, 'protocol', null))).toBe(saysOf(step));
+    expect(saysOf(narrateStep(session, 'protocol', null))).toBe(saysOf(step));
     expect(stepBack(session, null)?.event).toBeLessThan(step.event);
     session.advance(1_000_000);
     expect(await flawsOf(run)).toEqual([]);
@@ -135,7 +135,7 @@ it.each(exercises.filter(({ id }) => id !== 'spread' && id !== 'thrift'))(
     const faces = session.sim.world.nodes.map((node) => showFace(session.sim, node, failure.atUs));
     expect(faces.flatMap((face) => (face.isBlamed ? face.id : []))).toEqual(failure.nodes.slice(0, 1));
     if (failure.inputs.length > 0)
-      expect(textOf(tell(session)?.parts ?? [])).toContain(failure.says.slice(0, -1));
+      expect(textOf(narrate(session)?.parts ?? [])).toContain(failure.says.slice(0, -1));
     const why = explainWhy(session, { about: 'event', event: failure.events })?.steps ?? [];
     const back = wayBack(run);
     expect(back.length).toBeLessThan(20);
@@ -167,7 +167,7 @@ describe('a lost value', () => {
     expect(step && saysOf(step)).toMatch(/\(line \d+\).* lost: the link is cut\.$/);
     const { cards } = await insidesOf(run);
     expect(JSON.stringify(cards).match(/"missing"/g)).toHaveLength(1);
-    expect(tellStep(run.session, 'event', null).next?.letter).toBeNull();
+    expect(narrateStep(run.session, 'event', null).next?.letter).toBeNull();
     expect(await flawsOf(run)).toEqual([]);
   });
 
@@ -219,7 +219,7 @@ it('keeps all that code names as short, plain text', async () => {
   expect(await flawsOf(run)).toEqual([]);
   expect(svgOf((await stillAt(run.lab, session, 'wide')).still)).not.toMatch(/<b>|\0/);
   expect(JSON.stringify(await insidesOf(run)).length).toBeLessThan(5_000);
-  expect(textOf(tell(session)?.parts ?? [])).toMatch(/^n1 crashed/);
+  expect(textOf(narrate(session)?.parts ?? [])).toMatch(/^n1 crashed/);
   const [shown, disk, log] = inspectNode(session.sim, session.sim.world.nodes[1], 0).texts ?? [];
   expect(shown.text).toBe('Its memory is lost.');
   expect(disk.text).toContain('"__proto__": {"__proto__": 1');

@@ -190,7 +190,7 @@ function findAttempt({ open }: Call, number: number): Attempt | undefined {
 
 /** Undoes an attempt that a policy delays. The policies that already let it pass are told that it was cancelled. */
 function withdraw(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
-  tellPassed(sim, node, call, attempt, 'cancelled');
+  reportPassed(sim, node, call, attempt, 'cancelled');
   close(call, attempt);
   call.attempts--;
 }
@@ -200,7 +200,7 @@ function withdraw(sim: Simulation, node: SimNode, call: Call, attempt: Attempt):
  * not told.
  * @returns microseconds until the next attempt, as the outermost policy that asks for one says; null for none
  */
-function tellPassed(
+function reportPassed(
   sim: Simulation,
   node: SimNode,
   call: Call,
@@ -279,7 +279,7 @@ function endAttempt(
   cancelEvent(sim.world.queue, attempt.hedge);
   close(call, attempt);
   const retryAfterUs =
-    tellPassed(sim, node, call, attempt, status) ?? failOverUs(sim, call, attempt, status, by);
+    reportPassed(sim, node, call, attempt, status) ?? failOverUs(sim, call, attempt, status, by);
   if (!isGood(status) && (call.open.length > 0 || call.next !== NO_EVENT)) return;
   if (!isGood(status) && retryAfterUs !== null) {
     call.next = later(sim, node, call, 'retry', ownTimeUs(sim, node, retryAfterUs), attempt.number);
@@ -290,7 +290,7 @@ function endAttempt(
 }
 
 /** Tells the callee that the caller has given the attempt up, if a policy asks for that. */
-function tellCallee(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
+function notifyCallee(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
   if (!attempt.tellsCallee || call.control) return;
   const { id, slot, request } = call;
   transmit(
@@ -313,8 +313,8 @@ function tellCallee(sim: Simulation, node: SimNode, call: Call, attempt: Attempt
 function cancelAttempt(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
   cancelEvent(sim.world.queue, attempt.giveUp);
   cancelEvent(sim.world.queue, attempt.hedge);
-  tellCallee(sim, node, call, attempt);
-  tellPassed(sim, node, call, attempt, 'cancelled');
+  notifyCallee(sim, node, call, attempt);
+  reportPassed(sim, node, call, attempt, 'cancelled');
 }
 
 /** Gives a call up before its end. */
@@ -357,7 +357,7 @@ export function onCallTimer(sim: Simulation, node: SimNode, id: number, timer: C
   if (timer.purpose === 'giveUp') {
     if (!attempt) return;
     markDead(node, targetOf(call, attempt.number));
-    tellCallee(sim, node, call, attempt);
+    notifyCallee(sim, node, call, attempt);
     endAttempt(sim, node, call, attempt, 'timedOut', null, attempt.givenUpBy);
   } else if (timer.purpose === 'refused') {
     if (attempt) endAttempt(sim, node, call, attempt, timer.name as Status, null, timer.policy);

@@ -105,10 +105,10 @@ export type Asked<M, T extends Questions<M> = Questions<M>> = {
 }[T];
 
 /** A note that a node of a system has received. */
-export type Told<M, T extends Notes<M> = Notes<M>> = { [K in T]: Note<K, NoteOf<M[K]>> }[T];
+export type ReceivedNote<M, T extends Notes<M> = Notes<M>> = { [K in T]: Note<K, NoteOf<M[K]>> }[T];
 
 /** Any message that may arrive at a node of a system. Its `type` determines the type of its body. */
-export type Received<M> = string extends keyof M ? Message : Asked<M> | Told<M> | Other<M>;
+export type Received<M> = string extends keyof M ? Message : Asked<M> | ReceivedNote<M> | Other<M>;
 
 type Reply<T extends string, E> = Message<T, AnswerOf<E> | RefusalOf<E>> & { readonly role: 'reply' };
 

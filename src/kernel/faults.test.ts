@@ -201,7 +201,7 @@ describe('clips of one target', () => {
       at(8, 'set', 'b.size', 5),
     ];
     const { sim } = tinyRun(world(notes), inputs, 20);
-    const told = [
+    const sentences = [
       'b has 2 × 1',
       'b has 3 × 1',
       'b has 4 × 1',
@@ -210,7 +210,7 @@ describe('clips of one target', () => {
       'c has 1 × 1',
       'b has 5 × 1',
     ];
-    expect(notes).toEqual(told);
+    expect(notes).toEqual(sentences);
     expect(sim.world.clips).toMatchObject([{ id: 'set b.size 8', value: 5 }]);
   });
 

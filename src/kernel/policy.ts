@@ -5,7 +5,7 @@
  */
 import type { PolicyName } from './kinds';
 import type { MachineView, ModeChange } from './contract';
-import type { Answers, Until } from './tells';
+import type { Answers, Until } from './narration';
 import type { NodeId, Status } from './message';
 import type { ParamSpecs, ParamsOf } from './params';
 import type { Plain } from './plain';

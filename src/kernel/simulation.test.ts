@@ -165,7 +165,7 @@ describe('time and order', () => {
       during(2, 5, 'pause', 'c'),
     ];
     const { sim } = tinyRun({ nodes: { a: kind, b: tinyKind(), c: tinyKind() } }, inputs, 20);
-    const said = entriesOf(sim, 'input', 'log').map(({ kind: entry, subject, atUs }) => {
+    const texts = entriesOf(sim, 'input', 'log').map(({ kind: entry, subject, atUs }) => {
       const edge = subject as { input: { action: string; target: string }; ends: boolean };
       const words =
         entry === 'log'
@@ -173,7 +173,7 @@ describe('time and order', () => {
           : `${edge.input.action} ${edge.input.target} ${edge.ends ? 'ends' : ''}`;
       return `${atUs / MS} ${words.trim()}`;
     });
-    expect(said).toEqual([
+    expect(texts).toEqual([
       '2 pause c',
       '5 pause c ends',
       '5 pause b',

@@ -12,7 +12,7 @@ import type { Scoreboard } from '../nodes/quorum/shown';
 import { holds } from '../run/grading/facts';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { tellStep } from '../run/stepping/index';
+import { narrateStep } from '../run/stepping/index';
 import { viewOf } from '../run/metrics/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
 import { builtIn } from '../scenario/parts';
@@ -156,7 +156,7 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
       const { inputs, ...setup } = stopSetup(lab, guide, index);
       const session = new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
       session.advance(stopUs(stop));
-      const { next, follows } = tellStep(session, 'protocol', stop.step === true ? null : stop.step);
+      const { next, follows } = narrateStep(session, 'protocol', stop.step === true ? null : stop.step);
       expect([true, follows], stop.caption).toContain(stop.step);
       expect(next?.letter ?? null, stop.caption).not.toBeNull();
     });

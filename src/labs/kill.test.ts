@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { httpResponseIn } from '../nodes/serving/http';
 import { traceRows } from '../run/trace/rows';
-import { tell } from '../run/narration/index';
+import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { viewOf } from '../run/metrics/view';
 import { explainWhy } from '../run/trace/why';
@@ -68,7 +68,7 @@ describe('kill beside crash', { timeout: 60_000 }, () => {
     [zab, 's5', 3.02, 'connections are closed'],
     [chat, 'gateway1', 3.5, 'connections closed together'],
   ])('the line speaks of no silence after a kill: %#', (lab, node, sec, words) => {
-    const line = textOf(tell(runFor(lab, sec, { inputs: [`3s kill ${node}`] }))?.parts ?? []);
+    const line = textOf(narrate(runFor(lab, sec, { inputs: [`3s kill ${node}`] }))?.parts ?? []);
     expect(line).toContain(words);
     expect(line).not.toContain('silence');
   });

@@ -4,9 +4,9 @@ import type { Message } from '../kernel/message';
 import { forEachInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
 import { Session } from '../run/session';
-import { stepOn, tellStep } from '../run/stepping/index';
+import { stepOn, narrateStep } from '../run/stepping/index';
 import { meddle } from '../run/stepping/meddling';
-import type { ShownLetter, ToldStep } from '../run/stepping/told-step';
+import type { ShownLetter, NarratedStep } from '../run/stepping/narrated-step';
 import { openSession, quiet } from '../run/testing/sessions';
 import { builtIn } from '../scenario/parts';
 import { openLab, testedLabs } from './testing/open-lab';
@@ -36,13 +36,13 @@ function hasProtocol({ model }: Session): boolean {
 }
 
 /** Steps as the page does, until a letter comes next that has no copy. */
-function nextLetter(session: Session, from: ToldStep | null): ToldStep | null {
+function nextLetter(session: Session, from: NarratedStep | null): NarratedStep | null {
   for (let step = from, left = MOST_STEPS; left > 0; left--) {
     const letter = step?.next?.letter;
     if (letter && arrivals(session, letter).length === 1) return step;
     if (hasProtocol(session)) step = stepOn(session, step?.follows ?? null);
     else if (!session.stepEvent()) step = null;
-    else if (session.sim.peek()?.kind === 'deliver') step = tellStep(session, 'event', null);
+    else if (session.sim.peek()?.kind === 'deliver') step = narrateStep(session, 'event', null);
     else continue;
     if (!step) break;
   }
@@ -60,7 +60,7 @@ function expectEqualWhenReopened(session: Session): void {
 }
 
 /** Acts on the letter of a step, and checks what follows. */
-function check(session: Session, step: ToldStep, action: (typeof ACTIONS)[number]): ToldStep | null {
+function check(session: Session, step: NarratedStep, action: (typeof ACTIONS)[number]): NarratedStep | null {
   const letter = step.next?.letter as ShownLetter;
   const [[dueUs], beforeUs] = [arrivals(session, letter), session.playheadUs];
   const act = { action, target: targetOf(letter), args: action === 'delay' ? [DELAY_US] : [] };
@@ -78,20 +78,21 @@ function check(session: Session, step: ToldStep, action: (typeof ACTIONS)[number
   const [lost, lostBefore] = [twin, session].map(({ sim }) => sim.world.links[letter.link].dropped);
   if (action === 'drop') expect(lost).toBeGreaterThan(lostBefore);
 
-  const told = meddle(session, act, step);
+  const narration = meddle(session, act, step);
   expect(session.log.branches).toHaveLength(1);
   expect(session.log.branches[0].inputs).toEqual(twin.log.branches[0].inputs);
-  if (told && action !== 'deliver')
-    expect(saysOf(told)).toContain(`“${letter.title}” from ${letter.from} to ${letter.to}`);
-  if (told?.next?.letter) expect(arrivals(session, told.next.letter)).toContain(told.next.atUs);
-  return told;
+  if (narration && action !== 'deliver')
+    expect(saysOf(narration)).toContain(`“${letter.title}” from ${letter.from} to ${letter.to}`);
+  if (narration?.next?.letter)
+    expect(arrivals(session, narration.next.letter)).toContain(narration.next.atUs);
+  return narration;
 }
 
 describe('an action on the next letter', () => {
   it.each(labs)('does what it says in $id', ({ lab }) => {
     const session = runFor(lab, isLong ? 2 : 0.2, { lookMs: 1 });
     const rounds = isLong ? 20 : hasProtocol(session) ? 3 : 1;
-    let [step, done]: [ToldStep | null, number] = [null, 0];
+    let [step, done]: [NarratedStep | null, number] = [null, 0];
     for (; done < rounds * ACTIONS.length && (step = nextLetter(session, step)); done++)
       step = check(session, step, ACTIONS[done % ACTIONS.length]);
     expect(done).toBeGreaterThanOrEqual(ACTIONS.length);

@@ -9,7 +9,7 @@ import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { eventWords, triggerWords } from '../run/stepping/event-words';
-import { stepBack, stepThrough, tellStep } from '../run/stepping/index';
+import { stepBack, stepThrough, narrateStep } from '../run/stepping/index';
 import { letterOf } from '../run/stepping/letters';
 import { Scout } from '../run/stepping/scout';
 import { textOf } from '../run/narration/parts';
@@ -68,18 +68,18 @@ it.each(labs)('every event of $id is told without words of the engine', ({ lab }
 
 it.each(labs)('each single event of $id is told as it was announced', ({ lab }) => {
   const session = broken(lab);
-  let { next } = tellStep(session, 'event', null);
+  let { next } = narrateStep(session, 'event', null);
   for (let i = 0; i < 20 && next; i++) {
     const heard = new Scout(session, session.sim.world.events).next();
     session.stepEvent();
-    const told = tellStep(session, 'event', null);
+    const narration = narrateStep(session, 'event', null);
     expect(session.playheadUs).toBe(next.atUs);
     // A kind with steps of its own says what came of the event, and not what it began with.
     if (heard?.steps.length === 0 && heard.trigger.kind !== 'input') {
       const announced = next.letter ? [next.letter.from, next.letter.to] : [textOf(next.parts).slice(1)];
-      for (const words of announced) expect(saysOf(told)).toContain(words);
+      for (const words of announced) expect(saysOf(narration)).toContain(words);
     }
-    next = told.next;
+    next = narration.next;
   }
 });
 
@@ -120,7 +120,7 @@ describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id
     const session = broken(lab);
     const last = pressNext(session, 8).at(-1);
     const { events } = session.sim.world;
-    expect(textOf(tellStep(session, 'protocol', last?.follows ?? null).parts)).toBe(last && saysOf(last));
+    expect(textOf(narrateStep(session, 'protocol', last?.follows ?? null).parts)).toBe(last && saysOf(last));
     expect(stepBack(session, last?.follows ?? null)?.event).toBeLessThan(last?.event ?? 0);
     expect(session.sim.world.events).toBeLessThan(events);
   });

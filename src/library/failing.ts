@@ -4,7 +4,7 @@ import { hasFailedLately, LATELY_US, whyFailing } from '../run/why/without-fault
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import { textOf } from '../run/narration/parts';
 import type { Catalogue } from '../scenario/catalogue';
-import { advanceLightly, lightSession } from './told-run';
+import { advanceLightly, lightSession } from './narrated-run';
 
 /** The run is made a second time. After this time it ends as soon as there is something to explain. */
 const ENOUGH_US = 12 * LATELY_US;

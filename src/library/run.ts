@@ -9,7 +9,7 @@ import { readSeed } from './options';
 import { readPlan, type PlanWords } from './plan';
 import { signalSeries } from './signals';
 import type { Subject } from './subject';
-import { toldRun } from './told-run';
+import { narratedRun } from './narrated-run';
 import type { SignalSeries } from './types';
 
 export interface RunWords extends PlanWords {
@@ -31,7 +31,7 @@ export function runSubject(
   const isAsRecorded = recorded && ![options.seed, options.until, options.set, options.input].some(Boolean);
   const events = isAsRecorded ? recorded.moment.events || Infinity : Infinity;
   const scope = found.scope ?? {};
-  const { summary, refusals, told } = toldRun(host.catalogue, plan, events, scope);
+  const { summary, refusals, told: text } = narratedRun(host.catalogue, plan, events, scope);
   // An input without an effect is part of the run, as in the page.
   for (const sentence of refusals) host.note(sentence);
   const reached = { us: summary.untilUs, events: summary.events, hash: summary.traceHash };
@@ -43,6 +43,6 @@ export function runSubject(
   const signals = options.signals === true ? signalSeries(host.catalogue, plan, scope) : null;
   return {
     plan,
-    result: { ...summary, told, ...(failing !== null && { failing }), ...(signals && { signals }) },
+    result: { ...summary, told: text, ...(failing !== null && { failing }), ...(signals && { signals }) },
   };
 }

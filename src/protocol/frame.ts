@@ -4,7 +4,7 @@ import type { ShownFace } from '../run/cards/faces';
 import type { ShownInsides } from '../run/cards/insides';
 import type { Clip, InputLog } from '../run/history/log';
 import type { Mark } from '../run/history/marks';
-import type { Told } from '../run/narration/told';
+import type { Narration } from '../run/narration/narration';
 
 /** The position of a run in its branch. */
 export interface Position {
@@ -76,7 +76,7 @@ export interface Frame {
    * The line about the newest action, when that is not what the last frame said; null before the first action, when the
    * lab's invitation stands there.
    */
-  told?: Told | null;
+  narration?: Narration | null;
 }
 
 /** Number of values per link in `Frame.links`. */
@@ -90,6 +90,6 @@ export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
 
 /** What a picture of a film needs besides its frame: the line, and the insides whose instruments must be loaded. */
 export interface Still {
-  told: Told | null;
+  narration: Narration | null;
   insides?: ShownInsides;
 }

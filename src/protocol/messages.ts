@@ -13,14 +13,14 @@ import type { Divergence } from '../run/steering/divergence';
 import type { LogEdit } from '../run/steering/edits';
 import type { InsidesAsk, ShownInsides } from '../run/cards/insides';
 import type { InputLog } from '../run/history/log';
-import type { ToldPart } from '../run/narration/told';
+import type { NarrationPart } from '../run/narration/narration';
 import type { JourneyAsk, ShownJourneys } from '../run/trace/journeys';
 import type { Hit, SearchPlan } from '../run/search/search';
 import type { Searched, Seeds } from '../run/search/seeds';
 import type { HistoryQuery, ShownHistory } from '../run/trace/operations';
 import type { Act, RunSpec } from '../run/session';
 import type { ShivizLog } from '../run/trace/shiviz';
-import type { ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
+import type { ShownLetter, StepSize, NarratedStep } from '../run/stepping/narrated-step';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { TypedAct } from '../run/steering/typed-act';
 import type { RunSummary } from '../run/metrics/view';
@@ -105,14 +105,14 @@ export interface Requests extends RowRequests {
   step: { ask: { grain: 'event' | 'meaningful'; back: boolean; focus: string | null }; answer: Moved };
   /**
    * Goes to a step of the protocol: the next or the previous one of the case that is followed, or the one in which the
-   * system notices what was done at a time. `told` is null when there is none.
+   * system notices what was done at a time. `narration` is null when there is none.
    */
   protocolStep: {
     ask: { to: 'next' | 'previous' | { afterUs: number }; follows: string | null };
-    answer: { position: Position; told: ToldStep | null };
+    answer: { position: Position; narration: NarratedStep | null };
   };
   /** The words of the last step up to the playhead, and of the next one. */
-  tellStep: { ask: { size: StepSize; follows: string | null }; answer: ToldStep };
+  narrateStep: { ask: { size: StepSize; follows: string | null }; answer: NarratedStep };
   /** Moves to a time, or to the moment after this many events. */
   seek: { ask: { us: number; events?: number }; answer: Moved };
   /** Runs until a time without pacing, in slices. */
@@ -120,10 +120,10 @@ export interface Requests extends RowRequests {
   act: { ask: Act; answer: Acted };
   /** Reads an input in words, as it would happen at the playhead. It does not do it. */
   typedAct: { ask: { text: string }; answer: TypedAct };
-  /** Acts on a message in flight, and runs until that is done. `told` is the step for somebody who steps. */
+  /** Acts on a message in flight, and runs until that is done. `narration` is the step for somebody who steps. */
   meddle: {
-    ask: { act: Act; step: Pick<ToldStep, 'size' | 'follows'> | null };
-    answer: Acted & { position: Position; hasInput: boolean; told: ToldStep | null };
+    ask: { act: Act; step: Pick<NarratedStep, 'size' | 'follows'> | null };
+    answer: Acted & { position: Position; hasInput: boolean; narration: NarratedStep | null };
   };
   switchBranch: { ask: { branch: string }; answer: Moved };
   /** Runs without pacing until a condition is true, for at most this much simulated time. */
@@ -172,7 +172,7 @@ export interface Requests extends RowRequests {
   /** What the parts of the scenario lack in order to work, in a sentence each. */
   lacks: { ask: Nothing; answer: string[] };
   /** Why requests fail at the playhead; null when none does. */
-  failing: { ask: Nothing; answer: ToldPart[] | null };
+  failing: { ask: Nothing; answer: NarrationPart[] | null };
   readFile: { ask: { name: string; bytes: Uint8Array }; answer: Awaited<ReturnType<typeof readWithKinds>> };
   moment: { ask: Nothing; answer: MomentFacts };
   /** The scenario with other knobs, for a file. */
@@ -332,7 +332,7 @@ export type {
   InsidesAsk,
   Instrument,
   Piece,
-  Said,
+  LabelledValue,
   ShownInsides,
   Stress,
 } from '../run/cards/insides';
@@ -344,9 +344,9 @@ export type { Hit, SearchPlan } from '../run/search/search';
 export type { HistoryQuery, ShownHistory, ShownOperation } from '../run/trace/operations';
 export type { Act, RunSpec } from '../run/session';
 export type { ShivizLog } from '../run/trace/shiviz';
-export type { ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
+export type { ShownLetter, StepSize, NarratedStep } from '../run/stepping/narrated-step';
 export type { SweepPlan } from '../run/sweep/sweep-plan';
-export type { Told, ToldLink, ToldPart } from '../run/narration/told';
+export type { Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
 export type { RunSummary } from '../run/metrics/view';
 export type { Awaited, Until } from '../run/steering/until';
 export type { Bar, Caption, Leg, Replay, ReplayAsk } from '../run/why/story';

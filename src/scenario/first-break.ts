@@ -1,4 +1,4 @@
-/** The faults behind the buttons of the line under the picture. */
+/** The faults behind the buttons of the narration. */
 import { ACTIONS, type Input } from '../kernel/input';
 import type { Lab, ScenarioNode } from './types';
 import { parseInput } from './read-input';

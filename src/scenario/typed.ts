@@ -47,9 +47,10 @@ export function typedAmount(
   const us = usEach === undefined || rest === '' ? null : parseDurationUs(`${number}${rest}`);
   if (usEach !== undefined && us !== null) return us / usEach;
   if (rest === '%' && unit !== '%') return max <= 1 ? exact(number / 100) : NaN;
-  const said = unitOf(rest);
+  const sentence = unitOf(rest);
   const own = unitOf(unit);
-  if (said === own || `${said}s` === own || (said.endsWith('/s') && own.endsWith('/s'))) return number;
+  if (sentence === own || `${sentence}s` === own || (sentence.endsWith('/s') && own.endsWith('/s')))
+    return number;
   return typedNumber(text, decimal);
 }
 

@@ -186,7 +186,7 @@ export interface Experiment {
   nodes?: readonly string[];
 }
 
-/** The line under the picture before anything has been broken: two short sentences. */
+/** The narration before anything has been broken: two short sentences. */
 export interface Invitation {
   /** The system and its work, with names and numbers of the lab as it opens. */
   is: string;

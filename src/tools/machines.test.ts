@@ -111,8 +111,8 @@ onLinux('installing', () => {
       /^"\/cache\/a b" is locked, or belongs/,
     ],
     ['npm error code EUSAGE', /run "npm ci --include=dev .*" in the folder/],
-  ])('a failure is one sentence: %s', (said, sentence) => {
-    put('bin/npm', `#!/bin/sh\necho "${said}\n    at stack (npm.js:1:1)" >&2\nexit 1`);
+  ])('a failure is one sentence: %s', (text, sentence) => {
+    put('bin/npm', `#!/bin/sh\necho "${text}\n    at stack (npm.js:1:1)" >&2\nexit 1`);
     expectSentence(node(PREPARE, { PATH: join(root, 'bin') }), sentence);
   });
 

@@ -74,7 +74,7 @@ export function Separator({ 'aria-label': label }: { 'aria-label': string }) {
   return (
     <div
       ref={(separator) => {
-        if (separator) tellPlace(borderAt(separator, vertical));
+        if (separator) reportPlace(borderAt(separator, vertical));
       }}
       role="separator"
       tabIndex={0}
@@ -153,7 +153,7 @@ function move(border: Border, by: number): void {
   const way = Math.min(high, Math.max(low, by));
   resize(before.panel, before.length + way);
   resize(after.panel, after.length - way);
-  tellPlace(border);
+  reportPlace(border);
 }
 
 function resize({ style }: HTMLElement, length: number): void {
@@ -161,7 +161,7 @@ function resize({ style }: HTMLElement, length: number): void {
 }
 
 /** Reports the position of a separator between its panels, in percent. */
-function tellPlace({ separator, vertical, sides }: Border): void {
+function reportPlace({ separator, vertical, sides }: Border): void {
   const [before = 0, after = 0] = sides.map(({ panel }) => lengthOf(panel, vertical));
   const place = before + after > 0 ? (100 * before) / (before + after) : 0;
   separator.setAttribute('aria-valuenow', String(Math.round(place)));

@@ -179,8 +179,8 @@ export class Host {
       case 'protocolStep':
       case 'meddle':
         return { ...PARTS.steps.code.move(run, message), ...this.moved(run, true) };
-      case 'tellStep':
-        return PARTS.steps.code.tellStep(session, message.size, message.follows);
+      case 'narrateStep':
+        return PARTS.steps.code.narrateStep(session, message.size, message.follows);
       case 'seek':
         return this.seek(run, message);
       case 'runUntil':

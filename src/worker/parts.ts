@@ -54,7 +54,7 @@ export const PARTS = {
   stills: new Part(() => import('./stills')),
   steps: new Part(() => import('./steps')),
   lesson: new Part(() => import('./lesson')),
-  telling: new Part(() => import('./teller')),
+  telling: new Part(() => import('./narrator')),
 };
 
 /** Each of these modules exports a function with the name of the job. */
@@ -110,7 +110,7 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
     case 'step':
       return message.grain === 'meaningful' && !message.back ? PARTS.longTasks.load() : null;
     case 'protocolStep':
-    case 'tellStep':
+    case 'narrateStep':
     case 'meddle':
       return PARTS.steps.load();
     case 'runTo':

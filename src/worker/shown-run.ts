@@ -12,7 +12,7 @@ import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
 import { PARTS } from './parts';
 import { SLICE_MS } from './slices';
-import type { Teller } from './teller';
+import type { Narrator } from './narrator';
 
 /** A run that is too slow is still shown, this many real milliseconds after its tick. */
 const LATE_MS = 50;
@@ -56,7 +56,7 @@ export class ShownRun {
   private end: { inputs: Branch['inputs']; stop: RunStopped } | null = null;
   private readonly adaptive = new AdaptivePace();
   /** Null until something has been done and the words for it have been loaded. */
-  private teller: Teller | null = null;
+  private narrator: Narrator | null = null;
   private wordsAskedForMs = -Infinity;
   private readonly show: () => void;
   private readonly clockMs: () => number;
@@ -237,7 +237,7 @@ export class ShownRun {
 
   /** The run stands, so no tick comes, and its line needs more frames to be complete. */
   get owesWords(): boolean {
-    return this.standing && this.session.playheadUs === this.targetUs && this.teller?.isBehind === true;
+    return this.standing && this.session.playheadUs === this.targetUs && this.narrator?.isBehind === true;
   }
 
   /** After a jump the measurement of the speed starts again, and all data are sent again. */
@@ -276,7 +276,7 @@ export class ShownRun {
     const hasFaces = logChanged || nowMs - this.facesAtMs >= FACES_EVERY_MS;
     const counts = logChanged || (hasFaces && nowMs - this.countsAtMs >= COUNTS_EVERY_MS);
     if (counts) this.countsAtMs = nowMs;
-    const told = counts || !this.teller || this.owesWords ? this.told(nowMs) : undefined;
+    const narration = counts || !this.narrator || this.owesWords ? this.narration(nowMs) : undefined;
     const news = this.newMarks();
     // A node may have restarted another node, which ends the faults on it.
     const clipsChanged = logChanged || news.marks.some(({ kind }) => kind === 'life');
@@ -300,20 +300,20 @@ export class ShownRun {
       log: logChanged ? session.log : null,
       refusals: session.refusals.take().map(({ sentence }) => sentence),
       stopped: this.stopped,
-      ...(told !== undefined && { told }),
+      ...(narration !== undefined && { narration }),
     };
   }
 
   /** The line about the newest action, when that is news. The run does not wait for the words. */
-  private told(nowMs: number): Frame['told'] {
+  private narration(nowMs: number): Frame['narration'] {
     const { session } = this;
-    if (this.teller) return this.teller.news(session, this.charts);
+    if (this.narrator) return this.narrator.news(session, this.charts);
     const hasAction = session.branch.inputs.some(({ atUs }) => atUs <= session.playheadUs + 1);
     if (!hasAction || nowMs - this.wordsAskedForMs < WORDS_AGAIN_MS) return undefined;
     const load = PARTS.telling.load();
     if (load === null) {
-      this.teller = new PARTS.telling.code.Teller();
-      return this.teller.news(session, this.charts);
+      this.narrator = new PARTS.telling.code.Narrator();
+      return this.narrator.news(session, this.charts);
     }
     this.wordsAskedForMs = nowMs;
     void load.then(

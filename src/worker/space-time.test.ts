@@ -111,13 +111,13 @@ describe('what the space-time view is sent', () => {
   });
 
   it('has a point for every entry at a node, with its words', () => {
-    const told = entries.flatMap((entry) => {
+    const sentences = entries.flatMap((entry) => {
       if (['send', 'deliver', 'drop', 'span'].includes(entry.kind)) return [];
       const row = rowOf(session.model, entry);
       return row === null || row.kind === 'refusal' ? [] : [`${row.event} ${row.text}`];
     });
     const shown = pointsOf(data).map(({ event, text }) => `${event} ${data.texts[text]}`);
-    expect(shown.sort()).toEqual(told.sort());
+    expect(shown.sort()).toEqual(sentences.sort());
   });
 
   it('is sorted by time', () => {

@@ -1,21 +1,21 @@
 /** Requests that step through the protocol of a run, or ask for the words of a step. */
-import type { Answer, RequestMessage, ToldStep } from '../protocol/messages';
+import type { Answer, RequestMessage, NarratedStep } from '../protocol/messages';
 import { currentBranch } from '../run/history/log';
 import { stepBack, stepOn, stepThrough } from '../run/stepping/index';
 import { meddle } from '../run/stepping/meddling';
 import type { ShownRun } from './shown-run';
 
-export { tellStep } from '../run/stepping/index';
+export { narrateStep } from '../run/stepping/index';
 
 export function move(run: ShownRun, message: RequestMessage & { type: 'protocolStep' | 'meddle' }) {
-  return message.type === 'meddle' ? meddleIn(run, message) : { told: takeStep(run, message) };
+  return message.type === 'meddle' ? meddleIn(run, message) : { narration: takeStep(run, message) };
 }
 
 /** Null when there is no such step. */
 function takeStep(
   run: ShownRun,
   { to, follows }: RequestMessage & { type: 'protocolStep' },
-): ToldStep | null {
+): NarratedStep | null {
   const { session } = run;
   return run.happen(() => {
     if (to === 'next') return stepOn(session, follows);
@@ -29,8 +29,8 @@ function meddleIn(
 ): Omit<Answer<'meddle'>, 'position'> {
   const { session } = run;
   const before = session.log;
-  const told = run.happen(() => meddle(session, act, step), null);
+  const narration = run.happen(() => meddle(session, act, step), null);
   run.marksChanged();
   const hasInput = session.branch.inputs !== currentBranch(before).inputs;
-  return { before, log: session.log, forked: session.log.current !== before.current, hasInput, told };
+  return { before, log: session.log, forked: session.log.current !== before.current, hasInput, narration };
 }

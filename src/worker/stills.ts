@@ -1,7 +1,7 @@
 /** The pictures of a film. Each is a function of the run and a time, so the same run gives the same film. */
 import type { Requests, Still } from '../protocol/messages';
 import type { Session } from '../run/session';
-import { tell, Without } from '../run/narration/index';
+import { narrate, Without } from '../run/narration/index';
 import { insidesOf } from './insides';
 import { finite } from './refused';
 import type { ShownRun } from './shown-run';
@@ -20,6 +20,6 @@ export async function stillFor(
   // On the page the run without the action may lag behind. Here it must not.
   const without = withouts.get(session) ?? new Without(Infinity);
   withouts.set(session, without);
-  const told = tell(session, without, run.charts);
-  return opened ? { told, insides: await insidesOf(session, opened, say) } : { told };
+  const narration = narrate(session, without, run.charts);
+  return opened ? { narration, insides: await insidesOf(session, opened, say) } : { narration };
 }

@@ -1,9 +1,9 @@
 /** The words of the line at which the pointer or the focus is: what they name is lit in the picture and the chart. */
 import { create } from 'zustand';
-import type { ToldLink, WhyAsk } from '../../protocol/messages';
+import type { NarrationLink, WhyAsk } from '../../protocol/messages';
 import { lookOf, useGuide } from './guide';
 
-export const usePointed = create<{ at: ToldLink | null }>(() => ({ at: null }));
+export const usePointed = create<{ at: NarrationLink | null }>(() => ({ at: null }));
 
 /** Tells whether words of the line, or the stop of a guide, point at a node. */
 export function useIsPointed(id: string): boolean {
@@ -15,7 +15,7 @@ export function useIsPointed(id: string): boolean {
 }
 
 /** Handlers for words that are linked to something. */
-export function pointing(at: ToldLink) {
+export function pointing(at: NarrationLink) {
   const enter = (): void => {
     usePointed.setState({ at });
   };
@@ -26,6 +26,6 @@ export function pointing(at: ToldLink) {
 }
 
 /** The question about the lost requests that words are linked to. */
-export function lossesIn({ asked: [fromUs, toUs] }: Extract<ToldLink, { asked: unknown }>): WhyAsk {
+export function lossesIn({ asked: [fromUs, toUs] }: Extract<NarrationLink, { asked: unknown }>): WhyAsk {
   return { about: 'lost', fromUs, toUs };
 }

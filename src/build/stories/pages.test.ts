@@ -153,10 +153,10 @@ it('the page of a lab has every line and source of its story, every experiment, 
       .replace(/^\[[^\]]*\]\(#experiment[^)]*\)$|^```.*|^\s*\d+\. /gm, '')
       .replace(/\]\((?:[^()]|\([^()]*\))*\)/g, '')
       .split('\n');
-    const told = lab.experiments.flatMap((one) => [one.title, one.expect]);
+    const sentences = lab.experiments.flatMap((one) => [one.title, one.expect]);
     const letters = lettersOf(textOf(html));
     expect(
-      [...lines, ...told].filter((line) => !letters.includes(lettersOf(line))),
+      [...lines, ...sentences].filter((line) => !letters.includes(lettersOf(line))),
       card.id,
     ).toEqual([]);
     const links = all(html, / href="([^"]*)"/g);

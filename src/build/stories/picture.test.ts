@@ -16,8 +16,8 @@ describe.each(['wide', 'phone'] as const)('a %s picture shows what its caption s
   it('has the votes of an election, and what two leaders told their clients', async () => {
     const [, elected, , split] = await wordsOf('raft', room);
     expect(elected).toMatch(/s\d won with 3 votes/);
-    const told = [...split.matchAll(/c\d was told (x=\d+)/g)].map(([, write]) => write);
-    expect(new Set(told).size).toBe(2);
+    const sentences = [...split.matchAll(/c\d was told (x=\d+)/g)].map(([, write]) => write);
+    expect(new Set(sentences).size).toBe(2);
   }, 60_000);
 
   it('has the arrow to a card that is no neighbour on a phone', async () => {

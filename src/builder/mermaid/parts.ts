@@ -68,11 +68,11 @@ export function keptGuessOf(box: Box, written: Choices, chosen: Choices): Guess 
 /** @param isTitled each box of the flowchart has the title of its part, so these titles are no guesses */
 export function guessOf(box: Box, written: Choices, chosen: Choices, isTitled: boolean): Guess {
   const [byUser, byComment, byTitle] = [chosen.get(box.id)?.is, written.get(box.id)?.is, titledPart(box)];
-  const said = byUser ?? byComment ?? (isTitled ? byTitle : undefined);
+  const text = byUser ?? byComment ?? (isTitled ? byTitle : undefined);
   const how = byUser ? 'You chose it.' : byComment ? 'A comment says so.' : 'Its second line says so.';
   // People write "Service" below a gateway too.
   const named =
-    said ?? (byTitle === 'service' && partOfBox(box)?.part === 'api-gateway' ? undefined : byTitle);
+    text ?? (byTitle === 'service' && partOfBox(box)?.part === 'api-gateway' ? undefined : byTitle);
   const { part = '', because } = (named ? { part: named, because: how } : partOfBox(box)) ?? {};
   const titledCount = isTitled && !byUser ? (countOfBox(box)?.count ?? 1) : undefined;
   return {
@@ -83,8 +83,8 @@ export function guessOf(box: Box, written: Choices, chosen: Choices, isTitled: b
     count: chosen.get(box.id)?.count ?? written.get(box.id)?.count ?? titledCount,
     isCountGuessed: chosen.get(box.id)?.count === undefined && written.get(box.id)?.isCountGuessed,
     because: because ? [because] : [],
-    isDoubtful: part === LEFT_OUT && !said,
-    isChosen: said !== undefined,
+    isDoubtful: part === LEFT_OUT && !text,
+    isChosen: text !== undefined,
   };
 }
 

@@ -29,5 +29,5 @@ export async function tryTroublesIn(cwd: string): Promise<void> {
   ]);
   expect(unsure).toMatch(/^CheckFailed: No verdict[^]*#\/code\/echo\/m\//);
   expect(stuck).toContain(`CheckFailed: ${KEPT_BUSY}`);
-  for (const said of others) expect(said).toBe(`UsageError: ${KEPT_BUSY}`);
+  for (const text of others) expect(text).toBe(`UsageError: ${KEPT_BUSY}`);
 }

@@ -5,7 +5,7 @@ import { standings } from '../../kernel/invariant';
 import { diskOf } from '../../kernel/kinds';
 import { CHAT_DEVICES, CHAT_HISTORY } from '../../nodes/chat/kinds';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import type { RunView } from '../../scenario/types';
@@ -137,5 +137,5 @@ it.each([
   [['3s crash server1'], 7, 'server2 has rooms 1 and 2'],
   [['3s crash history'], 7, 'No message can be stored'],
 ])('the line after %j names what followed at %i s', BUSY, (inputs, sec, words) => {
-  expect(textOf(tell(runFor(lab, sec, { inputs }))?.parts ?? [])).toContain(words);
+  expect(textOf(narrate(runFor(lab, sec, { inputs }))?.parts ?? [])).toContain(words);
 });

@@ -9,7 +9,7 @@ import type { Task } from '../../patterns/access-paths/index';
 import { advise, PATHS, type Advice, type Answers, type Candidate } from '../../patterns/choice/index';
 import { glanceAt } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
@@ -123,7 +123,7 @@ describe('money', BUSY, () => {
   it('and its cause are in the line four seconds after the first break', () => {
     const session = runFor(lab, 10, { inputs: ['10s crash shard2'] });
     session.advance(14 * US_PER_S);
-    expect(textOf(tell(session)?.parts ?? [])).toMatch(/lost \d+ coins.*without a transaction/);
+    expect(textOf(narrate(session)?.parts ?? [])).toMatch(/lost \d+ coins.*without a transaction/);
   });
 });
 

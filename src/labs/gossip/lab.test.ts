@@ -6,7 +6,7 @@ import { tableOf } from '../../app/views/board/layout';
 import type { Board, BoardRow } from '../../nodes/serving/shown';
 import { glanceAt } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import { buildModel } from '../../scenario/build';
@@ -91,7 +91,7 @@ describe('the three times of a crash', BUSY, () => {
         .map((row) => row[6])
         .join('');
       return {
-        text: textOf(tell(session)?.parts ?? []),
+        text: textOf(narrate(session)?.parts ?? []),
         suspected: countIn(column, /s/g),
         dead: countIn(column, /d/g),
       };

@@ -14,7 +14,7 @@ import type { Recovery, RegionLoss, WriteOrder } from '../../nodes/replication/s
 import { liveRows } from '../../patterns/regions/index';
 import { termAt } from '../../patterns/replication/index';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
@@ -223,7 +223,7 @@ describe('GT MR-2: with clocks that are off by ε', BUSY, () => {
 
 it('the line keeps its count of failed requests when old measurements are merged', () => {
   const [before, after] = [92, 105].map((sec) => {
-    const line = textOf(tell(runFor(lab, sec, { inputs: ['40.45s crash east'] }))?.parts ?? []);
+    const line = textOf(narrate(runFor(lab, sec, { inputs: ['40.45s crash east'] }))?.parts ?? []);
     return Number(/(\d+) requests failed/.exec(line)?.[1]);
   });
   expect(before).toBeGreaterThan(400);

@@ -13,7 +13,7 @@ import { PAXOS_SERVER } from '../../nodes/paxos/kinds';
 import { RAFT_CLIENT } from '../../nodes/raft/kinds';
 import type { Board } from '../../nodes/serving/shown';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
@@ -166,6 +166,10 @@ it('the first break aims at the leader, and the line names the vote that binds t
     13_000,
     () => stateOf(nodeIn(calm.sim, 's4'), PAXOS_SERVER)?.proposals.size === 1,
   );
-  const told = tell(runFor(lab, Number(atMs) / 1000 + 1, { inputs: [`${Number(atMs) + 1}ms crash s4`] }));
-  expect(textOf(told?.parts ?? [])).toMatch(/^s4 crashed\. s\d leads with ballot 2\. It saw a vote for “.+”/);
+  const narration = narrate(
+    runFor(lab, Number(atMs) / 1000 + 1, { inputs: [`${Number(atMs) + 1}ms crash s4`] }),
+  );
+  expect(textOf(narration?.parts ?? [])).toMatch(
+    /^s4 crashed\. s\d leads with ballot 2\. It saw a vote for “.+”/,
+  );
 });

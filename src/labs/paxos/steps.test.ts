@@ -304,8 +304,8 @@ it('every step is true to the state, in random schedules and with broken rules',
 it.each([1, 2, 3, 4, 5])(
   'after the crash of the leader, both phases take at most 25 presses: seed %i',
   (seed) => {
-    const said = stepsAfter(lab, seed, 'leader', 'crash', 25, /is chosen for slot/);
-    expect(said.join('\n')).toMatch(
+    const texts = stepsAfter(lab, seed, 'leader', 'crash', 25, /is chosen for slot/);
+    expect(texts.join('\n')).toMatch(
       /^s\d hears from no leader[^]*promises s\d[^]*and leads[^]*Phase 2[^]*accepts[^]*is chosen for slot \d+\.$/,
     );
   },

@@ -12,7 +12,7 @@ import { entriesOf, nodeIn } from '../../kernel/testing/tiny';
 import { PBFT_CLIENT, PBFT_REPLICA } from '../../nodes/pbft/kinds';
 import type { Board } from '../../nodes/serving/shown';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
@@ -56,7 +56,7 @@ const tookMs = (session: Session) => viewOf(session).mean('responseTimeMs');
 const agree = (session: Session) => viewOf(session).held('pbft-agreement');
 const boardOf = (session: Session) => viewOf(session).picture<Board>('board');
 const diskOf = ({ sim }: Session, id: string) => stateOf(nodeIn(sim, id), PBFT_REPLICA)?.durable;
-const lineOf = (session: Session) => textOf(tell(session)?.parts ?? []);
+const lineOf = (session: Session) => textOf(narrate(session)?.parts ?? []);
 
 describe.each([
   { n: 4, f: 1, all: 29, change: 12 },

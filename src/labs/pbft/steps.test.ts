@@ -405,19 +405,19 @@ it('every step of a client is true to its state', { timeout: 600_000 }, () => {
 it.each([1, 2, 3])(
   'from the crash of the primary to the next one are at most 25 presses: seed %i',
   (seed) => {
-    const said = stepsAfter(lab, seed, 'primary', 'crash', 25, /is the primary of view/);
-    expect(said.join('\n')).toMatch(
+    const texts = stepsAfter(lab, seed, 'primary', 'crash', 25, /is the primary of view/);
+    expect(texts.join('\n')).toMatch(
       /^c\d has waited in vain[^]*starts its view timer[^]*times out[^]*r2 has the 3 view changes/,
     );
   },
 );
 
 it.each([1, 2, 3])('from a lie to the answer are at most 25 presses: seed %i', (seed) => {
-  const said = stepsAfter(lab, seed, 'primary', 'do * lie', 25, /believes it/);
-  expect(said.join('\n')).toMatch(/^r1 lies[^]*r4 does not count[^]*is prepared[^]*executes[^]*believes it/);
+  const texts = stepsAfter(lab, seed, 'primary', 'do * lie', 25, /believes it/);
+  expect(texts.join('\n')).toMatch(/^r1 lies[^]*r4 does not count[^]*is prepared[^]*executes[^]*believes it/);
 });
 
 it('one request takes at most 25 presses', () => {
-  const said = calmSteps(lab, 25, /believes it/);
-  expect(said.join('\n')).toMatch(/gives .* number[^]*signs[^]*is prepared[^]*executes[^]*believes it/);
+  const texts = calmSteps(lab, 25, /believes it/);
+  expect(texts.join('\n')).toMatch(/gives .* number[^]*signs[^]*is prepared[^]*executes[^]*believes it/);
 });

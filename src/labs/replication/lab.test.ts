@@ -101,8 +101,9 @@ describe('a person fails over', BUSY, () => {
 
   it('at once, and what the new primary lacks is lost: the witness says how much it is', () => {
     const sim = traced(lab, 20, {}, ['8.4s do witness failOverAtOnce']);
-    const said = entriesOf(sim, 'log').map(({ subject }) => (subject as Note).text);
-    const [, lacks] = said.map((text) => /lacks the last (\d+) writes of db1/.exec(text)).find(Boolean) ?? [];
+    const texts = entriesOf(sim, 'log').map(({ subject }) => (subject as Note).text);
+    const [, lacks] =
+      texts.map((text) => /lacks the last (\d+) writes of db1/.exec(text)).find(Boolean) ?? [];
     const { lost, view, primary } = after('failOverAtOnce');
     expect(lost).toBeGreaterThan(0);
     expect(view.count('db1.discarded')).toBe(Number(lacks));

@@ -5,7 +5,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { US_PER_S } from '../../kernel/time';
 import type { World } from '../../kernel/world';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from '../../nodes/saga/kinds';
-import type { Told as Command } from '../../nodes/saga/messages';
+import type { SagaReport as Command } from '../../nodes/saga/messages';
 import { ORDER_SAGA, type Saga } from '../../patterns/saga/index';
 import { stepThrough } from '../../run/stepping/index';
 import {

@@ -11,7 +11,7 @@ import { US_PER_MS } from '../../kernel/time';
 import type { Beliefs } from '../../nodes/serving/shown';
 import { glanceAt } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
@@ -202,7 +202,7 @@ describe('after the crash of s2', BUSY, () => {
     const { picture } = glanceAt<Beliefs>(sim, sim.node('registry'), { name: 'beliefs', ask: null });
     expect(picture?.truths?.map(({ says }) => says)).toEqual(['runs', 'down', 'runs']);
     expect(picture?.believers?.map(({ holds }) => holds[1].tone)).toEqual(tones);
-    expect(textOf(tell(session)?.parts ?? [])).toContain(words);
+    expect(textOf(narrate(session)?.parts ?? [])).toContain(words);
   });
 });
 

@@ -6,7 +6,7 @@ import { sidecarOf } from '../../nodes/mesh/sidecars';
 import type { Beliefs } from '../../nodes/serving/shown';
 import { glanceAt } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
@@ -164,11 +164,11 @@ describe('while the control plane is down', BUSY, () => {
 
   it('line and table count down, and name the certificates', () => {
     const session = runFor(lab, 13, { inputs: ['10s crash control'] });
-    expect(textOf(tell(session)?.parts ?? [])).toMatch(
+    expect(textOf(narrate(session)?.parts ?? [])).toMatch(
       /nobody renews the certificates: the first runs out in \d+ s/,
     );
     session.advance(31 * US_PER_S);
-    expect(textOf(tell(session)?.parts ?? [])).toContain('certificates of 10 sidecars have run out');
+    expect(textOf(narrate(session)?.parts ?? [])).toContain('certificates of 10 sidecars have run out');
     expect(new Set(column(session, 'certificate'))).toEqual(new Set(['ran out']));
   });
 });

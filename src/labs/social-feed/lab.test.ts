@@ -10,7 +10,7 @@ import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../kernel/world';
 import { followPlane } from '../../nodes/social/post-store/pictures';
 import type { PostContext, PostStoreState } from '../../nodes/social/post-store/state';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
@@ -125,7 +125,7 @@ it('posts reach their feeds when their writer has left', () => {
 
 it('the line tells the burst, its cure and its end', () => {
   const lineAt = (sec: number, ...inputs: string[]): string =>
-    textOf(tell(runFor(lab, sec, { inputs: [NOVA, ...inputs] }))?.parts ?? []);
+    textOf(narrate(runFor(lab, sec, { inputs: [NOVA, ...inputs] }))?.parts ?? []);
   expect(lineAt(9)).toMatch(
     /^The celebrity nova posted a photo\. Writer w4 copies it into 100,000 feeds\. \d+ posts wait/,
   );

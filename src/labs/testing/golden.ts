@@ -13,7 +13,7 @@ import type { Message } from '../../kernel/message';
 import { nodeKinds } from '../../nodes/index';
 import type { Lab } from '../../scenario/types';
 import type { OpenedLab } from './open-lab';
-import { firstDifference, record, tellRun, type Recording } from './recording';
+import { firstDifference, record, narrateRun, type Recording } from './recording';
 import { inputsOf, runFor } from './runs';
 import { differentLines, runScript } from './scripts';
 import { entriesOf, traced } from './traces';
@@ -79,7 +79,7 @@ function firstInputs(lab: Lab): string[][] {
 
 function updateRuns(folder: string, lab: Lab, known: readonly GoldenRun[]): void {
   const inputs = known.length > 0 ? known.map((run) => run.inputs) : firstInputs(lab);
-  const recordings = inputs.map((one) => record(tellRun(lab, GOLDEN_SEC, one)));
+  const recordings = inputs.map((one) => record(narrateRun(lab, GOLDEN_SEC, one)));
   mkdirSync(folder, { recursive: true });
   writeFileSync(
     join(folder, HASHES),
@@ -135,7 +135,10 @@ export function testGolden({ id, lab }: OpenedLab): void {
     'does what it did in its golden run: $title',
     ({ place, title, ...run }) => {
       if (hashOf(lab, run) === run.hash) return;
-      const where = firstDifference(readEvents(folder)[place], tellRun(lab, GOLDEN_SEC, run.inputs).events);
+      const where = firstDifference(
+        readEvents(folder)[place],
+        narrateRun(lab, GOLDEN_SEC, run.inputs).events,
+      );
       expect.fail(`The run of ${id} with ${title} has changed.\n${where}\n${accept}`);
     },
   );

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { Lab } from '../../scenario/types';
 import { openLab } from './open-lab';
-import { firstDifference, record, tellRun, type Recording } from './recording';
+import { firstDifference, record, narrateRun, type Recording } from './recording';
 import { differentLines, runScript } from './scripts';
 
 let lab: Lab;
@@ -9,10 +9,10 @@ let kept: Recording;
 
 beforeAll(async () => {
   ({ lab } = await openLab('saga'));
-  kept = record(tellRun(lab, 20, []));
+  kept = record(narrateRun(lab, 20, []));
 });
 
-const differenceWith = (input: string): string => firstDifference(kept, tellRun(lab, 20, [input]).events);
+const differenceWith = (input: string): string => firstDifference(kept, narrateRun(lab, 20, [input]).events);
 
 it('tells the first event that differs, with what happened before and what happens now', () => {
   const lines = differenceWith('2s crash payments').split('\n');
@@ -31,7 +31,7 @@ it('tells what happens now where no sentence is kept any more', () => {
 });
 
 it('says so when a difference shows in no sentence at first', () => {
-  const { events } = tellRun(lab, 20, []);
+  const { events } = narrateRun(lab, 20, []);
   const changed = events.map((event, index) => (index < 100 ? event : { ...event, check: event.check ^ 1 }));
   changed[200] = { ...changed[200], text: 'orders does something else' };
   const [first, , ...lines] = firstDifference(kept, changed).split('\n');

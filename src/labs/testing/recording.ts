@@ -19,7 +19,7 @@ const WORDS_SEC = 12;
 const ENTRIES = 4096;
 
 /** An event of a run in words. */
-export interface ToldEvent {
+export interface NarratedEvent {
   atMs: number;
   text: string;
   check: number;
@@ -39,16 +39,16 @@ export interface Recording {
 }
 
 /** Runs a lab and describes each event. */
-export function tellRun(
+export function narrateRun(
   lab: Lab,
   seconds: number,
   inputs: readonly string[],
-): { hash: string; events: ToldEvent[] } {
+): { hash: string; events: NarratedEvent[] } {
   const model = buildModel(builtIn, lab.scenario, {}, lab.scenario.seed, lab.invariants);
   const recorder = createRecorder(ENTRIES);
   const sim = new Simulation(model, { recorder });
   sim.setInputs(inputsOf(inputs));
-  const events: ToldEvent[] = [];
+  const events: NarratedEvent[] = [];
   while (sim.advance(seconds * US_PER_S, 1) > 0) {
     let text = '';
     for (let i = 0; i < entryCount(recorder) && text === ''; i++)
@@ -65,13 +65,13 @@ function withoutNumber(text: string): string {
 }
 
 /** Every check comes from the last event of its block. */
-function checksOf(events: readonly ToldEvent[]): string {
+function checksOf(events: readonly NarratedEvent[]): string {
   const last = events.filter((_, index) => (index + 1) % STRETCH === 0 || index === events.length - 1);
   return last.map(({ check }) => check.toString(16).padStart(2, '0')).join('');
 }
 
 /** Converts a run to its stored form. */
-export function record({ hash, events }: ReturnType<typeof tellRun>): Recording {
+export function record({ hash, events }: ReturnType<typeof narrateRun>): Recording {
   const told = events.filter(({ atMs }) => atMs <= WORDS_SEC * 1000);
   const sentences = [...new Set(told.map(({ text }) => withoutNumber(text)))];
   const places = new Map(sentences.map((text, place) => [text, place]));
@@ -101,7 +101,7 @@ const AFTER = 3;
  * Finds the first difference between a run and its recording. In the lines, `-` marks the recording and `+` the
  * current run.
  */
-export function firstDifference(kept: Recording, events: readonly ToldEvent[]): string {
+export function firstDifference(kept: Recording, events: readonly NarratedEvent[]): string {
   const checks = checksOf(events);
   let stretch = 0;
   while (stretch * 2 < kept.checks.length && sameAt(kept.checks, checks, stretch)) stretch++;
@@ -132,7 +132,7 @@ function sameAt(a: string, b: string, stretch: number): boolean {
 }
 
 /** The message about a difference that no sentence shows, because it comes before the first visible one. */
-function untold(events: readonly ToldEvent[], from: number): string {
+function untold(events: readonly NarratedEvent[], from: number): string {
   const [first, last] = [events[from], events[Math.min(from + STRETCH, events.length) - 1]];
   const when = `${(first.atMs / 1000).toFixed(3)} s and ${(last.atMs / 1000).toFixed(3)} s`;
   return `Something changed between ${when} that is not told here: what a message carries, or a time by less than 1 ms.`;

@@ -2,11 +2,11 @@
 import type { Model } from '../../kernel/model';
 import type { Session } from '../../run/session';
 import { stepOn } from '../../run/stepping/index';
-import type { ToldStep } from '../../run/stepping/told-step';
+import type { NarratedStep } from '../../run/stepping/narrated-step';
 import { textOf } from '../../run/narration/parts';
 
 /** The sentences of a step. */
-export function saysOf({ parts }: ToldStep): string {
+export function saysOf({ parts }: NarratedStep): string {
   return textOf(parts);
 }
 
@@ -14,10 +14,10 @@ export function saysOf({ parts }: ToldStep): string {
 export function pressNext(
   session: Session,
   most: number,
-  isDone: (step: ToldStep) => boolean = () => false,
-  from: ToldStep | null = null,
-): ToldStep[] {
-  const steps: ToldStep[] = [];
+  isDone: (step: NarratedStep) => boolean = () => false,
+  from: NarratedStep | null = null,
+): NarratedStep[] {
+  const steps: NarratedStep[] = [];
   for (let last = from; steps.length < most;) {
     last = stepOn(session, last?.follows ?? null);
     if (!last) break;

@@ -4,7 +4,7 @@ import { chartsOf, pictureOf, plansOf } from '../../app/views/matrix/plan';
 import { US_PER_S } from '../../kernel/time';
 import { figureOf, figuresOf } from '../../run/sweep/figures';
 import { Sweeper } from '../../run/sweep/sweep';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
@@ -34,7 +34,7 @@ function filled(knobs: KnobValues, seed: number): { attacks: string[][]; refused
 
 function lineAfter(attack: string, knobs: KnobValues, sec: number): string {
   const session = runFor(lab, 10 + sec, { knobs, inputs: [`10s do attacker ${attack}`] });
-  return textOf(tell(session)?.parts ?? []).replace(/^You told attacker: “.*?”\. /, '');
+  return textOf(narrate(session)?.parts ?? []).replace(/^You told attacker: “.*?”\. /, '');
 }
 
 describe('the matrix', BUSY, () => {

@@ -13,7 +13,7 @@ import { ZAB_SERVER } from '../../nodes/zab/kinds';
 import { zabServerParams } from '../../nodes/zab/zab-server/params';
 import { zxidText } from '../../patterns/zab/index';
 import type { Session } from '../../run/session';
-import { tell } from '../../run/narration/index';
+import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';
 import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
@@ -205,7 +205,7 @@ it('the line names each phase after the crash of the leader', () => {
   const session = runFor(lab, 10, { inputs: ['10s crash s5'] });
   const lines = [10.5, 11.1, 11.35, 15].map((sec) => {
     session.advance(sec * US_PER_S);
-    return textOf(tell(session)?.parts ?? []);
+    return textOf(narrate(session)?.parts ?? []);
   });
   expect(lines).toEqual([
     's5 crashed. No write is committed without the leader. Its followers notice only after 1 s of silence.',

@@ -348,8 +348,8 @@ it('every step is true to the state, in random schedules and with broken rules',
 it.each([1, 2, 3, 4, 5])(
   'from the crash of the leader to the next one are at most 25 presses: seed %i',
   (seed) => {
-    const said = stepsAfter(lab, seed, 'leader', 'crash', 25, /It leads epoch/);
-    expect(said.join('\n')).toMatch(
+    const texts = stepsAfter(lab, seed, 'leader', 'crash', 25, /It leads epoch/);
+    expect(texts.join('\n')).toMatch(
       /^s\d hears nothing from[^]*changes its vote[^]*accepts epoch 2[^]*takes over the log[^]*It leads epoch 2/,
     );
   },

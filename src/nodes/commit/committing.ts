@@ -9,7 +9,7 @@ import type {
   NoteMeaning,
   Received,
   Shared,
-  Told,
+  ReceivedNote,
 } from '../../kernel/index';
 import { changeOf } from '../../patterns/machine/index';
 import type {
@@ -28,7 +28,7 @@ export type LogEntry = Shared & {
 };
 
 /** Tells whether a message is a note about a transaction: its body repeats its type. */
-export function isCommitNote(message: Received<CommitMessages>): message is Told<CommitMessages> {
+export function isCommitNote(message: Received<CommitMessages>): message is ReceivedNote<CommitMessages> {
   const { role, type, body } = message;
   return role === 'note' && typeof body === 'object' && body !== null && 'says' in body && body.says === type;
 }

@@ -1,5 +1,5 @@
 /** The messages of the last transactions, as an observer notes them for the picture. */
-import { US_PER_S, type Context, type SeenWorld, type Told } from '../../kernel/index';
+import { US_PER_S, type Context, type SeenWorld, type ReceivedNote } from '../../kernel/index';
 import type { CommitMessages, CommitNote } from './messages';
 import type { CoordinatorPicture, Hop } from './shown';
 
@@ -24,7 +24,7 @@ export function noteSent(ctx: Noting, group: string, to: string, { transaction, 
     hops.push({ from: ctx.id, to, says, atUs: ctx.nowUs, hasArrived: false });
 }
 
-export function noteArrived(ctx: Noting, group: string, { from, body }: Told<CommitMessages>): void {
+export function noteArrived(ctx: Noting, group: string, { from, body }: ReceivedNote<CommitMessages>): void {
   const hops = ctx.observer.notes<Hops>(nameOf(group), () => new Map()).get(body.transaction);
   const own = hops?.find((hop) => hop.says === body.says && hop.from === from && hop.to === ctx.id);
   if (own) own.hasArrived = true;

@@ -3,12 +3,12 @@ import { diskOf, type Message, type SeenWorld } from '../../kernel/index';
 import { isNewer, type Write } from '../../patterns/consistency/index';
 import type { Watched } from '../serving/insides/contract';
 import { PEER_REPLICA, ROAMING_CLIENT } from './kinds';
-import type { Findings, Told } from './roaming-client/told';
+import type { Findings, LoggedOperation } from './roaming-client/told';
 
 export interface Visit {
   client: string;
-  first: Told;
-  then: Told;
+  first: LoggedOperation;
+  then: LoggedOperation;
   /** The read has an older value than the first operation. */
   isHarmed: boolean;
   /** The time for which the replica held the read back. */
@@ -23,7 +23,7 @@ function visitsOf(client: string, { told }: Findings, fromUs: number): Omit<Visi
   const visits: Omit<Visit, 'waitedUs'>[] = [];
   for (let i = told.length - 1; i >= 0 && told.items[i].toldUs >= fromUs; i--) {
     const then = told.items[i];
-    const before: Told[] = [];
+    const before: LoggedOperation[] = [];
     for (let k = then.beforeOfSession; k >= 0 && before.length < 8; k = told.items[k].beforeOfSession)
       before.push(told.items[k]);
     const same = before.filter(({ key, place }) => key === then.key && place !== null);
@@ -101,6 +101,6 @@ export function writesOf({ nodes }: SeenWorld, key: number): Write[] {
 }
 
 /** The place of an operation's value among these writes, from 1; 0 for none. */
-export function rankOf(writes: readonly Write[], { value }: Told): number {
+export function rankOf(writes: readonly Write[], { value }: LoggedOperation): number {
   return writes.findLastIndex((one) => one.value === value) + 1;
 }

@@ -1,5 +1,5 @@
 /** The messages between the nodes of a partitioned log. */
-import type { Asked, Told } from '../../kernel/index';
+import type { Asked, ReceivedNote } from '../../kernel/index';
 import type { ClusterMap, RecordBatch, StoredBatch } from '../../patterns/partitioned-log/index';
 
 export type LogMessages = {
@@ -22,7 +22,7 @@ export type LogMessages = {
   effect: { question: EffectBody; answer: null };
 };
 
-export type ProduceMessage = Asked<LogMessages, 'produce'> | Told<LogMessages, 'produce'>;
+export type ProduceMessage = Asked<LogMessages, 'produce'> | ReceivedNote<LogMessages, 'produce'>;
 export type FetchRequest = Asked<LogMessages, 'fetch'>;
 
 /**

@@ -2,4 +2,6 @@
 import type { PaxosMessage } from '../../patterns/paxos/index';
 import type { CommandMessages } from '../serving/commands';
 
-export type PaxosMessages = CommandMessages & { [Said in PaxosMessage as Said['type']]: { note: Said } };
+export type PaxosMessages = CommandMessages & {
+  [MessageOfType in PaxosMessage as MessageOfType['type']]: { note: MessageOfType };
+};

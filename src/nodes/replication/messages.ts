@@ -1,5 +1,5 @@
 /** Messages between clients, routers, replicas and their witness. A replica names the primary when it refuses. */
-import type { Asked, Between, Ended, OtherType, Plain, Received, Told } from '../../kernel/index';
+import type { Asked, Between, Ended, OtherType, Plain, Received, ReceivedNote } from '../../kernel/index';
 import type { Write } from '../../patterns/consistency/index';
 import type { Readiness } from '../../patterns/regions/index';
 import type { History, Position, Shipment } from '../../patterns/replication/index';
@@ -70,7 +70,7 @@ export type RegionStatus = { readonly term: number; readonly leads: boolean; rea
 export type ClientRequest = Asked<ReplicationMessages, 'read' | 'write'>;
 export type WitnessRequest = Asked<ReplicationMessages, 'position' | 'promote' | 'handOver' | 'stop'>;
 /** The reply of a replica to the records of a primary. */
-export type RecordsReply = Told<ReplicationMessages, 'received' | 'missing' | 'outdated'>;
+export type RecordsReply = ReceivedNote<ReplicationMessages, 'received' | 'missing' | 'outdated'>;
 
 /** The primary, as far as a node knows. Each answer contains it. */
 export type Lead = {

@@ -9,9 +9,9 @@ export type SagaMessages = {
   /** A client asks for the state of its last order. */
   read: { question: SparseBody; answer: { readonly shown: Reading } };
   /** An orchestrator sends a command to a participant. */
-  command: { question: Told; answer: null };
+  command: { question: SagaReport; answer: null };
   /** A participant sends an event to the next one. */
-  event: { question: Told; answer: null };
+  event: { question: SagaReport; answer: null };
 };
 
 export type OrderRequest = Asked<SagaMessages, 'read' | 'write'>;
@@ -27,6 +27,6 @@ export type Order = Shared & {
  * The step that a participant must do. It comes from an orchestrator (`command`) or from another participant
  * (`event`).
  */
-export type Told = SagaNews & {
+export type SagaReport = SagaNews & {
   readonly order: Order;
 };

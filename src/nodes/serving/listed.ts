@@ -1,6 +1,6 @@
 import type { Context } from '../../kernel/index';
 
-/** Records that an instance has entered or left a list of this node, for the timeline and the line under the picture. */
+/** Records that an instance has entered or left a list of this node, for the timeline and the narration. */
 export function noteListing(
   ctx: Pick<Context, 'changeMode'>,
   instance: string,

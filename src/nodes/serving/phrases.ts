@@ -1,4 +1,4 @@
-/** Parts of the sentences that node kinds give to the line under the picture. */
+/** Parts of the sentences that node kinds give to the narration. */
 import { US_PER_MS, US_PER_S, type SeenNode } from '../../kernel/index';
 
 /** `1 order`, `3 orders`. */

@@ -1,9 +1,9 @@
-import type { Tells } from '../../kernel/index';
+import type { KindNarration } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import type { Report } from './messages';
 
 /** What goes on without the store of counts, and without the display. */
-export const VOTING: Tells['goesOn'] = {
+export const VOTING: KindNarration['goesOn'] = {
   says: 'voting and counting go on',
   counters: ['accepted', 'counted'],
 };

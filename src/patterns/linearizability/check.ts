@@ -1,5 +1,5 @@
 import { diagnose } from './diagnosis';
-import { tellGivingUp, tellMisfit } from './explain';
+import { describeGivingUp, describeMisfit } from './explain';
 import { lineUp, type Lineup } from './lineup';
 import type { Model } from './model';
 import type { Operation, Value } from './operation';
@@ -74,11 +74,11 @@ export function checkHistory<S, C>(
     const returnOf = ({ misfit }: { misfit: number }): number => operations[misfit].returnedAt ?? Infinity;
     const first = broken.reduce((a, b) => (returnOf(b) < returnOf(a) ? b : a));
     const { shard, misfit, order } = first;
-    const sentence = tellMisfit(model, operations, first);
+    const sentence = describeMisfit(model, operations, first);
     return { verdict: 'notLinearizable', misfit, order, shard, sentence, configurations };
   }
   if (parts.some(({ found }) => found.verdict === 'gaveUp')) {
-    return { verdict: 'unknown', sentence: tellGivingUp(configurations), configurations };
+    return { verdict: 'unknown', sentence: describeGivingUp(configurations), configurations };
   }
   return { verdict: 'linearizable', order: merge(parts), configurations };
 }

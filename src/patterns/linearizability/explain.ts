@@ -10,13 +10,13 @@ const MOST_OPERATIONS = 5;
  * The reason why a history is not linearizable: the operation that does not fit, the state of the object at that
  * time, and an order that shows it.
  */
-export function tellMisfit<S, C>(
+export function describeMisfit<S, C>(
   model: Model<S, C>,
   operations: readonly Operation<C>[],
   { misfit, order, endings, isEveryEnding }: Diagnosis<S>,
 ): string {
-  const tell = (index: number): string => tellOperation(model, operations[index]);
-  const ending = `${model.noun} ${tellEndings(endings.map((state) => model.show(state)))}`;
+  const tell = (index: number): string => describeOperation(model, operations[index]);
+  const ending = `${model.noun} ${describeEndings(endings.map((state) => model.show(state)))}`;
   const claim = `${tell(misfit)}, which fits in no order`;
   if (order.length === 0) return `${claim}: by its return, ${ending}.`;
   const told = order.slice(-MOST_OPERATIONS).map(tell).join(', ');
@@ -27,19 +27,19 @@ export function tellMisfit<S, C>(
 }
 
 /** The reason why there is no verdict. */
-export function tellGivingUp(configurations: number): string {
+export function describeGivingUp(configurations: number): string {
   return `Unknown: gave up after ${configurations} states, with no order found and not all of them ruled out.`;
 }
 
-function tellOperation<S, C>(
+function describeOperation<S, C>(
   model: Model<S, C>,
   { client, command, result, returnedAt }: Operation<C>,
 ): string {
-  return `${client} ${model.tell(command, result)}${returnedAt === null ? ' (never answered)' : ''}`;
+  return `${client} ${model.describeOperation(command, result)}${returnedAt === null ? ' (never answered)' : ''}`;
 }
 
 /** `held 1, or held 2, or held 3, or was otherwise` */
-function tellEndings(endings: readonly string[]): string {
+function describeEndings(endings: readonly string[]): string {
   const told = endings.slice(0, MOST_ENDINGS);
   if (endings.length > told.length) told.push('was otherwise');
   return told.join(', or ');

@@ -1,6 +1,6 @@
 import { agrees, showValue, type Foresight, type Model, type NextState } from './model';
 import type { Operation, Result, Value } from './operation';
-import { foreseeWrites, tellCompareAndSet, type RegisterCommand } from './register';
+import { foreseeWrites, describeCompareAndSet, type RegisterCommand } from './register';
 
 /**
  * Commands of a key-value store. `get` returns the value; `put` and `append` return nothing; `delete` returns whether
@@ -33,7 +33,7 @@ export function keyValueModel(absent: Value = null): Model<Value, KeyValueComman
     foresee: (operations) =>
       foreseeAppends(operations, absent) ??
       foreseeWrites(operations, (operation) => asRegister(operation, absent)),
-    tell: tellKeyValue,
+    describeOperation: describeKeyValue,
     show: (value) => `held ${showValue(value)}`,
   };
 }
@@ -117,7 +117,7 @@ function asRegister(
   }
 }
 
-function tellKeyValue(command: KeyValueCommand, result: Result | undefined): string {
+function describeKeyValue(command: KeyValueCommand, result: Result | undefined): string {
   const key = showValue(command.key);
   switch (command.do) {
     case 'get':
@@ -129,6 +129,6 @@ function tellKeyValue(command: KeyValueCommand, result: Result | undefined): str
     case 'delete':
       return result === false ? `found nothing to delete under ${key}` : `deleted ${key}`;
     case 'compareAndSet':
-      return `${tellCompareAndSet(command.from, command.to, result)} under ${key}`;
+      return `${describeCompareAndSet(command.from, command.to, result)} under ${key}`;
   }
 }

@@ -32,7 +32,7 @@ export interface Model<S, C> {
   gives?(command: C): Value | undefined;
   needs?(command: C, result: Result | undefined): readonly Value[];
   /** The operation of a client, in the past tense: `read 3`. */
-  tell(command: C, result: Result | undefined): string;
+  describeOperation(command: C, result: Result | undefined): string;
   /** The state of the object, as text after the noun: `held 3`. */
   show(state: S): string;
 }

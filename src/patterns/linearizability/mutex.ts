@@ -21,7 +21,7 @@ export function mutexModel(): Model<Holder, MutexCommand> {
     step: stepMutex,
     keyOf: (holder) => holder,
     canChange: (_command, result) => result !== false,
-    tell: tellMutex,
+    describeOperation: describeMutex,
     show: (holder) => {
       if (holder === null) return 'was free';
       return holder === '' ? 'was held' : `was held by ${holder}`;
@@ -37,7 +37,7 @@ function stepMutex(holder: Holder, command: MutexCommand, result: Result | undef
   return command.do === 'acquire' ? by : null;
 }
 
-function tellMutex(command: MutexCommand, result: Result | undefined): string {
+function describeMutex(command: MutexCommand, result: Result | undefined): string {
   const { do: verb } = command;
   if (result === undefined) return `asked to ${verb} the mutex`;
   return result === true ? `${verb}d the mutex` : `was refused to ${verb} the mutex`;

@@ -17,7 +17,7 @@ export function queueModel(initial: readonly Value[] = []): Model<readonly Value
     keyOf: (items) => JSON.stringify(items),
     canChange: (command, result) => command.do === 'enqueue' || result !== null,
     foresee: (operations) => foreseeQueue(operations, initial),
-    tell: tellQueue,
+    describeOperation: describeQueue,
     show: (items) => (items.length === 0 ? 'was empty' : `held ${items.map(showValue).join(', ')}`),
   };
 }
@@ -72,7 +72,7 @@ function foreseeQueue(
   };
 }
 
-function tellQueue(command: QueueCommand, result: Result | undefined): string {
+function describeQueue(command: QueueCommand, result: Result | undefined): string {
   if (command.do === 'enqueue') return `enqueued ${showValue(command.value)}`;
   if (result === undefined) return 'asked to dequeue';
   return result === null ? 'found the queue empty' : `dequeued ${showValue(result)}`;

@@ -20,7 +20,7 @@ export function registerModel(initial: Value = null): Model<Value, RegisterComma
     canChange: (command, result) =>
       command.do === 'write' || (command.do === 'compareAndSet' && result !== false),
     foresee: (operations) => foreseeWrites(operations, ({ command }) => command),
-    tell: tellRegister,
+    describeOperation: describeRegister,
     show: (value) => `held ${showValue(value)}`,
   };
 }
@@ -64,19 +64,19 @@ export function foreseeWrites<C>(
   return operations.every(isNeeded) ? undefined : { isNeeded };
 }
 
-function tellRegister(command: RegisterCommand, result: Result | undefined): string {
+function describeRegister(command: RegisterCommand, result: Result | undefined): string {
   switch (command.do) {
     case 'read':
       return result === undefined ? 'read' : `read ${showValue(result)}`;
     case 'write':
       return `wrote ${showValue(command.value)}`;
     case 'compareAndSet':
-      return tellCompareAndSet(command.from, command.to, result);
+      return describeCompareAndSet(command.from, command.to, result);
   }
 }
 
 /** A compare-and-set in a sentence: it succeeded, was refused, or its outcome is unknown. */
-export function tellCompareAndSet(from: Value, to: Value, result: Result | undefined): string {
+export function describeCompareAndSet(from: Value, to: Value, result: Result | undefined): string {
   const change = `${showValue(from)} to ${showValue(to)}`;
   if (result === undefined) return `asked to change ${change}`;
   return result === true ? `changed ${change}` : `failed to change ${change}`;

@@ -17,7 +17,7 @@ export function setModel(initial: readonly Value[] = []): Model<readonly Value[]
     keyOf: (members) => JSON.stringify(members),
     canChange: (command, result) => (command.do === 'add' || command.do === 'remove') && result !== false,
     shardOf: (command) => (command.do === 'read' ? undefined : command.value),
-    tell: tellSet,
+    describeOperation: describeSet,
     show: (members) => (members.length === 0 ? 'was empty' : `held ${members.map(showValue).join(', ')}`),
   };
 }
@@ -52,7 +52,7 @@ function isAllOf(members: readonly Value[], result: Result | undefined): boolean
   return members.every((member) => result.includes(member));
 }
 
-function tellSet(command: SetCommand, result: Result | undefined): string {
+function describeSet(command: SetCommand, result: Result | undefined): string {
   if (command.do === 'read') return result === undefined ? 'read the set' : `read ${showValue(result)}`;
   const value = showValue(command.value);
   switch (command.do) {

@@ -1,11 +1,11 @@
 /** The acceptor: all that keeps Paxos safe when proposers compete. Rules [PAX2] to [PAX4]. */
 import { chosenFrom, follow } from './learner';
-import { isHigher, isSame, type Said, type Vote } from './messages';
+import { isHigher, isSame, type MessageOfType, type Vote } from './messages';
 import type { PaxosServer } from './server';
 import { send, type Turn } from './turn';
 
 /** Phase 1: promises to vote in no lower ballot, and reports the votes so far. */
-export function onPrepare(server: PaxosServer, { ballot, from }: Said<'prepare'>, turn: Turn): void {
+export function onPrepare(server: PaxosServer, { ballot, from }: MessageOfType<'prepare'>, turn: Turn): void {
   const { durable } = server;
   if (isHigher(durable.promised, ballot)) {
     turn.facts?.push({ type: 'refused', ballot, promised: durable.promised, slot: null });
@@ -24,7 +24,7 @@ export function onPrepare(server: PaxosServer, { ballot, from }: Said<'prepare'>
 /** Phase 2: votes for the value, unless it has promised a higher ballot. */
 export function onAccept(
   server: PaxosServer,
-  { ballot, slot, value, learnt }: Said<'accept'>,
+  { ballot, slot, value, learnt }: MessageOfType<'accept'>,
   turn: Turn,
 ): void {
   const { durable, settings } = server;

@@ -1,13 +1,13 @@
 /** The reasons and counts of an event, beside its news. The server itself needs none of them. */
 import type { Role } from './machine';
-import type { Ballot, Said, Value, Vote } from './messages';
+import type { Ballot, MessageOfType, Value, Vote } from './messages';
 
 export type Fact =
   /** It starts a ballot. */
   | { type: 'began'; was: Role }
   /** It has heard of this higher ballot. */
   | { type: 'gaveUp'; was: Role; ballot: Ballot }
-  | { type: 'promised'; promise: Said<'promise'>; isRepeated: boolean }
+  | { type: 'promised'; promise: MessageOfType<'promise'>; isRepeated: boolean }
   /** `before`: its earlier vote for the slot. */
   | { type: 'voted'; vote: Vote; before: Vote | null; isLearnt: boolean }
   /** The slot is null in phase 1. */

@@ -1,6 +1,6 @@
 /** The learner: it finds out what is chosen, and applies it in the order of the slots. Rules [PAX9] to [PAX11]. */
 import { applyCommand } from '../raft/store';
-import { isHigher, isSame, type Ballot, type Said, type Value } from './messages';
+import { isHigher, isSame, type Ballot, type MessageOfType, type Value } from './messages';
 import { quorumOf, type PaxosServer } from './server';
 import { keepPatient, send, type Turn } from './turn';
 
@@ -50,7 +50,7 @@ export function learnFrom(server: PaxosServer, from: number, chosen: readonly Va
 export function onAccepted(
   server: PaxosServer,
   voter: string,
-  { ballot, slot }: Said<'accepted'>,
+  { ballot, slot }: MessageOfType<'accepted'>,
   turn: Turn,
 ): void {
   const { durable, proposals } = server;
@@ -93,7 +93,11 @@ export function follow(server: PaxosServer, ballot: Ballot, learnt: number, turn
   }
 }
 
-export function onHeartbeat(server: PaxosServer, { ballot, learnt }: Said<'heartbeat'>, turn: Turn): void {
+export function onHeartbeat(
+  server: PaxosServer,
+  { ballot, learnt }: MessageOfType<'heartbeat'>,
+  turn: Turn,
+): void {
   if (isHigher(server.highest, ballot)) {
     turn.facts?.push({ type: 'outdated', ballot, highest: server.highest });
     send(server, ballot.by, { type: 'refused', ballot: server.highest }, turn);
@@ -108,13 +112,13 @@ export function onHeartbeat(server: PaxosServer, { ballot, learnt }: Said<'heart
 export function onLacks(
   server: PaxosServer,
   asker: string,
-  { ballot, from }: Said<'lacks'>,
+  { ballot, from }: MessageOfType<'lacks'>,
   turn: Turn,
 ): void {
   send(server, asker, { type: 'chosen', ballot, from, chosen: chosenFrom(server, from, MOST_SENT) }, turn);
 }
 
 /** A leader learns only from its own ballot, because its followers rely on that. */
-export function onChosen(server: PaxosServer, { from, chosen }: Said<'chosen'>, turn: Turn): void {
+export function onChosen(server: PaxosServer, { from, chosen }: MessageOfType<'chosen'>, turn: Turn): void {
   if (server.role !== 'leader') learnFrom(server, from, chosen, turn);
 }

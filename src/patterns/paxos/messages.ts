@@ -51,4 +51,4 @@ export type PaxosMessage = { readonly ballot: Ballot } &
     | { readonly type: 'chosen'; readonly from: number; readonly chosen: readonly Value[] }
   );
 
-export type Said<T extends PaxosMessage['type']> = PaxosMessage & { readonly type: T };
+export type MessageOfType<T extends PaxosMessage['type']> = PaxosMessage & { readonly type: T };

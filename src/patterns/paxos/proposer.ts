@@ -1,7 +1,7 @@
 /** The proposer: phase 1 once for all slots, then phase 2 for each slot. Rules [PAX1] and [PAX5] to [PAX8]. */
 import type { ClientCommand } from '../raft/index';
 import { learnFrom } from './learner';
-import { isHigher, isSame, type Ballot, type Said, type Value } from './messages';
+import { isHigher, isSame, type Ballot, type MessageOfType, type Value } from './messages';
 import { quorumOf, type PaxosServer } from './server';
 import { changeRole, keepPatient, send, sendToAll, startPatience, type Turn } from './turn';
 
@@ -34,7 +34,12 @@ export function startBallot(server: PaxosServer, turn: Turn): void {
 }
 
 /** For each slot, keeps the reported vote of the highest ballot: only its value can have been chosen. */
-export function onPromise(server: PaxosServer, voter: string, promise: Said<'promise'>, turn: Turn): void {
+export function onPromise(
+  server: PaxosServer,
+  voter: string,
+  promise: MessageOfType<'promise'>,
+  turn: Turn,
+): void {
   const { promisers, reported, settings, durable } = server;
   if (server.role !== 'candidate' || !isSame(promise.ballot, durable.own) || promisers.includes(voter)) {
     turn.facts?.push({ type: 'needless', from: voter });

@@ -121,8 +121,8 @@ describe('a map', () => {
   });
 
   it('says what a shard has, and draws all keys as a strip', () => {
-    const said = SCHEMES.map((scheme) => sayPart(firstMap(rules(scheme), FOUR), 's1'));
-    expect(said).toEqual([
+    const texts = SCHEMES.map((scheme) => sayPart(firstMap(rules(scheme), FOUR), 's1'));
+    expect(texts).toEqual([
       '0 – 249',
       '210 of 840 slots',
       expect.stringMatching(/^\d+ % of the ring$/),

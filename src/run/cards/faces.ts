@@ -108,7 +108,7 @@ export function showFace(
 
 function isOldServed(sim: Simulation, reader: SimNode): boolean {
   const { nodes } = sim.world;
-  const old = nodes.filter((node) => node.up && sim.kindOf(node).tells?.servesOld?.(node.state) === true);
+  const old = nodes.filter((node) => node.up && sim.kindOf(node).narration?.servesOld?.(node.state) === true);
   if (old.length === 0 || !reader.up) return false;
   const reached = sim.context.observer.reachedByReads(reader);
   return old.some((node) => reached.includes(node));

@@ -12,7 +12,14 @@ import { PastTrace } from '../history/past';
 import type { Session } from '../session';
 
 export type { Arrow };
-export type { Inside, Instrument, Piece, Said, Stress, Wire } from '../../nodes/serving/insides/instruments';
+export type {
+  Inside,
+  Instrument,
+  Piece,
+  LabelledValue,
+  Stress,
+  Wire,
+} from '../../nodes/serving/insides/instruments';
 
 export interface InsidesAsk {
   /** Ids of nodes, or of groups that are one card, each with the names of the parts to show. */

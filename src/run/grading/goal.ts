@@ -155,7 +155,7 @@ function hitBy({ sim, playheadUs }: Session, { action, target }: Input): string 
   const states = names.map((name) => {
     const node = nodeOf(sim.world, name);
     if (!node?.present) return 'absent';
-    const leading = sim.kindOf(node).tells?.leads?.mode;
+    const leading = sim.kindOf(node).narration?.leads?.mode;
     const leads =
       showFace(sim, node, playheadUs).leads ?? machinesOf(sim, node).some(({ mode }) => mode === leading);
     return leads ? 'leads' : 'present';

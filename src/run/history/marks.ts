@@ -98,16 +98,16 @@ export function collectMarks(list: MarkList, recorder: Recorder, model: Model, s
   return recorder.written;
 }
 
-type Said = Omit<Mark, 'atUs' | 'event' | 'node'>;
+type MarkContent = Omit<Mark, 'atUs' | 'event' | 'node'>;
 
-function markOf(code: number, subject: unknown, node: string, before: readonly Mark[]): Said | null {
+function markOf(code: number, subject: unknown, node: string, before: readonly Mark[]): MarkContent | null {
   if (code === ENTRY.mode) {
     const { machine, change } = subject as { machine: string; change: ModeChange };
     const { epoch } = change;
     if (change.from === change.to) return epoch === undefined ? null : epochMark(epoch, node, before);
     const name = machine.split('/')[0];
     const text = `${name === '' ? '' : `${name}: `}${moveWords(change)}`;
-    const mark: Said = { kind: 'mode', text, moved: { machine, change } };
+    const mark: MarkContent = { kind: 'mode', text, moved: { machine, change } };
     return epoch === undefined ? mark : { ...mark, epoch };
   }
   if (code === ENTRY.node) {
@@ -121,7 +121,7 @@ function markOf(code: number, subject: unknown, node: string, before: readonly M
   return { kind: 'broken', text: (subject as { title: string }).title };
 }
 
-function epochMark(epoch: number, node: string, before: readonly Mark[]): Said | null {
+function epochMark(epoch: number, node: string, before: readonly Mark[]): MarkContent | null {
   const known = before.findLast((mark) => mark.node === node && mark.epoch !== undefined);
   return known?.epoch === epoch ? null : { kind: 'epoch', text: String(epoch), epoch };
 }

@@ -98,7 +98,7 @@ function waitForLeader(session: Session): void {
 }
 
 function leaderOf({ sim }: Session): SimNode | undefined {
-  return sim.world.nodes.find((node) => node.up && node.mode === sim.kindOf(node).tells?.leads?.mode);
+  return sim.world.nodes.find((node) => node.up && node.mode === sim.kindOf(node).narration?.leads?.mode);
 }
 
 function waitFor(session: Session, { gauge, above }: NonNullable<Play['when']>): void {

@@ -5,7 +5,7 @@ import { runFor } from '../../labs/testing/runs';
 import type { Lab } from '../../scenario/types';
 import { showFace } from '../cards/faces';
 import { setOut } from '../steering/until';
-import { tell } from './index';
+import { narrate } from './index';
 import { textOf } from './parts';
 
 async function labOf(id: string): Promise<Lab> {
@@ -15,7 +15,7 @@ async function labOf(id: string): Promise<Lab> {
 }
 
 function lineOf(lab: Lab, seconds: number, input: string): string {
-  return textOf(tell(runFor(lab, seconds, { inputs: [input] }))?.parts ?? []);
+  return textOf(narrate(runFor(lab, seconds, { inputs: [input] }))?.parts ?? []);
 }
 
 it.each([

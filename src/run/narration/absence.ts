@@ -2,9 +2,9 @@
 import type { SimNode } from '../../kernel/world';
 import { takesAway, type Look } from './look';
 import { withLinks } from './parts';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
-export function absenceWords(look: Look, when: 'whileGone' | 'whenBack'): ToldPart[] | null {
+export function absenceWords(look: Look, when: 'whileGone' | 'whenBack'): NarrationPart[] | null {
   const { victim, action } = look;
   // The words assume that everything else works.
   if (!victim || !look.isVictimGone || action.alsoOpen.length > 0) return null;
@@ -12,7 +12,7 @@ export function absenceWords(look: Look, when: 'whileGone' | 'whenBack'): ToldPa
 }
 
 /** What a node that is back still waits for, as any node of its system says it. */
-export function comingBack(look: Look): ToldPart[] | null {
+export function comingBack(look: Look): NarrationPart[] | null {
   const { world, session, action, atUs, nowUs } = look;
   if (action.alsoOpen.length > 0) return null;
   const running = world.nodes.filter(({ up }) => up);
@@ -33,9 +33,9 @@ function wordsOf(
   gone: SimNode,
   teller: SimNode,
   when: 'whileGone' | 'whenBack' | 'untilBack',
-): ToldPart[] | null {
+): NarrationPart[] | null {
   const { world, atUs } = look;
-  const says = look.kindOf(teller).tells?.[when]?.({
+  const says = look.kindOf(teller).narration?.[when]?.({
     gone,
     nodes: world.nodes.filter(({ present }) => present),
     count: ({ id }, metric) => Math.round(look.count(`${id}.${metric}`, atUs)),

@@ -11,16 +11,16 @@ import type { Model } from '../../kernel/model';
 import type { UserAction } from './user-action';
 import { fill, node, say } from './parts';
 import { numberWord } from './quantities';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** The action, or its end: the first sentence of a line, without its full stop. */
-export function userActionWords(model: Model, { input, healedUs, alsoHealed }: UserAction): ToldPart[] {
+export function userActionWords(model: Model, { input, healedUs, alsoHealed }: UserAction): NarrationPart[] {
   if (healedUs === null) return done(model, input);
   return alsoHealed.length > 0 ? say`All faults are healed` : undone(input);
 }
 
 /** The action, also when it is over. */
-export function done(model: Model, input: Input): ToldPart[] {
+export function done(model: Model, input: Input): NarrationPart[] {
   const { action, target, args } = input;
   const value = Number(args[0]);
   switch (action) {
@@ -67,7 +67,7 @@ function capitalWord(word: string): string {
   return word.charAt(0).toUpperCase() + word.slice(1);
 }
 
-function linkWords({ action, target, args }: Input): ToldPart[] {
+function linkWords({ action, target, args }: Input): NarrationPart[] {
   const ends = parseLinkTarget(target);
   if (!ends) return say`The link ${target} was changed`;
   const way = ends.both
@@ -102,14 +102,14 @@ const MESSAGE_WORDS: Readonly<Record<string, string>> = {
   copy: 'was sent twice',
 };
 
-function messageWords({ action, target }: Input): ToldPart[] {
+function messageWords({ action, target }: Input): NarrationPart[] {
   const message = parseMessageTarget(target);
   if (!message) return say`A message ${MESSAGE_WORDS[action]}`;
   return say`A message from ${node(message.from)} to ${node(message.to)} ${MESSAGE_WORDS[action]}`;
 }
 
 /** The title of a knob and its value, as its control shows them. */
-function setWords(model: Model, { target, args }: Input): ToldPart[] {
+function setWords(model: Model, { target, args }: Input): NarrationPart[] {
   const knob = parseParamTarget(target);
   const index = knob && model.groups.get(knob.node)?.[0];
   if (!knob || index === undefined || index === null) return say`${target} is ${String(args[0])} now`;
@@ -129,7 +129,7 @@ function setWords(model: Model, { target, args }: Input): ToldPart[] {
 }
 
 /** The action in the words of its kind, else as its button calls it. */
-function actionWords(model: Model, { target, args }: Input): ToldPart[] {
+function actionWords(model: Model, { target, args }: Input): NarrationPart[] {
   const index = model.nodeIndex.get(target);
   const kind = index === undefined ? undefined : model.nodes[index].kind;
   const name = String(args[0]);
@@ -139,7 +139,7 @@ function actionWords(model: Model, { target, args }: Input): ToldPart[] {
 }
 
 /** That other faults are still there: what follows may be their work too. */
-export function alsoWords(open: readonly Input[]): ToldPart[] {
+export function alsoWords(open: readonly Input[]): NarrationPart[] {
   const [first, ...rest] = open.map(stillWords);
   if (rest.length === 0) return first;
   return rest.length === 1
@@ -147,7 +147,7 @@ export function alsoWords(open: readonly Input[]): ToldPart[] {
     : say`${first}, and ${numberWord(rest.length)} more faults are open`;
 }
 
-function stillWords({ action, target }: Input): ToldPart[] {
+function stillWords({ action, target }: Input): NarrationPart[] {
   const ends = parseLinkTarget(target);
   const how = action === 'cut' ? 'cut' : 'disturbed';
   if (ends) return say`the link between ${node(ends.from)} and ${node(ends.to)} is still ${how}`;
@@ -170,7 +170,7 @@ function stillWords({ action, target }: Input): ToldPart[] {
   }
 }
 
-export function undone(input: Input): ToldPart[] {
+export function undone(input: Input): NarrationPart[] {
   const { action, target } = input;
   switch (action) {
     case 'crash':

@@ -1,5 +1,5 @@
 /** The answers of the system to an action: declared changes of mode, and news in the log that there was none of before. */
-import type { Tells } from '../../kernel/tells';
+import type { KindNarration } from '../../kernel/narration';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { machinesOf } from '../cards/faces';
@@ -7,10 +7,10 @@ import type { Mark } from '../history/marks';
 import { endsOf } from './group-faults';
 import type { Look } from './look';
 import { fill, node, say } from './parts';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 export interface Answered {
-  parts: ToldPart[];
+  parts: NarrationPart[];
   atUs: number;
   /** Only a note in the log tells of it, so it need not be a remedy. */
   isNote?: boolean;
@@ -48,7 +48,7 @@ function isUsual({ marks, usualFromUs, atUs }: Look, note: Mark): boolean {
 }
 
 /** A note as a clause: its node is the subject, unless the note has one of its own. */
-function noteWords({ session }: Look, { node: id, text }: Mark): ToldPart[] {
+function noteWords({ session }: Look, { node: id, text }: Mark): NarrationPart[] {
   const [first, ...rest] = text.split(' ');
   if (first === id) return say`${node(id)} ${rest.join(' ')}`;
   if (session.model.nodeIndex.has(first)) return say`${node(id)} sees that ${node(first)} ${rest.join(' ')}`;
@@ -60,7 +60,7 @@ function noteWords({ session }: Look, { node: id, text }: Mark): ToldPart[] {
 /** Somebody else now has the mode that one node has for all others. */
 export function newLeader(look: Look, sinceUs: number): Answered | null {
   for (const one of look.world.nodes) {
-    const leads = tellsOf(look, one)?.leads;
+    const leads = kindNarrationOf(look, one)?.leads;
     if (!one.up || leads === undefined || one.mode !== leads.mode) continue;
     const turns = look.marks.filter(({ kind, moved }) => kind === 'mode' && moved?.change.to === leads.mode);
     const now = turns.findLast((mark) => mark.node === one.id);
@@ -72,9 +72,9 @@ export function newLeader(look: Look, sinceUs: number): Answered | null {
 }
 
 /** One node had the mode that one has for all others, and now none has it. */
-export function leaderless(look: Look): ToldPart[] | null {
+export function leaderless(look: Look): NarrationPart[] | null {
   for (const one of look.world.nodes) {
-    const leads = tellsOf(look, one)?.leads;
+    const leads = kindNarrationOf(look, one)?.leads;
     if (leads === undefined) continue;
     const turn = look.marks.findLast(
       ({ atUs, moved }) => atUs < look.atUs && moved?.change.to === leads.mode,
@@ -88,12 +88,12 @@ export function leaderless(look: Look): ToldPart[] | null {
 }
 
 /** A machine that has left its usual mode since the action, about a node that runs, and is not back in it. */
-export function notBack(look: Look): ToldPart[] | null {
+export function notBack(look: Look): NarrationPart[] | null {
   const { sim, model } = look.session;
   for (const one of look.world.nodes) {
     for (const { id, mode, sinceUs } of machinesOf(sim, one)) {
       const [key, policy = ''] = id.split('/');
-      const until = policy === '' ? tellsOf(look, one)?.until : model.policies.get(policy)?.until;
+      const until = policy === '' ? kindNarrationOf(look, one)?.until : model.policies.get(policy)?.until;
       const it = look.world.nodes.find((other) => other.id === key);
       if (until && mode !== until.mode && sinceUs >= look.atUs && it?.up !== false)
         return fill(until.says, { me: one.id, it: it?.id ?? '' });
@@ -102,8 +102,8 @@ export function notBack(look: Look): ToldPart[] | null {
   return null;
 }
 
-export function tellsOf(look: Look, one: SimNode): Tells | undefined {
-  return look.kindOf(one).tells;
+export function kindNarrationOf(look: Look, one: SimNode): KindNarration | undefined {
+  return look.kindOf(one).narration;
 }
 
 /** A change of mode with its declared sentence, and the names in it. */
@@ -128,7 +128,7 @@ function turnOf(look: Look, mark: Mark): Turn[] {
   const { machine, change } = mark.moved;
   const [key, policy = ''] = machine.split('/');
   const { kind } = look.session.model.nodes[index];
-  const answers = policy === '' ? kind.tells?.answers : look.session.model.policies.get(policy)?.answers;
+  const answers = policy === '' ? kind.narration?.answers : look.session.model.policies.get(policy)?.answers;
   if (!answers || !Object.hasOwn(answers, change.to)) return [];
   const it = look.session.model.nodeIndex.has(key) ? key : '';
   return [{ says: answers[change.to], me: mark.node, it, atUs: mark.atUs }];
@@ -142,8 +142,8 @@ export function endedBy(answers: readonly Answered[], lastLostUs: number): Answe
 }
 
 /** The invariant that the loss of this node has put at risk, when it has held. */
-export function keptInvariant(look: Look): ToldPart[] | null {
-  const risks = look.victim && tellsOf(look, look.victim)?.leads?.risks;
+export function keptInvariant(look: Look): NarrationPart[] | null {
+  const risks = look.victim && kindNarrationOf(look, look.victim)?.leads?.risks;
   const { invariants } = look.session.model;
   const index = invariants.findIndex(({ id }) => id === risks);
   return index >= 0 && look.world.invariants[index].brokenAtUs < 0

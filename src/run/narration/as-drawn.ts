@@ -5,7 +5,7 @@ import type { Session } from '../session';
 import type { UserAction } from './user-action';
 import { endsOf } from './group-faults';
 import { link, say } from './parts';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** A router has the name of its card and stands for it, unless a fault has hit it inside the card. */
 function isRouterHit({ name, nodes }: DrawnCard, { input, alsoOpen }: UserAction): boolean {
@@ -14,7 +14,7 @@ function isRouterHit({ name, nodes }: DrawnCard, { input, alsoOpen }: UserAction
     .some((ends) => ends.includes(name) && ends.every((end) => nodes.some(({ id }) => id === end)));
 }
 
-function wordsFor({ spec: { scenario } }: Session, action: UserAction, name: string): ToldPart[] | null {
+function wordsFor({ spec: { scenario } }: Session, action: UserAction, name: string): NarrationPart[] | null {
   const card = cardOf(scenario, name);
   const node = scenario.nodes.find(({ id }) => id === name);
   if (card && card.nodes.length > card.members.length) {
@@ -27,10 +27,14 @@ function wordsFor({ spec: { scenario } }: Session, action: UserAction, name: str
   return card ? say`the group ${name}` : null;
 }
 
-const nameIn = (part?: ToldPart): string => (part?.link && 'node' in part.link ? part.link.node : '');
+const nameIn = (part?: NarrationPart): string => (part?.link && 'node' in part.link ? part.link.node : '');
 
-export function asDrawn(session: Session, action: UserAction, parts: readonly ToldPart[]): ToldPart[] {
-  const drawn: ToldPart[] = [];
+export function asDrawn(
+  session: Session,
+  action: UserAction,
+  parts: readonly NarrationPart[],
+): NarrationPart[] {
+  const drawn: NarrationPart[] = [];
   for (let i = 0; i < parts.length; i++) {
     const name = nameIn(parts[i]);
     const card = cardOf(session.spec.scenario, name);

@@ -5,10 +5,10 @@ import type { SimNode } from '../../kernel/world';
 import type { Look } from './look';
 import { fill, node, say } from './parts';
 import { sourcesOf } from './requests';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** The words of the first node that has some; null when none has. */
-export function explanation(look: Look): ToldPart[] | null {
+export function explanation(look: Look): NarrationPart[] | null {
   const { target, action } = look.action.input;
   const ends = parseLinkTarget(target);
   const isGone = look.isVictimGone || action === 'cut';
@@ -22,7 +22,7 @@ export function explanation(look: Look): ToldPart[] | null {
     const clockUs = localTimeUs(one, look.nowUs);
     const state = up ? one.state : null;
     const facesClients = sources.some((source) => sendsTo(look, source, one));
-    const says = look.kindOf(one).tells?.explains?.({
+    const says = look.kindOf(one).narration?.explains?.({
       me,
       state,
       params,
@@ -43,7 +43,7 @@ function sendsTo({ world, session }: Look, from: SimNode, to: SimNode): boolean 
 }
 
 /** What a part can still do without the victim helps nobody while the workers of its caller are used up. */
-function stalledCaller(look: Look, part: SimNode): ToldPart[] | null {
+function stalledCaller(look: Look, part: SimNode): NarrationPart[] | null {
   const { victim, action, world, session } = look;
   // Nobody waits for a process that refuses.
   if (!victim || !look.isVictimGone || action.input.action === 'kill' || !sendsTo(look, part, victim))
@@ -54,7 +54,7 @@ function stalledCaller(look: Look, part: SimNode): ToldPart[] | null {
     session.model.groups.get(name)?.includes(awaited.index) === true;
   const caller = world.nodes.find((one) => {
     if (!one.present || !one.up || one.kind === part.kind) return false;
-    const workers = look.kindOf(one).tells?.stalledBy?.(one.state, one.params) ?? [];
+    const workers = look.kindOf(one).narration?.stalledBy?.(one.state, one.params) ?? [];
     return (
       workers.length > 0 && 2 * workers.filter((names) => names.some(isAwaited)).length >= workers.length
     );

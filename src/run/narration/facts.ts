@@ -3,14 +3,14 @@ import type { World } from '../../kernel/world';
 import { answersOf, type Answered } from './answers';
 import { Look } from './look';
 import { failsAnyway, fateOfRequests, lostByAction, type Fate } from './requests';
-import type { ToldPart, ToldRule, ToldTone } from './told';
+import type { NarrationPart, NarrationRule, NarrationTone } from './narration';
 
 /** The words of a rule: a clause, and at most one more. */
-export interface Said {
-  rule: ToldRule;
-  tone: ToldTone;
-  parts: ToldPart[];
-  addition?: ToldPart[] | null;
+export interface Sentence {
+  rule: NarrationRule;
+  tone: NarrationTone;
+  parts: NarrationPart[];
+  addition?: NarrationPart[] | null;
 }
 
 /** The facts that the rules share. They are made once a line. */

@@ -1,13 +1,13 @@
 /** Harm that requests do not show: what piles up, and what is lost, in the words of its kind. */
 import { windowsBetween } from '../../kernel/readings';
-import type { Harm } from '../../kernel/tells';
+import type { Harm } from '../../kernel/narration';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { endsOf } from './group-faults';
 import type { Look } from './look';
 import { node, say } from './parts';
 import { countWords } from './quantities';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** So many things may wait anywhere at any time. A gauge that is always 0 otherwise needs to stay above 0 only. */
 const SMALL_PRINT = 5;
@@ -27,7 +27,7 @@ interface Found {
   isTotal: boolean;
   /** The excess over the usual value. */
   score: number;
-  parts: ToldPart[];
+  parts: NarrationPart[];
 }
 
 /**
@@ -35,7 +35,11 @@ interface Found {
  * @param goesOn true for harm that goes on only, false for harm that is over only
  * @param since what follows a sum of harm that goes on
  */
-export function harmOf(look: Look, goesOn?: boolean, since = 'since the fault began'): ToldPart[] | null {
+export function harmOf(
+  look: Look,
+  goesOn?: boolean,
+  since = 'since the fault began',
+): NarrationPart[] | null {
   let worst: Found | null = null;
   for (const found of allHarm(look, goesOn)) if (found.score > (worst?.score ?? 0)) worst = found;
   if (!worst) return null;
@@ -45,12 +49,12 @@ export function harmOf(look: Look, goesOn?: boolean, since = 'since the fault be
 /** The lasting losses that the kinds of this run declare. */
 function lastingOf(look: Look): { one: SimNode; harm: Harm }[] {
   return look.world.nodes.flatMap((one) =>
-    (look.kindOf(one).tells?.harm ?? []).filter(({ stays }) => stays).map((harm) => ({ one, harm })),
+    (look.kindOf(one).narration?.harm ?? []).filter(({ stays }) => stays).map((harm) => ({ one, harm })),
   );
 }
 
 /** The worst lasting loss since the action; null when there is none. */
-export function lossOf(look: Look): ToldPart[] | null {
+export function lossOf(look: Look): NarrationPart[] | null {
   const found = lastingOf(look).flatMap(({ one, harm }) => measure(look, one, harm) ?? []);
   return found.sort((a, b) => b.score - a.score).at(0)?.parts ?? null;
 }
@@ -79,7 +83,7 @@ function allHarm(look: Look, goesOn?: boolean): Found[] {
     if (!one.present || cutOff.includes(one.id)) continue;
     // The queue of a twin is not the work of a slow node.
     if (look.action.input.action === 'slow' && one !== look.victim && isTwin(look, one)) continue;
-    for (const harm of look.kindOf(one).tells?.harm ?? []) {
+    for (const harm of look.kindOf(one).narration?.harm ?? []) {
       const found = measure(look, one, harm);
       if (!found || (goesOn !== undefined && found.goesOn !== goesOn)) continue;
       all.push(found);
@@ -174,7 +178,7 @@ export function newestBreak({
   world,
   session,
   atUs,
-}: Look): { id: string; parts: ToldPart[]; atUs: number; event: number } | null {
+}: Look): { id: string; parts: NarrationPart[]; atUs: number; event: number } | null {
   const broken = world.invariants
     .map((state, index) => ({ ...state, invariant: session.model.invariants[index] }))
     .filter(({ brokenAtUs }) => brokenAtUs >= atUs)

@@ -3,7 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { absenceWords, comingBack } from './absence';
 import { answersOf, notBack } from './answers';
 import { alsoWords } from './action-words';
-import type { Facts, Said } from './facts';
+import type { Facts, Sentence } from './facts';
 import { harmOf, hasLoss, lossOf } from './harm';
 import type { Look } from './look';
 import { inFlightWords, lossWords, requests, soFar, whose } from './losses';
@@ -14,18 +14,18 @@ import { retryLoad } from './retries';
 import { brokenInvariant } from './rules';
 import { errorRateWords } from './signal-words';
 import { slowness } from './slowness';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** Requests still fail when one did in this last stretch of those that can be judged. */
 const STILL_US = 0.5 * US_PER_S;
 
 /** What the system did about the fault and has not taken back: the reason why the harm goes on. */
-function stillInForce({ look, answers }: Facts): ToldPart[] | null {
+function stillInForce({ look, answers }: Facts): NarrationPart[] | null {
   return answers.length > 0 ? null : (answersOf(look, look.atUs).at(0)?.parts ?? null);
 }
 
 /** Requests from the time of the fault that are not decided yet. */
-function leftOver({ look, fate }: Facts): ToldPart[] | null {
+function leftOver({ look, fate }: Facts): NarrationPart[] | null {
   const { asked, answered, givenUp } = look.asked(fate.since.fromUs, look.action.healedUs ?? 0);
   const waiting = asked - answered - givenUp;
   return waiting > 0
@@ -34,7 +34,7 @@ function leftOver({ look, fate }: Facts): ToldPart[] | null {
 }
 
 /** The outage is counted from its beginning. */
-function stillNobody(facts: Facts): ToldPart[] {
+function stillNobody(facts: Facts): NarrationPart[] {
   const { fate } = facts;
   const { since, from } = fate;
   const who = from.length === 0 ? say`nobody` : say`no request${whose(from)}`;
@@ -44,7 +44,7 @@ function stillNobody(facts: Facts): ToldPart[] {
 }
 
 /** Many of the newest requests get no good answer. */
-function stillFailing(facts: Facts): ToldPart[] | null {
+function stillFailing(facts: Facts): NarrationPart[] | null {
   const { look, fate } = facts;
   const { since, share, from, silent, coming, isStuck } = fate;
   // Users who wait for an answer send no new request that could be judged.
@@ -57,20 +57,20 @@ function stillFailing(facts: Facts): ToldPart[] | null {
 }
 
 /** A node that went down by itself, such as for lack of memory. */
-function diedMeanwhile({ world, atUs }: Look): ToldPart[] | null {
+function diedMeanwhile({ world, atUs }: Look): NarrationPart[] | null {
   const down = world.nodes.find(({ present, up, sinceUs }) => present && !up && sinceUs >= atUs);
   return down ? say`${node(down.id)} is down` : null;
 }
 
 /** The counters do not show yet that requests are answered as before. */
-function unproven({ look, fate: { since, silent, wasCalm } }: Facts): ToldPart[] | null {
+function unproven({ look, fate: { since, silent, wasCalm } }: Facts): NarrationPart[] | null {
   if (silent && look.usualCount('requests.completed', US_PER_S) > 0) return say`no answer comes`;
   const isFailing = wasCalm && since.lastUs > Math.max(look.action.healedUs ?? 0, look.dueUs - STILL_US);
   return isFailing ? say`some requests failed a moment ago` : null;
 }
 
 /** The words about an action that has been undone, and about its cost. They say nothing more while that is not known. */
-export function afterwards(facts: Facts): Said | null {
+export function afterwards(facts: Facts): Sentence | null {
   const { look } = facts;
   const broken = brokenInvariant(facts);
   if (broken) return broken;
@@ -106,7 +106,7 @@ export function afterwards(facts: Facts): Said | null {
 }
 
 /** Requests are answered again. That is not all well where an invariant broke, or something was lost for good. */
-function recovered(facts: Facts, loss: ToldPart[] | null): Said {
+function recovered(facts: Facts, loss: NarrationPart[] | null): Sentence {
   const { look, fate } = facts;
   const lost = fate.since.givenUp > 0 ? lossWords(facts) : null;
   const answered = say`requests are answered as before`;

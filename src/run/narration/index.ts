@@ -1,5 +1,5 @@
 /**
- * The line that speaks: what followed from the newest action of the user. It is a function of a session at its playhead, so
+ * The narration: what followed from the newest action of the user. It is a function of a session at its playhead, so
  * it is the same however the run came there.
  */
 import { ALL_CLIENTS, type ChartContext } from '../../scenario/signals';
@@ -7,7 +7,7 @@ import type { Session } from '../session';
 import { asDrawn } from './as-drawn';
 import { newestAction } from './user-action';
 import { alsoWords, userActionWords, done } from './action-words';
-import { factsOf, type Facts, type Said } from './facts';
+import { factsOf, type Facts, type Sentence } from './facts';
 import { lossOf } from './harm';
 import { afterwards } from './healed';
 import { Look } from './look';
@@ -15,7 +15,7 @@ import { capital, node, say, textOf } from './parts';
 import { lastedWords } from './quantities';
 import { RULES } from './rules';
 import { weakSpike } from './spike';
-import type { Told, ToldPart } from './told';
+import type { Narration, NarrationPart } from './narration';
 import { Without } from './without';
 
 export { Without };
@@ -24,16 +24,16 @@ export { Without };
  * The line at the playhead; null before the first action, when the lab's invitation stands there.
  * @param without runs on beside the session, and tells what was not the action's work
  */
-export function tell(
+export function narrate(
   session: Session,
   without = new Without(),
   charts: ChartContext = ALL_CLIENTS,
-): Told | null {
+): Narration | null {
   const action = newestAction(session);
   if (!action) return null;
   const facts = factsOf(new Look(session, action, charts), () => without.at(session, action));
-  const drawn = (parts: ToldPart[]): ToldPart[] => asDrawn(session, action, parts);
-  const sentence = (parts: ToldPart[]): ToldPart[] => capital(drawn(parts));
+  const drawn = (parts: NarrationPart[]): NarrationPart[] => asDrawn(session, action, parts);
+  const sentence = (parts: NarrationPart[]): NarrationPart[] => capital(drawn(parts));
   const weak = weakSpike(facts.look);
   const head = sentence(weak ?? healedBySystem(facts) ?? userActionWords(session.model, action));
   const first = facts.answers.at(0);
@@ -50,7 +50,7 @@ export function tell(
   // Beside another fault, trouble may be the work of both.
   const isShared =
     action.healedUs === null && action.alsoOpen.length > 0 && rule !== 'none' && rule !== 'early';
-  const names = (one: ToldPart[]): boolean => textOf(parts).includes(textOf(one));
+  const names = (one: NarrationPart[]): boolean => textOf(parts).includes(textOf(one));
   const open = isShared ? alsoWords(action.alsoOpen) : null;
   const addition = said.addition ?? (open && !names(open) ? open : null);
   const more = addition ? say`. ${sentence(addition)}` : [];
@@ -58,7 +58,7 @@ export function tell(
 }
 
 /** The action and its end, when a node has ended it and not the user. */
-function healedBySystem({ look: { action, session }, answers }: Facts): ToldPart[] | null {
+function healedBySystem({ look: { action, session }, answers }: Facts): NarrationPart[] | null {
   const { healedUs, input } = action;
   const by = answers.find((answer) => answer.atUs === healedUs);
   if (!by || input.untilUs === healedUs || session.branch.inputs.some((one) => one.atUs === healedUs))
@@ -66,24 +66,29 @@ function healedBySystem({ look: { action, session }, answers }: Facts): ToldPart
   return say`${done(session.model, input)}, and ${by.parts} after ${lastedWords(by.atUs - input.atUs)}`;
 }
 
-function firstOf(facts: Facts): Said | null {
+function firstOf(facts: Facts): Sentence | null {
   for (const rule of RULES) {
-    const said = rule(facts);
-    if (said) return lossFirst(facts, said);
+    const sentence = rule(facts);
+    if (sentence) return lossFirst(facts, sentence);
   }
   return null;
 }
 
 /** Good news gives way to a lasting loss. */
-function lossFirst({ look }: Facts, said: Said): Said {
-  const isGood = said.tone === 'good' || ['none', 'early', 'needless', 'answer'].includes(said.rule);
-  const loss = isGood ? (lossOf(look) ?? olderLoss(look)) : said.rule === 'unaffected' && olderLoss(look);
-  if (!loss) return said;
-  return { rule: 'harm', tone: 'warn', parts: loss, addition: said.tone === 'calm' ? null : said.parts };
+function lossFirst({ look }: Facts, sentence: Sentence): Sentence {
+  const isGood = sentence.tone === 'good' || ['none', 'early', 'needless', 'answer'].includes(sentence.rule);
+  const loss = isGood ? (lossOf(look) ?? olderLoss(look)) : sentence.rule === 'unaffected' && olderLoss(look);
+  if (!loss) return sentence;
+  return {
+    rule: 'harm',
+    tone: 'warn',
+    parts: loss,
+    addition: sentence.tone === 'calm' ? null : sentence.parts,
+  };
 }
 
 /** The lasting loss since the oldest fault that is still open. */
-function olderLoss({ session, action, charts }: Look): ToldPart[] | null {
+function olderLoss({ session, action, charts }: Look): NarrationPart[] | null {
   const input = action.alsoOpen.at(-1);
   const loss =
     input && lossOf(new Look(session, { ...action, input, beganUs: input.atUs, alsoOpen: [] }, charts));

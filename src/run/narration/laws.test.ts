@@ -14,7 +14,7 @@ import type { Scenario } from '../../scenario/types';
 import { createLog } from '../history/log';
 import { viewOf } from '../metrics/view';
 import { Session } from '../session';
-import { tell, Without } from './index';
+import { narrate, Without } from './index';
 import { textOf } from './parts';
 import { askedIn, wrongFigures, type Heard } from './testing/figures';
 
@@ -101,7 +101,7 @@ it('the line agrees with the figures, tells an outage whole, and names only what
     const others = new Map<string, Session>();
     for (const sec of LOOKS_SEC) {
       session.advance(sec * US_PER_S);
-      const { parts = [], aboutInput = '' } = tell(session, other) ?? {};
+      const { parts = [], aboutInput = '' } = narrate(session, other) ?? {};
       const [fromUs = 0] = parts.flatMap(({ link }) => (link && 'asked' in link ? link.asked : []));
       const rest = faults.filter((_, i) => !aboutInput.startsWith(`i${i + 1}`));
       const text = textOf(parts);

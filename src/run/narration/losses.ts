@@ -6,7 +6,7 @@ import { firstInputUs } from '../metrics/lesson';
 import { endedBy, keptInvariant, newLeader } from './answers';
 import { alsoWords, actionNoun } from './action-words';
 import { explanation } from './explanation';
-import type { Facts, Said } from './facts';
+import type { Facts, Sentence } from './facts';
 import { harmOf, newestBreak } from './harm';
 import { link, node, nodes, say } from './parts';
 import { countWords, shareWords } from './quantities';
@@ -15,7 +15,7 @@ import { errorsSince, failsAnyway, sourcesOf, type Fate } from './requests';
 import { retryLoad } from './retries';
 import { currentSignals, errorRateWords, longErrorRateWords } from './signal-words';
 import { slowness } from './slowness';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** Failures of this last period are recent. */
 const RECENT_US = 10 * US_PER_S;
@@ -37,7 +37,7 @@ const ENDS = {
 } as const;
 
 /** `14 requests got no answer`: how they ended, and whose they were when others fare well. */
-export function lossWords({ look, fate }: Facts): ToldPart[] {
+export function lossWords({ look, fate }: Facts): NarrationPart[] {
   const { since, from } = fate;
   const sources = from.length > 0 ? from : sourcesOf(look);
   const ends = (Object.keys(ENDS) as (keyof typeof ENDS)[]).map((how) => ({
@@ -67,17 +67,17 @@ export function failedBefore({ look, fate: { since } }: Facts): boolean {
   return look.asked(fromUs, since.fromUs).givenUp > 0;
 }
 
-export function requests({ since, from }: Fate, count: number): ToldPart {
+export function requests({ since, from }: Fate, count: number): NarrationPart {
   const whose = from.length > 0 && { from: from.map(({ id }) => id) };
   return link(countWords(count, 'request'), { asked: [since.fromUs, Infinity], ...whose });
 }
 
-export function whose(from: Fate['from']): ToldPart[] {
+export function whose(from: Fate['from']): NarrationPart[] {
   return from.length === 0 ? [] : say` from ${nodes(from.map(({ id }) => id))}`;
 }
 
 /** The system's answer, or its part in the harm. Another open fault comes first: the two may harm only together. */
-function cause(facts: Facts): ToldPart[] | null {
+function cause(facts: Facts): NarrationPart[] | null {
   const { look, answers } = facts;
   const { alsoOpen } = look.action;
   return alsoOpen.length > 0
@@ -86,7 +86,7 @@ function cause(facts: Facts): ToldPart[] | null {
 }
 
 /** A new leader sounds like the end of the trouble. Long after it, clearly more requests fail than before the action. */
-function notEnough({ look, fate }: Facts): ToldPart[] | null {
+function notEnough({ look, fate }: Facts): NarrationPart[] | null {
   const led = newLeader(look, look.atUs);
   const fromUs = look.dueUs - RECENT_US;
   if (!led || fromUs < led.atUs + ENDED_US || fate.silent || fate.from.length > 0) return null;
@@ -98,7 +98,7 @@ function notEnough({ look, fate }: Facts): ToldPart[] | null {
 }
 
 /** The share of requests that fail now, beside the share that needed the node: a plain loss, or a cascade. */
-function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart[] | null {
+function reach({ look, fate: { share, since, from }, through }: Facts): NarrationPart[] | null {
   if (from.length > 0 || share === null || share < 0.05 || since.without < 5) return null;
   const it = node(look.action.input.target);
   if (through !== null && through > 0.93) return say`every request goes through ${it}`;
@@ -112,14 +112,14 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
 }
 
 /** A killed process differs from a crash in this: nobody waits for a timeout. */
-function refused(facts: Facts): ToldPart[] | null {
+function refused(facts: Facts): NarrationPart[] | null {
   const share = reach(facts);
   if (facts.look.action.input.action !== 'kill' || !facts.look.victim) return share;
   return share ? say`${share}. Its machine refuses calls at once` : say`its machine refuses calls at once`;
 }
 
 /** @param because names the cause, when that is not the action of the line */
-export function outage(facts: Facts, because: ToldPart[] = []): Said | null {
+export function outage(facts: Facts, because: NarrationPart[] = []): Sentence | null {
   const { fate, look } = facts;
   const { since, share, from } = fate;
   if (!fate.silent || fate.coming || since.givenUp === 0 || (share !== null && share < 1)) return null;
@@ -131,11 +131,11 @@ export function outage(facts: Facts, because: ToldPart[] = []): Said | null {
 }
 
 /** A node that is gone is the cause itself, however often it is tried. */
-function storm({ look }: Facts): ToldPart[] | null {
+function storm({ look }: Facts): NarrationPart[] | null {
   return look.isVictimGone || look.action.alsoOpen.length > 0 ? null : retryLoad(look);
 }
 
-export function waits(facts: Facts): Said | null {
+export function waits(facts: Facts): Sentence | null {
   const { since, isStuck } = facts.fate;
   if (since.givenUp > 0 || since.without < (isStuck ? 1 : 3)) return null;
   const parts = inFlightWords(facts);
@@ -143,7 +143,7 @@ export function waits(facts: Facts): Said | null {
 }
 
 /** `12 requests are in flight, the oldest for 2.3 s`; null when there is none. */
-export function inFlightWords({ look, fate }: Facts): ToldPart[] | null {
+export function inFlightWords({ look, fate }: Facts): NarrationPart[] | null {
   const { inFlight, waitingMs } = currentSignals(look, fate.from);
   if (inFlight === 0) return null;
   const rest = inFlight === 1 ? 'has been in flight' : 'are in flight, the oldest';
@@ -156,7 +156,7 @@ export function hasEnded({ look, fate: { since, share, silent } }: Facts): boole
 }
 
 /** Requests were lost, and of those asked later none is. */
-export function ended(facts: Facts): Said | null {
+export function ended(facts: Facts): Sentence | null {
   const { fate, look, answers } = facts;
   const { since } = fate;
   if (since.givenUp === 0 || since.lastUs > look.dueUs || !hasEnded(facts)) return null;
@@ -164,7 +164,8 @@ export function ended(facts: Facts): Said | null {
   const lost = lossWords(facts);
   const by = endedBy(answers, since.lastUs);
   if (!by && quietUs < ENDED_US) return null;
-  const spare = by && look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.spare : undefined;
+  const spare =
+    by && look.victim && look.isVictimGone ? look.kindOf(look.victim).narration?.spare : undefined;
   const why = spare === undefined ? slowness(look) : say`since then all are answered: ${spare}`;
   const addition =
     newestBreak(look)?.parts ??
@@ -191,7 +192,7 @@ export function blame(facts: Facts): string {
   return `since then, ${part} this ${actionNoun(look.action)}`;
 }
 
-export function loses(facts: Facts): Said | null {
+export function loses(facts: Facts): Sentence | null {
   const { fate, look } = facts;
   if (fate.since.givenUp === 0) return null;
   const parts = say`${lossWords(facts)} ${blame(facts)}`;

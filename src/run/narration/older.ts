@@ -1,7 +1,7 @@
 /** Harm that is the work of an older fault: the run without the newest action has it too. */
 import { takesDown, type Input } from '../../kernel/input';
 import { alsoWords, actionNoun } from './action-words';
-import { factsOf, type Facts, type Said } from './facts';
+import { factsOf, type Facts, type Sentence } from './facts';
 import { endsOf, inputsIn } from './group-faults';
 import { harmOf, harmsOf, lossOf, newestBreak } from './harm';
 import { Look } from './look';
@@ -9,7 +9,7 @@ import { hasEnded, lossWords, outage, soFar, waits } from './losses';
 import { node, say } from './parts';
 import { sourcesOf } from './requests';
 import { slowness } from './slowness';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** Two runs differ a little by chance. An action adds to a harm when it makes it larger by this part. */
 const MORE = 0.1;
@@ -19,7 +19,7 @@ const MUCH_MORE = 1.25;
 const SILENT_US = 500_000;
 
 /** The harm that goes on, with its real cause; null when there is none, or the newest action has a part in it. */
-export function olderHarm(facts: Facts): Said | null {
+export function olderHarm(facts: Facts): Sentence | null {
   const { look } = facts;
   // Clients that do not run ask no more, so they lose no more.
   const oldest = look.action.alsoOpen.findLast((one) => !stopsSource(look, one));
@@ -29,23 +29,23 @@ export function olderHarm(facts: Facts): Said | null {
     factsOf(new Look(look.session, action, look.charts, world), () => null);
   const older = olderIn(look);
   const isAlone = isOnlyCause(older, look);
-  const said = harmWords(older, isAlone ? say` because ${alsoWords([oldest])}` : []);
-  if (!said) return null;
+  const sentence = harmWords(older, isAlone ? say` because ${alsoWords([oldest])}` : []);
+  if (!sentence) return null;
   const there = facts.there();
   if (there && (losesMore(look, there) || !isSameNews(older, olderIn(there))))
     return olderOutage(older, facts);
   const harmsMore = there !== null && addsHarm(look, there);
   // Failed requests come first, whatever else the action does.
-  if (harmsMore && said.rule === 'harm') return null;
-  if (there && isAlone) return { ...said, addition: harmsMore ? ownWords(look) : null };
+  if (harmsMore && sentence.rule === 'harm') return null;
+  if (there && isAlone) return { ...sentence, addition: harmsMore ? ownWords(look) : null };
   // Until the run without the action is known, the line blames no single fault.
   const open = alsoWords(look.action.alsoOpen);
   const addition = there ? say`it would be so without this ${actionNoun(look.action)} too: ${open}` : open;
-  return { ...(harmWords(older, []) ?? said), addition };
+  return { ...(harmWords(older, []) ?? sentence), addition };
 }
 
 /** An outage that began before the newest action is counted from its beginning, also when that action adds to it. */
-function olderOutage(older: Facts, { look, fate }: Facts): Said | null {
+function olderOutage(older: Facts, { look, fate }: Facts): Sentence | null {
   const down = older.look.atUs < look.atUs && !fate.wasCalm ? outage(older) : null;
   const hit = older.fate.from.length > 0 ? older.fate.from : sourcesOf(look);
   const isUnbroken = hit.every(
@@ -55,8 +55,8 @@ function olderOutage(older: Facts, { look, fate }: Facts): Said | null {
 }
 
 /** The work that nobody does without the newest victim. */
-function ownWords(look: Look): ToldPart[] | null {
-  const missed = look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.missed : undefined;
+function ownWords(look: Look): NarrationPart[] | null {
+  const missed = look.victim && look.isVictimGone ? look.kindOf(look.victim).narration?.missed : undefined;
   return missed === undefined ? null : say`without ${node(look.action.input.target)}, ${missed}`;
 }
 
@@ -87,7 +87,7 @@ function isOnlyCause(
   return fate.wasCalm && others.every(({ atUs, untilUs }) => (untilUs ?? atUs) < usualFromUs);
 }
 
-function harmWords(older: Facts, because: ToldPart[]): Said | null {
+function harmWords(older: Facts, because: NarrationPart[]): Sentence | null {
   const { look, fate } = older;
   const comma = because.length > 0 ? say`,${because}` : [];
   const down = outage(older, because);

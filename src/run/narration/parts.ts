@@ -1,22 +1,22 @@
 /** Sentences in pieces: text, and the things it names. */
-import type { ToldLink, ToldPart } from './told';
+import type { NarrationLink, NarrationPart } from './narration';
 
-type Piece = string | number | ToldPart | readonly ToldPart[];
+type Piece = string | number | NarrationPart | readonly NarrationPart[];
 
 /** A thing named in a sentence. */
-export function link(text: string, to: ToldLink): ToldPart {
+export function link(text: string, to: NarrationLink): NarrationPart {
   return { text, link: to };
 }
 
 /** A node by its name. */
-export function node(id: string): ToldPart {
+export function node(id: string): NarrationPart {
   return link(id, { node: id });
 }
 
 /** A sentence with things in it. Neighbours without a link become one piece. */
-export function say(texts: readonly string[], ...pieces: readonly Piece[]): ToldPart[] {
-  const parts: ToldPart[] = [];
-  const add = (part: ToldPart): void => {
+export function say(texts: readonly string[], ...pieces: readonly Piece[]): NarrationPart[] {
+  const parts: NarrationPart[] = [];
+  const add = (part: NarrationPart): void => {
     const last = parts.at(-1);
     if (part.text === '') return;
     if (last && !last.link && !part.link) parts[parts.length - 1] = { text: last.text + part.text };
@@ -38,8 +38,8 @@ export function say(texts: readonly string[], ...pieces: readonly Piece[]): Told
 export function fill(
   sentence: string,
   names: Readonly<Record<string, string | readonly string[]>>,
-): ToldPart[] {
-  const pieces = sentence.split(/( ?\{\w+\})/).map((piece): ToldPart[] => {
+): NarrationPart[] {
+  const pieces = sentence.split(/( ?\{\w+\})/).map((piece): NarrationPart[] => {
     const name = /^( ?)\{(\w+)\}$/.exec(piece);
     if (!name) return [{ text: piece }];
     const ids = [names[name[2]] ?? ''].flat().filter((id) => id !== '');
@@ -49,7 +49,7 @@ export function fill(
 }
 
 /** A sentence in which ids stand in braces: `{c1} waits`. */
-export function withLinks(sentence: string): ToldPart[] {
+export function withLinks(sentence: string): NarrationPart[] {
   return sentence
     .split(/[{}]/)
     .map((text, i) =>
@@ -59,15 +59,15 @@ export function withLinks(sentence: string): ToldPart[] {
 }
 
 /** Names in a row: `s1, s2 and s3`. */
-export function nodes(ids: readonly string[]): ToldPart[] {
-  return ids.reduce<ToldPart[]>((row, id, i) => {
+export function nodes(ids: readonly string[]): NarrationPart[] {
+  return ids.reduce<NarrationPart[]>((row, id, i) => {
     if (i === 0) return [node(id)];
     return say`${row}${i === ids.length - 1 ? ' and ' : ', '}${node(id)}`;
   }, []);
 }
 
 /** The sentence with a capital letter, unless it begins with a name. */
-export function capital(parts: readonly ToldPart[]): ToldPart[] {
+export function capital(parts: readonly NarrationPart[]): NarrationPart[] {
   const [first, ...rest] = parts;
   if (parts.length === 0 || (first.link && 'node' in first.link) || /^[a-z]\d/.test(first.text))
     return [...parts];
@@ -75,6 +75,6 @@ export function capital(parts: readonly ToldPart[]): ToldPart[] {
 }
 
 /** The plain text of a line. */
-export function textOf(parts: readonly ToldPart[]): string {
+export function textOf(parts: readonly NarrationPart[]): string {
   return parts.map(({ text }) => text).join('');
 }

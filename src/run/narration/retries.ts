@@ -7,7 +7,7 @@ import { grouped } from '../../nodes/serving/phrases';
 import { wiresOf } from '../../scenario/wiring';
 import type { Look } from './look';
 import { node, say } from './parts';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 const LATELY_US = 5 * US_PER_S;
 /** So many times the usual requests, and the usual calls for each request, are no chance. */
@@ -15,10 +15,10 @@ const MANY = 1.5;
 const FEWEST_PER_SEC = 5;
 
 function mayRetry({ params, kind }: ModelNode): boolean {
-  return params.retry === true || kind.tells?.retries === true;
+  return params.retry === true || kind.narration?.retries === true;
 }
 
-function whoGets({ session }: Look, name: string, members: readonly ModelNode[]): ToldPart[] {
+function whoGets({ session }: Look, name: string, members: readonly ModelNode[]): NarrationPart[] {
   if (members.length === 1) return say`${node(members[0].id)} gets`;
   const card = cardOf(session.spec.scenario, name);
   return card && card.name !== name
@@ -27,7 +27,7 @@ function whoGets({ session }: Look, name: string, members: readonly ModelNode[])
 }
 
 /** The part that retries load most, with its requests now and before; null when there is none. */
-export function retryLoad(look: Look): ToldPart[] | null {
+export function retryLoad(look: Look): NarrationPart[] | null {
   const fromUs = Math.max(look.action.healedUs ?? look.atUs, look.nowUs - LATELY_US);
   if (look.nowUs - fromUs < US_PER_S) return null;
   const ratesOf = (nodes: readonly ModelNode[]): { now: number; usual: number } => {

@@ -7,9 +7,9 @@ import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { absenceWords } from './absence';
 import { alsoWords, actionNoun } from './action-words';
-import { leaderless, newLeader, tellsOf } from './answers';
+import { leaderless, newLeader, kindNarrationOf } from './answers';
 import { explanation } from './explanation';
-import type { Facts, Said } from './facts';
+import type { Facts, Sentence } from './facts';
 import { endsOf } from './group-faults';
 import { harmOf, newestBreak } from './harm';
 import type { Look } from './look';
@@ -20,12 +20,12 @@ import { countWords, lastedWords, timeWords } from './quantities';
 import { sourcesOf } from './requests';
 import { chartedClients, higherLatencyWords } from './signal-words';
 import { FEWEST_ANSWERS, slowness } from './slowness';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** A broken invariant speaks for so long. Then a badge shows it, and the line goes on. */
 const INVARIANT_US = 6 * US_PER_S;
 
-type Rule = (facts: Facts) => Said | null;
+type Rule = (facts: Facts) => Sentence | null;
 
 export const RULES: readonly Rule[] = [
   brokenInvariant,
@@ -52,7 +52,7 @@ export const RULES: readonly Rule[] = [
 ];
 
 /** An invariant that broke since the action, and not long ago. A single case is told whole, and stays. */
-export function brokenInvariant(facts: Facts): Said | null {
+export function brokenInvariant(facts: Facts): Sentence | null {
   const { look } = facts;
   const found = findingIn({ model: look.session.model, world: look.world });
   if (found && found.atUs >= look.atUs) {
@@ -72,16 +72,16 @@ export function brokenInvariant(facts: Facts): Said | null {
     : { ...said, addition: open };
 }
 
-function lostSoFar(facts: Facts): ToldPart[] | null {
+function lostSoFar(facts: Facts): NarrationPart[] | null {
   return facts.fate.since.givenUp > 0 ? say`${lossWords(facts)} ${blame(facts)}` : null;
 }
 
-function acted(facts: Facts): Said | null {
+function acted(facts: Facts): Sentence | null {
   const { look } = facts;
   const { action, args } = look.action.input;
   if (action !== 'do' || !look.victim) return null;
   const count = (metric: string): number => Math.round(look.count(metric, look.atUs));
-  const told = tellsOf(look, look.victim)?.afterAction?.({
+  const told = kindNarrationOf(look, look.victim)?.afterAction?.({
     action: String(args[0]),
     actor: look.victim,
     nodes: look.world.nodes.filter(({ present }) => present),
@@ -93,7 +93,7 @@ function acted(facts: Facts): Said | null {
     : null;
 }
 
-function crashedSource(facts: Facts): Said | null {
+function crashedSource(facts: Facts): Sentence | null {
   const { look } = facts;
   const { victim } = look;
   if (!victim || !takesDown(look.action.input.action) || look.kindOf(victim).isSource !== true) return null;
@@ -107,7 +107,7 @@ function crashedSource(facts: Facts): Said | null {
   return { rule: 'source', tone: 'calm', parts };
 }
 
-function unaffected({ look }: Facts): Said | null {
+function unaffected({ look }: Facts): Sentence | null {
   const { victim, action: userAction } = look;
   if (!victim) return null;
   const reasons = unaffectedBy(look.kindOf(victim), victim.params);
@@ -116,7 +116,7 @@ function unaffected({ look }: Facts): Said | null {
   return { rule: 'unaffected', tone: 'calm', parts: say`nothing changes: it ${reasons[action]}` };
 }
 
-function takeover(facts: Facts): Said | null {
+function takeover(facts: Facts): Sentence | null {
   const { look } = facts;
   const led = newLeader(look, look.atUs);
   if (!led) return null;
@@ -129,14 +129,14 @@ function takeover(facts: Facts): Said | null {
 }
 
 /** Whoever led is gone, and nobody has taken over yet. */
-function waitsForLeader({ look }: Facts): Said | null {
+function waitsForLeader({ look }: Facts): Sentence | null {
   const parts = leaderless(look);
   const { alsoOpen } = look.action;
   const addition = parts && (alsoOpen.length > 0 ? alsoWords(alsoOpen) : explanation(look));
   return parts && { rule: 'leaderless', tone: 'warn', parts: say`${parts} now`, addition };
 }
 
-function answered(facts: Facts): Said | null {
+function answered(facts: Facts): Sentence | null {
   const { look, answers } = facts;
   const answer = answers.at(0);
   // A harm with its reason tells more.
@@ -146,7 +146,7 @@ function answered(facts: Facts): Said | null {
 }
 
 /** Only when it is sure: those that were under way have had their time. */
-function unhurt(facts: Facts): ToldPart[] | null {
+function unhurt(facts: Facts): NarrationPart[] | null {
   const { look, fate } = facts;
   return fate.since.without === 0 &&
     !failedBefore(facts) &&
@@ -155,43 +155,43 @@ function unhurt(facts: Facts): ToldPart[] | null {
     : null;
 }
 
-function holdsUp({ look }: Facts): Said | null {
+function holdsUp({ look }: Facts): Sentence | null {
   const { action, args } = look.action.input;
   const says =
-    action === 'slow' && Number(args[0]) > 1 && look.victim && tellsOf(look, look.victim)?.whileSlow;
+    action === 'slow' && Number(args[0]) > 1 && look.victim && kindNarrationOf(look, look.victim)?.whileSlow;
   return says ? { rule: 'harm', tone: 'warn', parts: say`${says}`, addition: harmOf(look) } : null;
 }
 
-function slower({ look }: Facts): Said | null {
+function slower({ look }: Facts): Sentence | null {
   const parts = slowness(look);
   return parts && { rule: 'slower', tone: 'warn', parts, addition: explanation(look) ?? harmOf(look) };
 }
 
-function harmed(facts: Facts): Said | null {
+function harmed(facts: Facts): Sentence | null {
   const parts = harmOf(facts.look);
   return parts && { rule: 'harm', tone: 'warn', parts, addition: explanation(facts.look) };
 }
 
-function absent(facts: Facts): Said | null {
+function absent(facts: Facts): Sentence | null {
   const parts = absenceWords(facts.look, 'whileGone');
   const addition = parts && lostSoFar(facts);
   return parts && { rule: 'harm', tone: addition ? 'bad' : 'warn', parts, addition };
 }
 
 /** Nobody does what the node is there for, and no other node of its kind can. */
-function missed(facts: Facts): Said | null {
+function missed(facts: Facts): Sentence | null {
   const { look } = facts;
   const { victim } = look;
   if (!victim || !look.isVictimGone || hasOthers(look)) return null;
-  const says = tellsOf(look, victim)?.missed;
+  const says = kindNarrationOf(look, victim)?.missed;
   if (says === undefined) return null;
   const addition = lostSoFar(facts) ?? harmOf(look) ?? goesOn(facts, victim);
   return { rule: 'harm', tone: 'warn', parts: say`${says}`, addition };
 }
 
 /** The work that goes on without the node, when its counters show that it does. */
-function goesOn({ look, fate }: Facts, victim: SimNode): ToldPart[] | null {
-  const work = tellsOf(look, victim)?.goesOn;
+function goesOn({ look, fate }: Facts, victim: SimNode): NarrationPart[] | null {
+  const work = kindNarrationOf(look, victim)?.goesOn;
   if (!work || fate.since.without > 0) return null;
   const fromUs = Math.max(look.atUs, look.nowUs - US_PER_S);
   const grows = (metric: string): boolean =>
@@ -210,15 +210,15 @@ function hasOthers({ victim, world, action }: Look): boolean {
   );
 }
 
-function needless({ look }: Facts): Said | null {
-  const only = look.victim && tellsOf(look, look.victim)?.neededOnly;
+function needless({ look }: Facts): Sentence | null {
+  const only = look.victim && kindNarrationOf(look, look.victim)?.neededOnly;
   // Another fault may be just what it is needed for.
   if (only === undefined || look.action.alsoOpen.length > 0) return null;
   return { rule: 'needless', tone: 'calm', parts: say`nothing follows for now: it is needed only ${only}` };
 }
 
 /** No request fails where none is sent. That is no good news. */
-function unasked({ look, fate }: Facts): Said | null {
+function unasked({ look, fate }: Facts): Sentence | null {
   const isAnyRunning = sourcesOf(look).some(({ up, pauses }) => up && pauses === 0);
   const isSilent = fate.silent && look.sinceUs >= Math.max(2 * US_PER_S, 2 * look.patienceUs);
   if (isAnyRunning && !isSilent) return null;
@@ -234,7 +234,7 @@ function unasked({ look, fate }: Facts): Said | null {
 }
 
 /** Before two patiences have passed nobody can know. Where that takes long, the line says why. */
-function early({ look }: Facts): Said | null {
+function early({ look }: Facts): Sentence | null {
   const { patienceUs, sinceUs, victim, action, atUs } = look;
   if (sinceUs >= Math.max(2 * US_PER_S, 2 * patienceUs)) return null;
   const said = { rule: 'early', tone: 'calm' } as const;
@@ -252,10 +252,10 @@ function early({ look }: Facts): Said | null {
 function spareOf(look: Look): string | null {
   const { victim } = look;
   if (!victim || !look.isVictimGone) return null;
-  return hasOthers(look) ? (tellsOf(look, victim)?.spare ?? null) : null;
+  return hasOthers(look) ? (kindNarrationOf(look, victim)?.spare ?? null) : null;
 }
 
-function unnoticed({ look }: Facts): Said {
+function unnoticed({ look }: Facts): Sentence {
   const broken = newestBreak(look);
   if (broken) return { rule: 'harm', tone: 'warn', parts: broken.parts };
   const spare = spareOf(look);

@@ -7,7 +7,7 @@ import { sourcesOf } from '../metrics/scope';
 import { signalsIn, signalsNow, type MeasuredRun, type Signals } from '../metrics/signals';
 import type { Look } from './look';
 import { nodes, say } from './parts';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** A percentile is quoted when it is so many times its baseline. */
 const HIGHER = 1.2;
@@ -36,13 +36,13 @@ export function currentSignals(look: Look, clients: readonly SimNode[]): Signals
 }
 
 /** Names the clients of a signal, unless all count both here and in the charts. */
-function ofClients(look: Look, clients: readonly SimNode[]): ToldPart[] {
+function ofClients(look: Look, clients: readonly SimNode[]): NarrationPart[] {
   if (clients.length > 0) return say` of ${nodes(clients.map(({ id }) => id))}`;
   return chartedClients(look).length > 0 ? say` of all clients` : [];
 }
 
 /** `the error rate is 74 %`; null when no request has failed in the window. */
-export function errorRateWords(look: Look, clients: readonly SimNode[], is = 'is'): ToldPart[] | null {
+export function errorRateWords(look: Look, clients: readonly SimNode[], is = 'is'): NarrationPart[] | null {
   const { errorRate } = currentSignals(look, clients);
   return errorRate > 0
     ? say`the error rate${ofClients(look, clients)} ${is} ${formatRatio(errorRate)}`
@@ -50,14 +50,14 @@ export function errorRateWords(look: Look, clients: readonly SimNode[], is = 'is
 }
 
 /** The error rate of all clients over the last whole seconds. A small one needs many requests to show. */
-export function longErrorRateWords(look: Look, seconds: number): ToldPart[] {
+export function longErrorRateWords(look: Look, seconds: number): NarrationPart[] {
   const toUs = windowStart(PLAIN_GRID, look.nowUs);
   const [{ errorRate }] = signalsIn(runOf(look), {}, [{ fromUs: toUs - seconds * US_PER_S, toUs }]);
   return say`the error rate${ofClients(look, [])} over the last ${seconds} s is still ${formatRatio(errorRate)}`;
 }
 
 /** `p99 latency is 1.2 s, up from 80 ms`; null when neither percentile of the window is clearly higher than before. */
-export function higherLatencyWords(look: Look): ToldPart[] | null {
+export function higherLatencyWords(look: Look): NarrationPart[] | null {
   const clients = chartedClients(look);
   const [fromUs, toUs] = [look.usualFromUs, look.atUs].map((us) => windowStart(PLAIN_GRID, us));
   const [before] = signalsIn(runOf(look), scopeOf(look, clients), [{ fromUs, toUs }]);

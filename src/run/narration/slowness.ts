@@ -4,13 +4,13 @@ import { US_PER_S } from '../../kernel/time';
 import type { Look } from './look';
 import { say } from './parts';
 import { higherLatencyWords } from './signal-words';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** Fewer answers give a median by chance. */
 export const FEWEST_ANSWERS = 30;
 
 /** Answers that take much longer than usual, all or the slowest of them; null when there are too few to say so. */
-export function slowness(look: Look): ToldPart[] | null {
+export function slowness(look: Look): NarrationPart[] | null {
   if (look.sinceUs < US_PER_S) return null;
   const usual = look.responseTimes(look.usualFromUs, look.atUs);
   // Where few are asked, it takes longer until there are enough answers.

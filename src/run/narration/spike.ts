@@ -5,7 +5,7 @@ import type { Look } from './look';
 import { node, say } from './parts';
 import { numberWord } from './quantities';
 import { sourcesOf } from './requests';
-import type { ToldPart } from './told';
+import type { NarrationPart } from './narration';
 
 /** A shortfall among fewer expected requests may be chance. */
 const FEWEST_EXPECTED = 20;
@@ -15,7 +15,7 @@ const SEEN = 0.5;
 const RISEN = 1.5;
 
 /** Why an open spike is smaller than ordered; null when it is not, or that is not known yet. */
-export function weakSpike(look: Look): ToldPart[] | null {
+export function weakSpike(look: Look): NarrationPart[] | null {
   const { input, healedUs } = look.action;
   const factor = Number(input.args[0]);
   if (input.action !== 'spike' || healedUs !== null || factor <= RISEN) return null;

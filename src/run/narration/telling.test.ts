@@ -7,13 +7,13 @@ import { buildModel } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { userActionWords } from './action-words';
-import { tell } from './index';
+import { narrate } from './index';
 import { fill, textOf } from './parts';
 
 /** The line of a lab after so many seconds, as text. */
 function lineOf(lab: Lab, seconds: number, ...inputs: string[]): string | null {
-  const told = tell(runFor(lab, seconds, { inputs }));
-  return told && textOf(told.parts);
+  const narration = narrate(runFor(lab, seconds, { inputs }));
+  return narration && textOf(narration.parts);
 }
 
 describe('the line', () => {
@@ -28,9 +28,9 @@ describe('the line', () => {
   });
 
   it('counts losses, and says until when there were some', () => {
-    const told = tell(runFor(balancing, 17, { inputs: ['10s crash s2'] }));
-    expect(told).toMatchObject({ rule: 'until', aboutInput: 'i1' });
-    expect(told?.parts).toEqual([
+    const narration = narrate(runFor(balancing, 17, { inputs: ['10s crash s2'] }));
+    expect(narration).toMatchObject({ rule: 'until', aboutInput: 'i1' });
+    expect(narration?.parts).toEqual([
       { text: 's2', link: { node: 's2' } },
       { text: ' crashed. ' },
       { text: '15 requests', link: { asked: [expect.any(Number), Infinity] } },

@@ -48,16 +48,16 @@ function editOf(scenario: Scenario, [a, b, c, d]: number[]): { edit: Edit; advic
 it('no warning about a random drawing names a node or group that nobody drew', () => {
   let renamed = 0;
   const holds = (begun: Scenario, steps: number[][]): void => {
-    const said: string[] = [];
+    const texts: string[] = [];
     const scenario = steps.reduce((now, step) => {
       const { edit, advice } = editOf(now, step);
-      said.push(...advice, edit.ok ? (edit.says ?? '') : edit.problem);
+      texts.push(...advice, edit.ok ? (edit.says ?? '') : edit.problem);
       return edit.ok ? edit.value : now;
     }, begun);
     const traps = cardsOf(scenario).flatMap(({ name }) => trapOf(kinds, scenario, name) ?? []);
-    said.push(...[check(kinds, scenario), ...traps].flatMap(({ says, hint }) => [says, hint]));
+    texts.push(...[check(kinds, scenario), ...traps].flatMap(({ says, hint }) => [says, hint]));
     expect(
-      [...said, ...warnings(scenario)].filter((says) => UNDRAWN.test(says)),
+      [...texts, ...warnings(scenario)].filter((says) => UNDRAWN.test(says)),
       sketch(scenario),
     ).toEqual([]);
     if (lacksOf(buildModel(kinds, scenario)).some((says) => UNDRAWN.test(says))) renamed++;

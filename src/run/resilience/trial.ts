@@ -80,8 +80,8 @@ function lessLoad({ model }: Ground, factor: number): Input[] {
 function leads(sim: Simulation, node: SimNode): boolean {
   const kind = sim.kindOf(node);
   if (node.up && node.leadsSinceUs >= 0) return true;
-  if (!node.up || !kind.tells?.leads) return false;
-  if (node.mode !== '') return node.mode === kind.tells.leads.mode;
+  if (!node.up || !kind.narration?.leads) return false;
+  if (node.mode !== '') return node.mode === kind.narration.leads.mode;
   const { nodes, nowUs } = sim.world;
   // A node has no mode before its first change, so the first primary shows only on its card.
   return kind.face(node.state, node.params, node.policies, nodes, nowUs).leads === true;
@@ -131,7 +131,7 @@ function otherHarms(sim: Simulation): Map<string, number> {
   const words = new Map<string, string>();
   for (const node of sim.world.nodes) {
     sampleGauges(sim, node, sim.world.nowUs);
-    for (const { metric, many } of sim.kindOf(node).tells?.harm ?? []) {
+    for (const { metric, many } of sim.kindOf(node).narration?.harm ?? []) {
       // The harmed requests tell of queues already, and a retry that helps is no harm.
       if (metric === QUEUE || metric === 'retries') continue;
       const own = `${node.id}.${metric}`;

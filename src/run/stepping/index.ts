@@ -5,21 +5,21 @@ import type { Model } from '../../kernel/model';
 import { forCases } from '../for-cases';
 import type { Session } from '../session';
 import { capital, say, withLinks } from '../narration/parts';
-import type { ToldPart } from '../narration/told';
+import type { NarrationPart } from '../narration/narration';
 import { eventWords, triggerWords } from './event-words';
 import { letterOf } from './letters';
 import { Scout, type Heard } from './scout';
 import { stopAfter, stopOfNotice, stopUpTo, type Stop } from './stops';
-import { TRAIL, type NextStep, type StepSize, type ToldStep } from './told-step';
+import { TRAIL, type NextStep, type StepSize, type NarratedStep } from './narrated-step';
 
 /** A step of the protocol, and the number of events after which the run stands at it. */
 export interface Landing {
-  told: ToldStep;
+  narration: NarratedStep;
   events: number;
 }
 
 /** Goes to the next step of the protocol. Null when there is none: the run then stays where it is. */
-export function stepOn(session: Session, follows: string | null): ToldStep | null {
+export function stepOn(session: Session, follows: string | null): NarratedStep | null {
   const { events } = session.sim.world;
   const ahead = trailStep(session, follows, (trail) => trail.find((event) => event > events));
   if (ahead) return land(session, ahead);
@@ -28,7 +28,7 @@ export function stepOn(session: Session, follows: string | null): ToldStep | nul
 }
 
 /** Goes back to the last step of the protocol, or to the start. Null at the start. */
-export function stepBack(session: Session, followed: string | null): ToldStep | null {
+export function stepBack(session: Session, followed: string | null): NarratedStep | null {
   const { events, nowUs } = session.sim.world;
   if (events === 0) return null;
   const behind = trailStep(session, followed, (trail) => trail.findLast((event) => event < events));
@@ -43,7 +43,7 @@ export function stepBack(session: Session, followed: string | null): ToldStep | 
 }
 
 /** Goes to the step in which the system first notices what was done at a time. Null when it takes no step. */
-export function stepThrough(session: Session, atUs: number): ToldStep | null {
+export function stepThrough(session: Session, atUs: number): NarratedStep | null {
   const { events } = session.sim.world;
   const us = session.playheadUs;
   session.seek(atUs);
@@ -53,20 +53,20 @@ export function stepThrough(session: Session, atUs: number): ToldStep | null {
 }
 
 /** Stands at the last step up to the playhead, with the next letter on its wire. The run does not go back for it. */
-export function stepHere(session: Session, follows: string | null): ToldStep {
+export function stepHere(session: Session, follows: string | null): NarratedStep {
   const { events } = session.sim.world;
   return land(session, landingAt(session, stopUpTo(session, events, offTrail(follows)), events));
 }
 
 /** Tells the last step up to the playhead. It does not move the run. */
-export function tellStep(session: Session, size: StepSize, follows: string | null): ToldStep {
+export function narrateStep(session: Session, size: StepSize, follows: string | null): NarratedStep {
   const { model, sim } = session;
   const { events } = sim.world;
   const isOnTrail = size === 'protocol' && follows === TRAIL;
   const here = isOnTrail && trailStep(session, follows, (trail) => trail.find((event) => event === events));
-  if (here) return here.told;
+  if (here) return here.narration;
   if (size === 'protocol')
-    return landingAt(session, stopUpTo(session, events, offTrail(follows)), events, true).told;
+    return landingAt(session, stopUpTo(session, events, offTrail(follows)), events, true).narration;
   const heard = events === 0 ? null : new Scout(session, events - 1).next();
   let next = nextOf(model, sim.peek());
   // At a failure and its cause, the letter that happens to come next would be taken for the one that matters.
@@ -112,7 +112,7 @@ function landingAt(session: Session, stop: Stop | null, passed = 0, stays = fals
     letter: sent > events ? null : next.letter,
   };
   const [parts, nodes] = [partsOf(model, stop), nodesOf(model, stop)];
-  return { events, told: { size: 'protocol', event, parts, nodes, of, follows, next: shown } };
+  return { events, narration: { size: 'protocol', event, parts, nodes, of, follows, next: shown } };
 }
 
 function caseOf(stop: Stop | null): string | undefined {
@@ -126,12 +126,12 @@ function leftWords(follows: string | null, next: string | undefined): string {
     : `${follows} stands still. Meanwhile `;
 }
 
-function land(session: Session, { events, told }: Landing): ToldStep {
+function land(session: Session, { events, narration }: Landing): NarratedStep {
   session.seekEvent(events);
-  return events === 0 ? tellStep(session, 'protocol', null) : told;
+  return events === 0 ? narrateStep(session, 'protocol', null) : narration;
 }
 
-export function partsOf(model: Model, heard: Heard | null): ToldPart[] {
+export function partsOf(model: Model, heard: Heard | null): NarrationPart[] {
   if (!heard) return [{ text: 'Nothing has happened yet.' }];
   const sentences = eventWords(model, heard).map((words) => {
     const text = words.replace(/(?<![.?])$/, '.');

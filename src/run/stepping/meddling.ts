@@ -7,9 +7,9 @@ import { adopt } from '../steering/inherit';
 import { addInput, EditProblem, freshInputId } from '../history/log';
 import type { Act, Session } from '../session';
 import { withLinks } from '../narration/parts';
-import { stepHere, tellStep } from './index';
+import { stepHere, narrateStep } from './index';
 import { letterOf } from './letters';
-import type { ToldStep } from './told-step';
+import type { NarratedStep } from './narrated-step';
 
 /**
  * Acts on a message. The run then stands just after the input, or after the delivery that was asked for.
@@ -20,8 +20,8 @@ import type { ToldStep } from './told-step';
 export function meddle(
   session: Session,
   act: Act,
-  step: Pick<ToldStep, 'size' | 'follows'> | null,
-): ToldStep | null {
+  step: Pick<NarratedStep, 'size' | 'follows'> | null,
+): NarratedStep | null {
   const found = flightOf(session, act.target);
   if (!found) throw new EditProblem('That message is no longer in flight.');
   const { message, arrivesAtUs } = found;
@@ -31,12 +31,12 @@ export function meddle(
   else if (!delivers) event = actInThisMicrosecond(session, act, message);
   const hasArrived = delivers && goToArrival(session, message);
   if (!step) return null;
-  const last = tellStep(session, 'event', step.follows);
-  const told = step.size === 'event' ? last : stepHere(session, step.follows);
-  if (!hasArrived) return { ...told, event, nodes: [], parts: withLinks(sayAct(session, act, message)) };
-  return told.event === last.event
-    ? told
-    : { ...told, event: last.event, nodes: last.nodes, parts: last.parts };
+  const last = narrateStep(session, 'event', step.follows);
+  const narration = step.size === 'event' ? last : stepHere(session, step.follows);
+  if (!hasArrived) return { ...narration, event, nodes: [], parts: withLinks(sayAct(session, act, message)) };
+  return narration.event === last.event
+    ? narration
+    : { ...narration, event: last.event, nodes: last.nodes, parts: last.parts };
 }
 
 function flightOf({ sim }: Session, target: string): InFlight | null {

@@ -4,7 +4,7 @@ import { say } from '../narration/parts';
 import { nextOf, nodesOf, partsOf, type Landing } from './index';
 import { Scout } from './scout';
 import { stopAfter } from './stops';
-import { TRAIL } from './told-step';
+import { TRAIL } from './narrated-step';
 
 /** The run stands just after this event: the next one of the trail may be seconds away. */
 export function onTrail(session: Session, trail: readonly number[], event: number): Landing {
@@ -21,7 +21,7 @@ export function onTrail(session: Session, trail: readonly number[], event: numbe
   const parts = say`${lead}: ${partsOf(model, heard)}`;
   return {
     events: event,
-    told: {
+    narration: {
       size: 'protocol',
       event,
       parts,

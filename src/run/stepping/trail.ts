@@ -3,7 +3,7 @@ import type { TraceEntry } from '../../kernel/trace';
 import { foundIn, isKeyEvent, type FoundFailure } from '../history/found';
 import { PastTrace, type Traced } from '../history/past';
 import { blamedEntry, reasonsOf } from '../trace/reasons';
-import { TRAIL } from './told-step';
+import { TRAIL } from './narrated-step';
 
 /** So many causes in a row are followed from each event that took part. */
 const MOST_CAUSES = 4;

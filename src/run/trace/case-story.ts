@@ -4,7 +4,7 @@ import { foundIn, isKeyEvent } from '../history/found';
 import type { PastTrace } from '../history/past';
 import { blamedEntry } from './reasons';
 
-interface Told {
+interface Caption {
   entry: TraceEntry;
   part: 'next';
   /** What the invariant knows better than the entry. */
@@ -12,13 +12,13 @@ interface Told {
 }
 
 /** What took part, in its order up to the failure. Empty for an event without a part in it. */
-export function caseStory(past: PastTrace, event: number): Told[] {
+export function caseStory(past: PastTrace, event: number): Caption[] {
   const found = foundIn(past.traced);
   if (!found || found.notes.length === 0 || !isKeyEvent(found, event)) return [];
   const last = past.entriesOf(found.event) ?? [];
   const broken = last.find(({ kind }) => kind === 'invariant');
   if (!broken) return [];
-  const next = (entry?: TraceEntry, said?: Told['said']): Told[] =>
+  const next = (entry?: TraceEntry, said?: Caption['said']): Caption[] =>
     entry ? [{ entry, part: 'next', said }] : [];
   const fates = found.blamed.flatMap((one) =>
     typeof one === 'number' ? [] : (blamedEntry(past, one) ?? []),

@@ -142,7 +142,7 @@ function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Ca
     return caption(end, 'fallback', `After ${after}, ${me} gets only a fallback answer.`);
   if (end.status === 'completed') {
     const by = tries.at(-1)?.to ?? '';
-    const leads = nodeOf(model, by).kind.tells?.leads?.mode;
+    const leads = nodeOf(model, by).kind.narration?.leads?.mode;
     const isNew = scan.traced.marks.some(
       ({ node, moved, atUs }) =>
         node === by && moved && moved.change.to === leads && atUs > start.atUs && atUs <= endUs,

@@ -3,7 +3,7 @@ import type { CallTimer } from '../../kernel/events';
 import { STATUSES, type LostMessage, type Message, type Status } from '../../kernel/message';
 import { requestOffset } from '../../kernel/metrics';
 import type { Simulation } from '../../kernel/simulation';
-import type { Harm } from '../../kernel/tells';
+import type { Harm } from '../../kernel/narration';
 import { createRecorder, entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import type { SimNode, World } from '../../kernel/world';
 import { checkpointAtEvent, checkpointAtTime } from '../history/checkpoints';
@@ -88,7 +88,7 @@ export function scanRun(traced: Traced, fromUs: number, untilUs: number): Scan {
 
 function pilesOf({ model, world }: Simulation): Omit<Scan['piled'][number], 'before'>[] {
   return model.nodes.flatMap(({ id, kind }) =>
-    (kind.tells?.harm ?? []).flatMap((harm) => {
+    (kind.narration?.harm ?? []).flatMap((harm) => {
       const place = model.catalog.places.get(`${id}.${harm.metric}`);
       return place?.type === 'gauge'
         ? { node: id, harm, now: Math.round(world.metrics.gauges[place.index] || 0) }
@@ -150,7 +150,8 @@ class Reader {
     this.harms = model.nodes.map(({ id, kind }) =>
       Object.keys({ ...kind.metrics, ...kind.runMetrics }).flatMap((metric) => {
         const place = places.get(`${id}.${metric}`) ?? places.get(metric);
-        const isHarm = isWrong(metric) || kind.tells?.harm?.some((harm) => harm.metric === metric) === true;
+        const isHarm =
+          isWrong(metric) || kind.narration?.harm?.some((harm) => harm.metric === metric) === true;
         return isHarm && place?.type === 'counter' ? [{ metric, index: place.index }] : [];
       }),
     );

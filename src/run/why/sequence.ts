@@ -75,7 +75,7 @@ function markWords(model: Model, { kind, node, text, moved }: Mark): string | nu
   if (!moved) return null;
   const { machine, change } = moved;
   const [it, policy = ''] = machine.split('/');
-  const answer = (model.policies.get(policy) ?? model.nodes[index].kind.tells)?.answers?.[change.to];
+  const answer = (model.policies.get(policy) ?? model.nodes[index].kind.narration)?.answers?.[change.to];
   if (answer !== undefined && (model.nodeIndex.has(it) || !answer.includes('{it}')))
     return `${answer.replaceAll('{me}', `{${node}}`).replaceAll('{it}', `{${it}}`)}.`;
   if (machine === '') return `{${node}} is now “${spell(change.to)}”.`;
@@ -99,7 +99,7 @@ function brokenOf({ broken }: Scan, sinceUs: number): Caption | null {
 /** The harm that a kind has declared: counted since the act and not before it, or else piled up at the end. */
 function harmOf({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: number): Caption | null {
   for (const { id, kind } of model.nodes) {
-    for (const { metric, one, many } of kind.tells?.harm ?? []) {
+    for (const { metric, one, many } of kind.narration?.harm ?? []) {
       const all = counts.filter((each) => each.node === id && each.metric === metric);
       const last = all.at(-1);
       if (!last || all[0].atUs < sinceUs) continue;

@@ -9,7 +9,7 @@ export interface Mistake {
   right?: () => string;
 }
 
-const MOST_TOLD = 50;
+const MOST_LISTED = 50;
 
 /** The scenario's own fields come first, then node by node, then link by link. */
 function rankOf({ path: [list, index] }: Mistake): number {
@@ -20,13 +20,13 @@ function rankOf({ path: [list, index] }: Mistake): number {
 export function mistakesText(mistakes: readonly Mistake[], whereabouts: Whereabouts): string {
   const lines = mistakes
     .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .slice(0, MOST_TOLD)
+    .slice(0, MOST_LISTED)
     .map(({ says, path, right }) => {
       const dotted = path.join('.');
       const place = whereabouts(path) || (says.includes(dotted.slice(0, 60)) ? '' : ` (${dotted})`);
       return `${withPlace(says, place)} ${right?.() ?? ''}`.trim().replace(/\p{Cc}/gu, ' ');
     });
   if (lines.length === 1) return lines[0];
-  const first = mistakes.length > MOST_TOLD ? ` These are the first ${MOST_TOLD}.` : '';
+  const first = mistakes.length > MOST_LISTED ? ` These are the first ${MOST_LISTED}.` : '';
   return [`The scenario has ${mistakes.length} mistakes.${first}`, ...lines].join('\n- ');
 }

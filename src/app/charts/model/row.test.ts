@@ -9,7 +9,7 @@ import { runsOf, stageLessonStep } from '../../../run/lesson/stage';
 import { clipsOf } from '../../../run/history/log';
 import { rowData } from '../../../run/metrics/row';
 import { sourcesOf } from '../../../run/metrics/scope';
-import { tell, Without } from '../../../run/narration/index';
+import { narrate, Without } from '../../../run/narration/index';
 import { textOf } from '../../../run/narration/parts';
 import { Session } from '../../../run/session';
 import type { SignalScope } from '../../../scenario/signals';
@@ -125,7 +125,7 @@ let quotes = 0;
 
 /** A signal in the narration is the number of its chart, unless the sentence names other clients. */
 function expectQuotedFromCharts({ first, more, signals }: Row, session: Session, scope: SignalScope): void {
-  const text = textOf(tell(session, new Without(Infinity), { scope, step: null })?.parts ?? []);
+  const text = textOf(narrate(session, new Without(Infinity), { scope, step: null })?.parts ?? []);
   const readings = (id: string) => [...first, ...more].find((chart) => chart.id === id)?.readings ?? [];
   const { nodes, names } = sourcesOf(session.model, scope);
   const ids = nodes.map((index) => session.model.nodes[index].id).join('(?:, | and )');
@@ -214,7 +214,7 @@ describe('the narration and the lesson chart after one fault', () => {
     session.advance(10_500_000);
     const { row, scope } = rowAt(session, lab, subjectOf(lab, lesson, null));
     expectQuotedFromCharts(row, session, scope);
-    const { parts } = tell(session, new Without(Infinity), { scope, step: null }) ?? expect.fail(fault);
+    const { parts } = narrate(session, new Without(Infinity), { scope, step: null }) ?? expect.fail(fault);
     return { row, lesson: row.first[0], text: textOf(parts) };
   }
 

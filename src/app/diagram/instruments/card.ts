@@ -1,6 +1,6 @@
 /** Draws what is in an opened card: its head, and its instruments side by side. Pure. */
 import { formatRate } from '../../../scenario/signal-format';
-import type { Inside, Instrument, Said, ShownFace, ShownInsides } from '../../../protocol/messages';
+import type { Inside, Instrument, LabelledValue, ShownFace, ShownInsides } from '../../../protocol/messages';
 import { readingOf, stateOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
@@ -8,7 +8,7 @@ import { drawerOf, instrumentsOf } from './drawers';
 import { box, group, text, type Ink, type Mark, type Type } from './marks';
 import { withStrip } from './strip';
 import { widthOf } from '../../../ui/text-width';
-import { fitted, paragraph, saidMarks, saidWidth, saidWords } from './type';
+import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValueWords } from './type';
 
 export interface CardAsk extends Size {
   face: ShownFace;
@@ -36,7 +36,7 @@ interface Head {
   id: string;
   state: string;
   stateType: Type;
-  said: Said | null;
+  said: LabelledValue | null;
   /** The state is a role, on a chip of this colour. */
   chip?: Ink;
 }
@@ -69,11 +69,12 @@ function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mar
   const [y, left, right] = [headY(size), PAD + BESIDE.glyph, size.width - PAD - BESIDE.button];
   const nameEnd = left + widthOf(id, NAME) + 12;
   const large = size.height < LOW.height ? 18 : 24;
-  const saidRoom = said && !(chip && saidWords(said) === '') ? saidWidth(said, large) + 12 : 0;
+  const saidRoom =
+    said && !(chip && labelledValueWords(said) === '') ? labelledValueWidth(said, large) + 12 : 0;
   const marks: Mark[] = [text(id, { x: left, y }, NAME)];
   let below = y + large / 2 + 6;
   const isBeside = nameEnd + saidRoom <= right + 12;
-  if (said && isBeside) marks.push(...saidMarks(said, { x: right, y }, large, 'end'));
+  if (said && isBeside) marks.push(...labelledValueMarks(said, { x: right, y }, large, 'end'));
   const beside = fitted(
     [state],
     { x: nameEnd, y: y + 1 },
@@ -93,7 +94,7 @@ function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mar
     below += 20;
   }
   if (said && !isBeside && size.height >= LOW.height && saidRoom <= size.width - PAD) {
-    marks.push(...saidMarks(said, { x: PAD, y: below + 10 }, large));
+    marks.push(...labelledValueMarks(said, { x: PAD, y: below + 10 }, large));
     below += 30;
   }
   const bottom = size.height < LOW.height ? 8 : 12;
@@ -106,12 +107,12 @@ function headAtLeft({ id, state, stateType, said }: Head, size: Size): [Mark[], 
   const marks: Mark[] = [text(id, { x: left, y }, NAME)];
   const hasSaid =
     said !== null &&
-    saidWords(said) !== '' &&
-    saidWidth(said, 18) <= width - PAD &&
+    labelledValueWords(said) !== '' &&
+    labelledValueWidth(said, 18) <= width - PAD &&
     size.height >= (stateType.isBold ? 84 : 58);
   const lines = Math.floor((size.height - y - 16 - (hasSaid ? 24 : 0)) / 16);
   marks.push(...paragraph(state, { x: PAD, y: y + 20 }, width - PAD - 4, lines, stateType));
-  if (hasSaid) marks.push(...saidMarks(said, { x: PAD, y: size.height - 17 }, 18));
+  if (hasSaid) marks.push(...labelledValueMarks(said, { x: PAD, y: size.height - 17 }, 18));
   const right = size.width - PAD - BESIDE.button;
   return [marks, { x: width + 6, y: 8, width: right - width - 6, height: size.height - 16 }];
 }
@@ -171,6 +172,6 @@ export function drawInside(ask: CardAsk): Mark[] {
 export function sayInside(ask: CardAsk): (readonly string[])[] {
   const { state, said } = headOf(ask);
   const { instruments = [], strip } = ask.insides.cards[ask.face.id] ?? {};
-  const head = [state, said && saidWords(said), strip?.says[0]].filter(Boolean).join('; ');
+  const head = [state, said && labelledValueWords(said), strip?.says[0]].filter(Boolean).join('; ');
   return [[head], ...instruments.map((one) => drawerOf(one)?.say(one, ask.insides.nowUs) ?? [])];
 }

@@ -1,5 +1,5 @@
 /** The room that words take, without a browser. Words that do not fit are left out whole, and never cut. */
-import type { Said, Stress } from '../../../protocol/messages';
+import type { LabelledValue, Stress } from '../../../protocol/messages';
 import type { Box, Point } from '../canvas/geometry';
 import { afterNumber, formatNumber } from '../../../ui/format';
 import { USUAL_SIZE, widthOf } from '../../../ui/text-width';
@@ -37,7 +37,7 @@ export function paragraph(words: string, at: Point, room: number, most: number, 
 
 export const STRESS: Readonly<Record<Stress, Ink>> = { calm: 'ink', warns: 'warn', hurts: 'bad' };
 
-function partsOf({ value, says, stress = 'calm' }: Said, size: number) {
+function partsOf({ value, says, stress = 'calm' }: LabelledValue, size: number) {
   const number = formatNumber(value);
   const big: Type = { size, isBold: true, ink: STRESS[stress] };
   const small: Type =
@@ -47,12 +47,17 @@ function partsOf({ value, says, stress = 'calm' }: Said, size: number) {
   return { number, words, big, small, first, width: first + widthOf(words, small) };
 }
 
-export function saidWidth(said: Said, size: number): number {
+export function labelledValueWidth(said: LabelledValue, size: number): number {
   return partsOf(said, size).width;
 }
 
 /** A large number with its words, on one baseline. @param size of the number */
-export function saidMarks(said: Said, at: Point, size: number, align: Type['align'] = 'start'): Text[] {
+export function labelledValueMarks(
+  said: LabelledValue,
+  at: Point,
+  size: number,
+  align: Type['align'] = 'start',
+): Text[] {
   const { number, words, big, small, first, width } = partsOf(said, size);
   const x = at.x - { start: 0, middle: width / 2, end: width }[align];
   const y = at.y + (number === '' ? 0 : (size - USUAL_SIZE) * 0.35);
@@ -62,7 +67,7 @@ export function saidMarks(said: Said, at: Point, size: number, align: Type['alig
 }
 
 /** The same in a sentence. */
-export function saidWords({ value, says }: Said): string {
+export function labelledValueWords({ value, says }: LabelledValue): string {
   const number = formatNumber(value);
   return `${number} ${afterNumber(number, says)}`.trim();
 }

@@ -7,7 +7,7 @@ import type { Picture } from '../layout/types';
 import { drawArrows, hasArrows } from './arrows';
 import { around, group, outline, type Leg, type Mark } from './marks';
 import { pieceMarks, pieceWidth } from './signs';
-import { saidMarks, saidWidth } from './type';
+import { labelledValueMarks, labelledValueWidth } from './type';
 
 type Wire = ShownInsides['wires'][number];
 
@@ -83,10 +83,10 @@ function drawWire(
   }
   if (marks.length > 0) marks.push(arrowhead(track));
   if (!said) return marks;
-  const size = { width: saidWidth(said, SAID_SIZE), height: SAID_SIZE };
+  const size = { width: labelledValueWidth(said, SAID_SIZE), height: SAID_SIZE };
   const middle = beside(track, track.length / 2, size, HEIGHT + 15);
   return take(around(middle, size.width + CLEAR, size.height))
-    ? [...marks, ...saidMarks(said, middle, SAID_SIZE, 'middle')]
+    ? [...marks, ...labelledValueMarks(said, middle, SAID_SIZE, 'middle')]
     : marks;
 }
 

@@ -2,7 +2,7 @@
 import { widthOf } from '../../../ui/text-width';
 import { drawInside, headY, type CardAsk } from '../instruments/card';
 import { text, type Mark, type Type } from '../instruments/marks';
-import { broken, saidWords, STRESS } from '../instruments/type';
+import { broken, labelledValueWords, STRESS } from '../instruments/type';
 import { boundsOf, costOf, flattened } from './part';
 
 const PAD = 14;
@@ -20,7 +20,7 @@ function missingIn(marks: readonly Mark[], { insides, face }: CardAsk): [string,
   const { said, setting = '' } = insides.cards[face.id] ?? {};
   const drawn = wordsIn(marks.filter(({ is }) => is === 'text'));
   const all: [string, Type][] = [
-    [said ? saidWords(said) : '', { ink: STRESS[said?.stress ?? 'calm'], isBold: true }],
+    [said ? labelledValueWords(said) : '', { ink: STRESS[said?.stress ?? 'calm'], isBold: true }],
     [setting, {}],
   ];
   return all.filter(([words]) => !drawn.includes(words));

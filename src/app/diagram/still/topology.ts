@@ -87,11 +87,11 @@ export function drawCard(seen: Seen, card: Card): Part {
   // A phone has no head, and the entries of a list say more than a sentence that only announces them.
   const [sentence = '', ...entries] = instruments[0] ?? [];
   const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
-  const told = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
+  const text = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
     marks: [...body, ...flattened(phone ?? [...glyph, ...marks], card)],
     lacks,
-    says: [`${id}: ${[phone ? '' : head, told].filter(Boolean).join('; ')}`],
+    says: [`${id}: ${[phone ? '' : head, text].filter(Boolean).join('; ')}`],
   };
 }
 

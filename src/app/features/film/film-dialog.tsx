@@ -54,7 +54,7 @@ function useFilmed(): { shown: Shown; leavesOut: boolean } {
 export function FilmDialog() {
   const [form, setForm] = useState(offered);
   const [done, setDone] = useState<number | null>(null);
-  const [said, setSaid] = useState('');
+  const [text, setSaid] = useState('');
   const canvas = useRef<HTMLCanvasElement>(null);
   const { shown, leavesOut } = useFilmed();
   const subject = useRowSetting('row')?.subject;
@@ -110,8 +110,8 @@ export function FilmDialog() {
         )}
         {done !== null && <progress aria-label="Pictures drawn" value={done} />}
       </div>
-      <canvas ref={canvas} {...FILM} className={styles.preview} hidden={done === null && said === ''} />
-      <p role="status">{refusal ?? said}</p>
+      <canvas ref={canvas} {...FILM} className={styles.preview} hidden={done === null && text === ''} />
+      <p role="status">{refusal ?? text}</p>
     </Dialog>
   );
 }

@@ -34,9 +34,9 @@ function shotOf({ lab, spec }: RunPlace, { times, speed, shown, subject }: Film)
     selection: state.selection?.kind === 'node' ? state.selection : null,
     theme: themeInForce(),
     fromUs: times[0] ?? 0,
-    lineAt: (us, told) =>
-      told
-        ? (lessonStepNarration({ ...state, position: { ...state.position, us } }) ?? told).parts
+    lineAt: (us, narration) =>
+      narration
+        ? (lessonStepNarration({ ...state, position: { ...state.position, us } }) ?? narration).parts
         : invitation,
   };
 }

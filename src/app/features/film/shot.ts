@@ -1,5 +1,5 @@
 /** What the page and the frame that draws its film tell each other. Types only. */
-import type { RunSpec, Told } from '../../../protocol/messages';
+import type { RunSpec, Narration } from '../../../protocol/messages';
 import type { Lab } from '../../../scenario/types';
 import type { Subject } from '../../charts/model/subject';
 import type { Shown } from '../../views/picture';
@@ -17,8 +17,8 @@ export interface Shot {
   theme: Theme;
   fromUs: number;
   speed: number;
-  /** The words under the picture. @param told what the run says then */
-  lineAt: (us: number, told: Told | null) => Told['parts'];
+  /** The words under the picture. @param narration what the run says then */
+  lineAt: (us: number, narration: Narration | null) => Narration['parts'];
 }
 
 /** Draws the picture of a time. Times only grow. */

@@ -1,6 +1,6 @@
 /** Moves the run of the film's frame from picture to picture. Nothing here depends on the real time. */
 import { create } from 'zustand';
-import type { Told } from '../../../protocol/messages';
+import type { Narration } from '../../../protocol/messages';
 import { scopeOf } from '../../../scenario/signals';
 import { RowReader } from '../../charts/live/feed';
 import { Plot } from '../../charts/live/lazy-plot';
@@ -16,7 +16,7 @@ import { VIEWS } from '../../views/views';
 import { drawPart } from './camera';
 import type { Shot, Take } from './shot';
 
-export const useTaken = create<{ shot: Shot | null; line: Told['parts']; row: Row | null }>(() => ({
+export const useTaken = create<{ shot: Shot | null; line: Narration['parts']; row: Row | null }>(() => ({
   shot: null,
   line: [],
   row: null,
@@ -73,7 +73,7 @@ export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
     await loadDrawers(still.insides);
     const row = (await charts?.read()) ?? null;
     const failure = codeFailure(useLab.getState());
-    useTaken.setState({ shot, row, line: failure ? [{ text: failure }] : shot.lineAt(us, still.told) });
+    useTaken.setState({ shot, row, line: failure ? [{ text: failure }] : shot.lineAt(us, still.narration) });
     if (isFirst) await settled(set, 12);
     if (shown.open.includes('space-time')) await pause(SLOW_VIEW_MS);
     await settled(set, CALM_ROUNDS);

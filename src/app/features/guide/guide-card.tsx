@@ -1,16 +1,16 @@
 import { SingleChart } from '../../charts/live/single-chart';
 import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
-import type { ToldPart } from '../../../protocol/messages';
+import type { NarrationPart } from '../../../protocol/messages';
 import { isOutage, stopUs } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { ActionButtons } from '../../diagram/canvas/action-buttons';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { formatSince } from '../../../ui/format';
-import { followLine, useHeldLine } from '../narration/held-line';
-import line from '../narration/speaking-line.module.css';
-import { StepButton, StepWords } from '../narration/step-line';
+import { followLine, useHeldLine } from '../narration/held-narration';
+import line from '../narration/narration-bar.module.css';
+import { StepButton, StepWords } from '../narration/step-narration';
 import { part } from '../../state/loading/part';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -137,27 +137,27 @@ function OnTheWay({ guide, index, stop }: AtStop) {
   );
 }
 
-/** The words of the line that speaks. Nothing in them can be clicked, so offers to click are left out. */
+/** The words of the narration. Nothing in them can be clicked, so offers to click are left out. */
 function Told() {
-  const told = useHeldLine(({ held }) => held?.told);
-  const isSecret = useGuide(awaitsGuess) && told?.rule === 'invariant';
+  const narration = useHeldLine(({ held }) => held?.narration);
+  const isSecret = useGuide(awaitsGuess) && narration?.rule === 'invariant';
   // A guide stops the clients only to count what they have done.
   const isAside = useLab(({ clips }) =>
     clips.some(
-      ({ input }) => input.id === told?.aboutInput && input.action === 'spike' && input.args[0] === 0,
+      ({ input }) => input.id === narration?.aboutInput && input.action === 'spike' && input.args[0] === 0,
     ),
   );
-  if (!told || isSecret || isAside) return null;
-  const shown = told.parts.flatMap((part, i) => {
+  if (!narration || isSecret || isAside) return null;
+  const shown = narration.parts.flatMap((part, i) => {
     if (isOffer(part)) return [];
-    return isOffer(told.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
+    return isOffer(narration.parts[i + 1]) ? { ...part, text: part.text.trimEnd() } : part;
   });
   return (
     <p className={styles.told}>{shown.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}</p>
   );
 }
 
-function isOffer(part: ToldPart | undefined): boolean {
+function isOffer(part: NarrationPart | undefined): boolean {
   return part?.link !== undefined && part.text.startsWith('(');
 }
 

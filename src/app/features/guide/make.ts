@@ -72,10 +72,10 @@ export function chosenPlaces(log: InputLog, choices: Choices): Place[] {
 /** An input as an order: `Crash s2`. */
 export function orderOf(input: Input): string {
   const { action, target } = input;
-  const said = inputWords(input);
-  if (action === 'do') return said;
+  const text = inputWords(input);
+  if (action === 'do') return text;
   if (action === 'set') return `Set ${target} to ${String(input.args[0])}`;
-  const rest = said.split(' ').filter((word) => word !== action);
+  const rest = text.split(' ').filter((word) => word !== action);
   return [action.charAt(0).toUpperCase() + action.slice(1), ...rest].join(' ');
 }
 

@@ -1,5 +1,5 @@
 /** Steps between two stops of a guide. Pure. */
-import type { ToldStep } from '../../../protocol/messages';
+import type { NarratedStep } from '../../../protocol/messages';
 import { stopUs, type Guide, type Stop } from '../../../scenario/guide';
 
 /** Tells whether the visitor can step on from a stop. A task would not be done then, and a question not be asked. */
@@ -11,7 +11,7 @@ export function mayStepOn({ step, task, question }: Stop): boolean {
 export function offersStep(
   { stops }: Guide,
   index: number,
-  { next, follows }: Pick<ToldStep, 'next' | 'follows'>,
+  { next, follows }: Pick<NarratedStep, 'next' | 'follows'>,
 ): boolean {
   const [stop, after] = [stops[index], stops[index + 1]];
   if (!stop || !next || !mayStepOn(stop) || (stop.step !== true && stop.step !== follows)) return false;

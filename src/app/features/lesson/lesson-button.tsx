@@ -6,7 +6,7 @@ import { nextLab } from '../../../labs/routes';
 import { lessonStepsOf, type LessonStep } from '../../../scenario/lesson';
 import { Button } from '../../../ui/button';
 import { useAimAt } from '../../diagram/canvas/aimed';
-import line from '../narration/speaking-line.module.css';
+import line from '../narration/narration-bar.module.css';
 import { useLab } from '../../state/run/store';
 import { cureTitle, stepTitles } from '../../state/lesson/line';
 import { playLessonStep } from './player';

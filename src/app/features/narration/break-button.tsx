@@ -7,7 +7,7 @@ import { useAimAt } from '../../diagram/canvas/aimed';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { awaitMoment, titleOf } from './breaks';
-import styles from './speaking-line.module.css';
+import styles from './narration-bar.module.css';
 
 /**
  * Breaks the next thing that is worth it: the first of the lab's breaks that this run has not had.

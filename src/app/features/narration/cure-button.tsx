@@ -3,7 +3,7 @@ import { Button } from '../../../ui/button';
 import { healEverything } from '../../state/actions/actions';
 import { openFaults } from '../../state/run/open-clips';
 import { select, useLab, type LabState } from '../../state/run/store';
-import styles from './speaking-line.module.css';
+import styles from './narration-bar.module.css';
 
 /** Ends all open faults. Unlike *Undo*, it leaves the past as it was. */
 export function CureButton({ isMain = true }: { isMain?: boolean }) {

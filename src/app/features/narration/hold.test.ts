@@ -1,22 +1,24 @@
 import { expect, it } from 'vitest';
-import type { Told } from '../../../protocol/messages';
+import type { Narration } from '../../../protocol/messages';
 import { aloud, hold, type Held } from './hold';
 
-function line(rule: Told['rule'], text: string, aboutInput = 'i1'): Told {
+function line(rule: Narration['rule'], text: string, aboutInput = 'i1'): Narration {
   return { parts: [{ text }], rule, tone: 'bad', aboutInput, action: '', answer: null };
 }
 
 /** The line that stands at each time, when the run says these lines one after the other. */
-function shown(...said: readonly (readonly [ms: number, told: Told | null, atOnce?: boolean])[]): string[] {
+function shown(
+  ...said: readonly (readonly [ms: number, told: Narration | null, atOnce?: boolean])[]
+): string[] {
   let held: Held | null = null;
-  return said.map(([ms, told, atOnce = false]) => {
-    held = hold(held, told, ms, atOnce);
-    return held.told?.parts.map(({ text }) => text).join('') ?? '';
+  return said.map(([ms, narration, atOnce = false]) => {
+    held = hold(held, narration, ms, atOnce);
+    return held.narration?.parts.map(({ text }) => text).join('') ?? '';
   });
 }
 
 const early = line('early', 'Nobody has noticed.');
-const lost = (count: number): Told => line('loses', `${count} are lost.`);
+const lost = (count: number): Narration => line('loses', `${count} are lost.`);
 
 it('lets words stand for two and a half seconds', () => {
   const until = line('until', 'They were lost until now.');
@@ -80,7 +82,7 @@ it('reads a line aloud when it has stood for a second, and not again for its num
 });
 
 it('counts failed requests on, while old words still stand', () => {
-  const failed = (rule: Told['rule'], count: string, text: string): Told => ({
+  const failed = (rule: Narration['rule'], count: string, text: string): Narration => ({
     ...line(rule, ''),
     parts: [{ text: count, link: { asked: [0, Infinity] } }, { text }],
   });
@@ -91,7 +93,7 @@ it('counts failed requests on, while old words still stand', () => {
 });
 
 it('never puts the number of all clients beside the name of one, nor a plural before a singular verb', () => {
-  const failed = (rule: Told['rule'], count: string, text: string, from?: string[]): Told => ({
+  const failed = (rule: Narration['rule'], count: string, text: string, from?: string[]): Narration => ({
     ...line(rule, ''),
     parts: [{ text: count, link: { asked: [0, Infinity], from } }, { text }],
   });

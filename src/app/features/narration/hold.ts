@@ -1,5 +1,5 @@
 /** Holds a line long enough to be read: the run changes it up to four times a second. */
-import type { Told } from '../../../protocol/messages';
+import type { Narration } from '../../../protocol/messages';
 
 /** Other words wait until the old ones have stood so long. */
 const READ_MS = 2_500;
@@ -9,15 +9,15 @@ const CALMED_MS = 3_000;
 const ALOUD_MS = 1_000;
 
 /** News that does not wait. */
-const URGENT: readonly Told['rule'][] = ['invariant', 'outage', 'healing', 'lessonStep'];
-const LOSSES: readonly Told['rule'][] = ['loses', 'waits', 'outage'];
-const CALM: readonly Told['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
-const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', 'invariant'];
+const URGENT: readonly Narration['rule'][] = ['invariant', 'outage', 'healing', 'lessonStep'];
+const LOSSES: readonly Narration['rule'][] = ['loses', 'waits', 'outage'];
+const CALM: readonly Narration['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
+const FAILURES: readonly Narration['rule'][] = ['loses', 'outage', 'until', 'over', 'invariant'];
 
 /** The line on the screen. */
 export interface Held {
   /** Null before the first action. */
-  told: Told | null;
+  narration: Narration | null;
   /** When these words came. */
   sinceMs: number;
 }
@@ -25,35 +25,38 @@ export interface Held {
 /**
  * The line to show now.
  * @param held the one that is shown; null at first
- * @param told what the run says now
+ * @param narration what the run says now
  * @param atOnce the run stands, or has jumped: the line of that moment is shown whatever stood before
  */
-export function hold(held: Held | null, told: Told | null, nowMs: number, atOnce: boolean): Held {
-  const fresh: Held = { told, sinceMs: nowMs };
-  if (!held?.told || !told) return held && held.told === told ? held : fresh;
-  if (textOf(held.told) === textOf(told) && held.told.aboutInput === told.aboutInput) return held;
+export function hold(held: Held | null, narration: Narration | null, nowMs: number, atOnce: boolean): Held {
+  const fresh: Held = { narration, sinceMs: nowMs };
+  if (!held?.narration || !narration) return held && held.narration === narration ? held : fresh;
+  if (textOf(held.narration) === textOf(narration) && held.narration.aboutInput === narration.aboutInput)
+    return held;
   // Numbers change in place, together with those on the cards.
-  if (wordsOf(held.told) === wordsOf(told)) return { told, sinceMs: held.sinceMs };
+  if (wordsOf(held.narration) === wordsOf(narration)) return { narration, sinceMs: held.sinceMs };
   const isNews =
-    told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule) || held.told.rule === 'lessonStep';
-  return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.told, told)
+    narration.aboutInput !== held.narration.aboutInput ||
+    URGENT.includes(narration.rule) ||
+    held.narration.rule === 'lessonStep';
+  return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.narration, narration)
     ? fresh
-    : (countedOn(held, held.told, told) ?? fresh);
+    : (countedOn(held, held.narration, narration) ?? fresh);
 }
 
 /** Old words with the new number of failed requests; null when the words do not fit that number. */
-function countedOn(held: Held, old: Told, next: Told): Held | null {
+function countedOn(held: Held, old: Narration, next: Narration): Held | null {
   const [from, to] = [old, next].map(({ parts, rule }) =>
     FAILURES.includes(rule) ? parts.find(({ link }) => link && 'asked' in link) : undefined,
   );
   if (!from || !to || from.text === to.text) return held;
   // The number is that of other clients, or of another stretch of time, or its verb is in the singular.
   if (JSON.stringify(from.link) !== JSON.stringify(to.link) || /^1\b(?!,)/.test(from.text)) return null;
-  return { ...held, told: { ...old, parts: old.parts.map((part) => (part === from ? to : part)) } };
+  return { ...held, narration: { ...old, parts: old.parts.map((part) => (part === from ? to : part)) } };
 }
 
 /** Milliseconds that a line stands before another takes its place. */
-function standsFor(old: Told, next: Told): number {
+function standsFor(old: Narration, next: Narration): number {
   // That all is well, or that no client has noticed, is wrong as soon as one has.
   if (old.rule === 'well' && next.rule === 'still') return 0;
   if (CALM.includes(old.rule) && LOSSES.includes(next.rule)) return 0;
@@ -66,16 +69,16 @@ function standsFor(old: Told, next: Told): number {
 
 /** The text of a line that has stood long enough to be read aloud; null before. It is the same as long as only numbers change. */
 export function aloud(held: Held, nowMs: number): { words: string; text: string } | null {
-  if (!held.told || nowMs - held.sinceMs < ALOUD_MS) return null;
-  return { words: wordsOf(held.told), text: textOf(held.told) };
+  if (!held.narration || nowMs - held.sinceMs < ALOUD_MS) return null;
+  return { words: wordsOf(held.narration), text: textOf(held.narration) };
 }
 
-export function textOf({ parts }: Pick<Told, 'parts'>): string {
+export function textOf({ parts }: Pick<Narration, 'parts'>): string {
   return parts.map(({ text }) => text).join('');
 }
 
 /** The rule that spoke, and the names in what it said: the same as long as only numbers and shares change. */
-function wordsOf({ parts, rule, aboutInput }: Told): string {
+function wordsOf({ parts, rule, aboutInput }: Narration): string {
   const names = parts.flatMap(({ link }) => (link && 'node' in link ? [link.node] : []));
   return [rule, aboutInput, ...names].join(' ');
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { ToldPart } from '../../../protocol/messages';
+import type { NarrationPart } from '../../../protocol/messages';
 import { codeFailure } from './code-failure';
-import styles from './speaking-line.module.css';
+import styles from './narration-bar.module.css';
 import { Words } from './words';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
@@ -17,7 +17,7 @@ export function OwnInvitation() {
   const spec = useLab((state) => state.spec);
   const standsAtUs = useLab(({ life, position }) => (life === 'running' ? null : position.us));
   const verdict = useLab(codeFailure);
-  const [failing, setFailing] = useState<readonly ToldPart[] | null>(null);
+  const [failing, setFailing] = useState<readonly NarrationPart[] | null>(null);
   useEffect(() => {
     let isOpen = true;
     const look = (): void =>

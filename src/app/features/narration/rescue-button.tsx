@@ -1,19 +1,19 @@
 import { LifeBuoy } from 'lucide-react';
-import type { Told } from '../../../protocol/messages';
+import type { Narration } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { openBreaking } from '../../state/dialogs';
 import { useLab } from '../../state/run/store';
 import { WIDE } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
-import styles from './speaking-line.module.css';
+import styles from './narration-bar.module.css';
 
-const OUTAGES: readonly Told['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
+const OUTAGES: readonly Narration['rule'][] = ['outage', 'loses', 'still', 'leaderless'];
 
 /** Asks for the point of no return, while requests fail or an invariant is broken. */
-export function RescueButton({ told, isSmall }: { told: Told; isSmall: boolean }) {
+export function RescueButton({ narration, isSmall }: { narration: Narration; isSmall: boolean }) {
   const isBroken = useLab(({ invariants }) => invariants.some(({ brokenAtUs }) => brokenAtUs >= 0));
   const wide = useMedia(WIDE);
-  if (!isBroken && !OUTAGES.includes(told.rule)) return null;
+  if (!isBroken && !OUTAGES.includes(narration.rule)) return null;
   return (
     <Button
       className={styles.small}

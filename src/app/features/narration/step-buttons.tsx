@@ -4,7 +4,7 @@ import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
 import { hasProtocol, stepThrough, takeStep } from '../../state/run/steps';
 import { select, useLab } from '../../state/run/store';
-import styles from './speaking-line.module.css';
+import styles from './narration-bar.module.css';
 
 /** Goes back to where the system notices the newest fault, or its end, and pauses there. */
 export function StepThroughButton({ input }: { input: string }) {

@@ -1,20 +1,20 @@
-import type { ToldPart } from '../../../protocol/messages';
+import type { NarrationPart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { select, useLab } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
 import { withKeyNames } from './key-names';
 import { lossesIn, pointing } from '../../state/pointed';
-import styles from './speaking-line.module.css';
+import styles from './narration-bar.module.css';
 
 /** Sentences whose names are links. @param isBad lost requests are named in the colour of harm */
-export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; isBad?: boolean }) {
+export function Words({ parts, isBad = false }: { parts: readonly NarrationPart[]; isBad?: boolean }) {
   return parts.map((part, i) => <Part key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
 }
 
 /** A punctuation mark stays in the line of the name before it. */
 const MARK = /^[.,:;]/;
 
-function Part({ part, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
+function Part({ part, next, isBad }: { part: NarrationPart; next?: NarrationPart; isBad: boolean }) {
   const { link, mark } = part;
   const keys = useLab(({ lab }) => lab?.names?.keys);
   const text = withKeyNames(part.text, keys);

@@ -4,7 +4,7 @@ import { FORMER_QUESTIONS } from '../../../labs/former-questions';
 import { between, idText, listOf, textOf, wholeBetween } from '../../../scenario/checking';
 import { askToKeep } from '../../state/storage/persistence';
 import { recall, remember, type Fields } from '../../state/storage/storage';
-import { FORM, tellChange } from './store';
+import { FORM, reportChange } from './store';
 
 /** The beginnings of the names in the storage. The id of a lab follows, or for a round `ROUTE_ROUND`. */
 export const ANSWERS = 'faultline.answers.';
@@ -92,7 +92,7 @@ export function marksOf(lab: string, more: Fields = {}): Map<string, Mark> {
 
 function keep(name: string, fields: Fields): void {
   remember(name, FORM, fields);
-  tellChange();
+  reportChange();
 }
 
 export function keepAnswers(lab: string, answers: ReadonlyMap<string, string>): void {

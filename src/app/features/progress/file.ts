@@ -21,7 +21,7 @@ import {
   roundSchema,
   timeSchema,
 } from './answers';
-import { DONE, doneLabs, exerciseTick, FORM, lastPlace, PLACE, tellChange } from './store';
+import { DONE, doneLabs, exerciseTick, FORM, lastPlace, PLACE, reportChange } from './store';
 
 const VERSION = 1;
 const MOST_LABS = 500;
@@ -85,7 +85,7 @@ function countOf({ done, marks, answers }: Progress): string {
 
 export function resetProgress(): void {
   for (const name of [DONE, PLACE, ...[ANSWERS, MARKS, ROUNDS].flatMap(namesFrom)]) removeText(name);
-  tellChange();
+  reportChange();
   notify('Your progress is deleted.', 'calm', undefined, ABOUT);
 }
 
@@ -147,7 +147,7 @@ export async function loadProgress(file: File): Promise<void> {
     return;
   }
   for (const [name, fields] of mergedProgress(read.value)) remember(name, FORM, fields);
-  tellChange();
+  reportChange();
   const { done, answers, marks } = read.value;
   const foreign = [...done, ...Object.keys({ ...answers, ...marks })].find(
     (lab) => !labEntries.some(({ id }) => id === lab) && !TITLES.some(({ id }) => exerciseTick(id) === lab),

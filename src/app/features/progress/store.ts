@@ -26,7 +26,7 @@ export interface Place {
 
 const useChanges = create(() => 0);
 
-export function tellChange(): void {
+export function reportChange(): void {
   useChanges.setState((changes) => changes + 1);
 }
 
@@ -35,7 +35,7 @@ export function useProgress(): void {
   useChanges();
   useEffect(() => {
     // The same listener is added only once, and all components share it.
-    window.addEventListener('storage', tellChange);
+    window.addEventListener('storage', reportChange);
   }, []);
 }
 
@@ -51,7 +51,7 @@ export function tick(ids: readonly string[]): void {
   const done = doneLabs();
   if (ids.every((id) => done.includes(id))) return;
   remember(DONE, FORM, { labs: [...new Set([...done, ...ids])] });
-  tellChange();
+  reportChange();
 }
 
 export function lastPlace(): Place | null {
@@ -62,5 +62,5 @@ export function lastPlace(): Place | null {
 /** Whoever only opens a lab has changed nothing, and is not told when the storage fails. */
 export function keepPlace(place: Place): void {
   if (!isNewer(readText(PLACE), FORM)) keepText(PLACE, formText({ ...place }, FORM));
-  tellChange();
+  reportChange();
 }

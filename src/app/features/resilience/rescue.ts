@@ -33,7 +33,7 @@ export function questionNow(): Question | null {
     .filter(({ brokenAtUs }) => brokenAtUs >= 0)
     .sort((a, b) => a.brokenAtUs - b.brokenAtUs)
     .at(-1);
-  const isFailing = state.told?.rule === 'outage' || state.told?.rule === 'loses';
+  const isFailing = state.narration?.rule === 'outage' || state.narration?.rule === 'loses';
   const invariantId =
     !broken || (isFailing && inputs.some(({ atUs }) => atUs > broken.brokenAtUs)) ? null : broken.id;
   const plan = { ...spec, inputs };

@@ -21,8 +21,8 @@ export function CopyField({ name, what, text, copied = false, rows, children }: 
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   const Field = rows === undefined ? 'input' : 'textarea';
   const [last, setLast] = useState({ text, said: copied ? COPIED : '' });
-  const setSaid = (said: string): void => {
-    setLast({ text, said });
+  const setSaid = (sentence: string): void => {
+    setLast({ text, said: sentence });
   };
   const copy = async (): Promise<void> => {
     if (await copyText(text)) setSaid(COPIED);

@@ -10,7 +10,7 @@ import { controller } from '../../state/run/controller';
 import { placeOf } from '../../state/run/place';
 import { runOf } from '../../state/run/same-run';
 import { notify, useLab, type LabState } from '../../state/run/store';
-import { tellNotKept } from '../../state/storage/storage';
+import { reportNotKept } from '../../state/storage/storage';
 import { freshId, keptOf, workIn, workOf, type Kept } from '../../state/storage/drafts';
 import type * as Reading from './find-draft';
 import { leaveDraft, leftDrafts } from './left';
@@ -171,7 +171,7 @@ async function putAway(taken: Taken): Promise<void> {
     takeLeft(draft);
   } catch {
     const refusal = leaveDraft(draftOf(taken));
-    if (run.changed) tellNotKept(refusal);
+    if (run.changed) reportNotKept(refusal);
   }
 }
 

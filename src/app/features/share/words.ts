@@ -9,10 +9,18 @@ import type { Draft } from '../../state/storage/drafts';
 const DONE_TOLD = 3;
 
 /** The parts of a moment that its words describe. */
-export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat' | 'why'>;
+export type DescribedMoment = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat' | 'why'>;
 
 /** The content of a moment besides its lab, part by part. Missing parts are not named. */
-export function momentParts({ us, seed, knobs, log, scenario, beat: lessonStep, why }: Told): string[] {
+export function momentParts({
+  us,
+  seed,
+  knobs,
+  log,
+  scenario,
+  beat: lessonStep,
+  why,
+}: DescribedMoment): string[] {
   const turned = Object.keys(knobs).length;
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
@@ -30,12 +38,12 @@ export function momentParts({ us, seed, knobs, log, scenario, beat: lessonStep, 
 }
 
 /** A moment in one line: `Load balancing at 2.314 s, seed 7, 3 inputs`. */
-export function momentLine(title: string, told: Told): string {
+export function momentLine(title: string, told: DescribedMoment): string {
   return `${title} ${momentParts({ ...told, scenario: null }).join(', ')}`;
 }
 
 /** The last inputs of a run: `s2 crash, clients spike 10× and 3 more`; empty when there are none. */
-export function doneWords({ log }: Pick<Told, 'log'>): string {
+export function doneWords({ log }: Pick<DescribedMoment, 'log'>): string {
   const inputs = log.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   const last = inputs.slice(-DONE_TOLD).map(inputWords).join(', ');
   const more = inputs.length - DONE_TOLD;

@@ -3,7 +3,7 @@ import { cardsOf } from '../../../builder/cards';
 import { check } from '../../../builder/check';
 import type { Finding } from '../../../builder/finding';
 import { Button } from '../../../ui/button';
-import speaking from '../../features/narration/speaking-line.module.css';
+import speaking from '../../features/narration/narration-bar.module.css';
 import { fits, joinWords, reveal } from './acts';
 import styles from './builder.module.css';
 import { attempt, select, useDesk, useDoing } from './desk';
@@ -51,7 +51,7 @@ export interface Outcome {
   button?: ReactNode;
 }
 
-/** The line below the picture. */
+/** The narration. */
 export function Line({ outcome }: { outcome: Outcome | undefined }) {
   const { scenario } = useDesk();
   const finding = useMemo(() => check(kinds, scenario), [scenario]);

@@ -16,7 +16,7 @@ import { handKeysTo } from './keys';
 const MOST_SEC = MOMENT_LIMITS.us / US_PER_S;
 
 function stateNow(): Fields {
-  const { labId, life, position, told } = useLab.getState();
+  const { labId, life, position, narration } = useLab.getState();
   const { guide, index } = useGuide.getState();
   return {
     faultline: 'state',
@@ -24,7 +24,7 @@ function stateNow(): Fields {
     playing: life === 'running',
     seconds: position.us / US_PER_S,
     events: position.events,
-    line: told && textOf(told),
+    line: narration && textOf(narration),
     stop: guide ? index + 1 : null,
     stops: guide?.stops.length ?? 0,
   };
@@ -94,17 +94,17 @@ export function talkToParent(): () => void {
     window.parent.postMessage(message, '*');
   };
   let sent = '';
-  const tellNews = (): void => {
+  const reportNews = (): void => {
     const state = stateNow();
     if (JSON.stringify(state) !== sent) post(state);
     sent = JSON.stringify(state);
   };
-  const tellSize = (): void => {
+  const reportSize = (): void => {
     const { height } = useNeeded.getState();
     if (height > 0) post({ faultline: 'size', height });
   };
   let obeys = false;
-  const tellMove = (): void => {
+  const reportMove = (): void => {
     const { guide, index, phase } = useGuide.getState();
     const to = index + (phase === 'playing' ? 2 : 1);
     if (!guide || phase === 'astray' || to === heading) return;
@@ -124,16 +124,16 @@ export function talkToParent(): () => void {
   };
   window.addEventListener('message', onMessage);
   const ends = [
-    useLab.subscribe(tellNews),
-    useGuide.subscribe(tellNews),
-    useGuide.subscribe(tellMove),
-    useNeeded.subscribe(tellSize),
+    useLab.subscribe(reportNews),
+    useGuide.subscribe(reportNews),
+    useGuide.subscribe(reportMove),
+    useNeeded.subscribe(reportSize),
     handKeysTo(post),
   ];
-  tellNews();
-  tellMove();
+  reportNews();
+  reportMove();
   post({ faultline: 'ready', stops: useGuide.getState().guide?.stops.length ?? 0 });
-  tellSize();
+  reportSize();
   return () => {
     window.removeEventListener('message', onMessage);
     for (const end of ends) end();

@@ -30,7 +30,7 @@ export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeig
   useEffect(() => {
     // At a new width the parts find their places first.
     const timer = setTimeout(() => {
-      if (isShown && room.current && picture.current) tellNeed(room.current, picture.current, chartsHeight);
+      if (isShown && room.current && picture.current) reportNeed(room.current, picture.current, chartsHeight);
     }, 150);
     return () => {
       clearTimeout(timer);
@@ -79,7 +79,7 @@ export function Room({ isLocked, chartsHeight }: { isLocked: boolean; chartsHeig
   );
 }
 
-function tellNeed(room: HTMLElement, picture: HTMLElement, chartsHeight: number): void {
+function reportNeed(room: HTMLElement, picture: HTMLElement, chartsHeight: number): void {
   const below = room.parentElement?.nextElementSibling?.getBoundingClientRect().height ?? 0;
   // For a moment the picture takes no more than it must.
   picture.style.flexGrow = '0';

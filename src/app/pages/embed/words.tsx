@@ -6,7 +6,7 @@ import { Asking } from '../../features/guide/asking';
 import { scoreOf, verdictOf } from '../../features/guide/result';
 import { useGuide, type AtStop } from '../../state/guide';
 import { VerdictLine } from '../../features/guide/verdict-line';
-import { followLine, useHeldLine } from '../../features/narration/held-line';
+import { followLine, useHeldLine } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
 import { useLab } from '../../state/run/store';
 import styles from './embed.module.css';
@@ -19,7 +19,7 @@ export function Words({ isLocked }: { isLocked: boolean }) {
   const isOfOutage = guide !== null && phase !== 'astray' && isOutage(guide);
   // The line could give the cause of an outage away.
   useEffect(() => (isOfOutage ? undefined : followLine()), [isOfOutage]);
-  const told = useHeldLine(({ held }) => held?.told && textOf(held.told));
+  const sentence = useHeldLine(({ held }) => held?.narration && textOf(held.narration));
   const title = useLab(({ lab }) => lab?.scenario.title);
   const invitation = useInvitation()?.is;
   const stop = phase === 'astray' ? undefined : guide?.stops[index];
@@ -30,7 +30,7 @@ export function Words({ isLocked }: { isLocked: boolean }) {
       {guide && stop ? (
         <OfStop guide={guide} index={index} stop={stop} isLocked={isLocked} />
       ) : (
-        <h1>{told ?? invitation ?? title ?? 'Loading…'}</h1>
+        <h1>{sentence ?? invitation ?? title ?? 'Loading…'}</h1>
       )}
     </div>
   );

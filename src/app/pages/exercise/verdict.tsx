@@ -8,7 +8,7 @@ import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { formatWithUnit } from '../../../ui/format';
-import { SpeakingLine } from '../../features/narration/speaking-line';
+import { SpeakingLine } from '../../features/narration/narration-bar';
 import { Words } from '../../features/narration/words';
 import { useHistory } from '../../state/run/history';
 import { takeStep } from '../../state/run/steps';

@@ -2,7 +2,7 @@
 import type { Exercise } from '../../../exercises/list';
 import type { Checking, Trial } from '../../../exercises/types';
 import { FAULT_SETS } from '../../../nodes/own-code/rules';
-import type { ToldPart } from '../../../protocol/messages';
+import type { NarrationPart } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { isCalm, type Check, type Finding, type Watched } from '../../state/exercise';
 
@@ -39,8 +39,8 @@ export const withoutAside = ({ says, aside = '' }: NonNullable<Finding['cause']>
 const NAMED = /((?<=^| )n\d+(?![\w-])|(?<=the (?:value|id) )(?:"[^" ]{1,20}"|\d{1,20})(?=[,.]? ))/;
 
 /** The sentence, in which the nodes that it is about are links, and its value stands out. */
-export function partsOf({ says, nodes }: Pick<Finding, 'says' | 'nodes'>): ToldPart[] {
-  const parts: ToldPart[] = [];
+export function partsOf({ says, nodes }: Pick<Finding, 'says' | 'nodes'>): NarrationPart[] {
+  const parts: NarrationPart[] = [];
   for (const [index, text] of unbroken(says).split(NAMED).entries()) {
     const last = parts.at(-1);
     if (nodes.includes(text)) parts.push({ text, link: { node: text } });

@@ -2,12 +2,12 @@ import { ArrowRight, Pause, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { labEntries } from '../../../labs/index';
-import type { Told } from '../../../protocol/messages';
+import type { Narration } from '../../../protocol/messages';
 import type { Opening } from '../../../scenario/types';
 import { Button, IconButton } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
 import { BreakButton } from '../../features/narration/break-button';
-import { followLine, useHeldLine } from '../../features/narration/held-line';
+import { followLine, useHeldLine } from '../../features/narration/held-narration';
 import { Missing } from '../../state/loading/missing';
 import { Trouble } from '../../state/loading/trouble';
 import { controller } from '../../state/run/controller';
@@ -29,7 +29,7 @@ export function Playing({ labId }: { labId: string }) {
   const lab = useLab((state) => (state.opened && state.labId === labId ? state.lab : null));
   const missing = useLab((state) => state.missing);
   const failure = useLab((state) => state.failure);
-  const told = useHeldLine(({ held }) => held?.told);
+  const narration = useHeldLine(({ held }) => held?.narration);
   const [hasRun, setHasRun] = useState(false);
   if (lab && !hasRun) setHasRun(true);
   const entry = labEntries.find(({ id }) => id === labId);
@@ -46,8 +46,8 @@ export function Playing({ labId }: { labId: string }) {
   return (
     <>
       <section className={styles.says} aria-label="What happens">
-        {lab && told && <Telling told={told} labId={labId} again={again} />}
-        {lab && !told && (
+        {lab && narration && <Telling narration={narration} labId={labId} again={again} />}
+        {lab && !narration && (
           <>
             <p>{lab.invitation ? `${lab.invitation.is} ${lab.invitation.try}` : entry?.summary}</p>
             <div className={classes(styles.buttons, styles.break)}>
@@ -102,13 +102,13 @@ function takeFocus(link: HTMLAnchorElement | null): void {
   if (document.activeElement === document.body) link?.focus({ preventScroll: true });
 }
 
-function Telling({ told, labId, again }: { told: Told; labId: string; again: () => void }) {
+function Telling({ narration, labId, again }: { narration: Narration; labId: string; again: () => void }) {
   return (
     <>
       <p className={styles.told}>
-        {told.parts.map(({ text, link }, i) =>
+        {narration.parts.map(({ text, link }, i) =>
           link ? (
-            <b key={i} className={classes('asked' in link && told.tone === 'bad' && styles.bad)}>
+            <b key={i} className={classes('asked' in link && narration.tone === 'bad' && styles.bad)}>
               {text}
             </b>
           ) : (

@@ -1,20 +1,20 @@
 import { useEffect, useState } from 'react';
-import { useHeldLine } from '../../features/narration/held-line';
+import { useHeldLine } from '../../features/narration/held-narration';
 import { aloud } from '../../features/narration/hold';
 import { useWhy } from '../../state/why/store';
 
 const EVERY_MS = 500;
 
-/** Reads the line below the picture aloud: once its words have stood, and never for other numbers alone. */
+/** Reads the narration aloud: once its words have stood, and never for other numbers alone. */
 export function LiveRegion() {
   const [text, setText] = useState('');
   useEffect(() => {
-    let said = '';
+    let text = '';
     const timer = setInterval(() => {
       const { held } = useHeldLine.getState();
       const news = held && aloud(held, performance.now());
-      if (!news || useWhy.getState().replay || news.words === said) return;
-      said = news.words;
+      if (!news || useWhy.getState().replay || news.words === text) return;
+      text = news.words;
       setText(news.text);
     }, EVERY_MS);
     return () => {

@@ -4,7 +4,7 @@ import { useLessonStepPlace } from '../../state/lesson/store';
 import { useSize } from '../../../ui/use-size';
 import { GuideCard } from '../../features/guide/lazy-card';
 import { isLed, useGuide } from '../../state/guide';
-import { SpeakingLine } from '../../features/narration/speaking-line';
+import { SpeakingLine } from '../../features/narration/narration-bar';
 import { Guard } from '../../state/loading/guard';
 import { part } from '../../state/loading/part';
 import { Transport } from '../../features/timeline/transport';

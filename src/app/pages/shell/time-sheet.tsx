@@ -3,12 +3,12 @@ import { useSize } from '../../../ui/use-size';
 import { GuideCard } from '../../features/guide/lazy-card';
 import { isLed, useGuide } from '../../state/guide';
 import { Guard } from '../../state/loading/guard';
-import { SpeakingLine } from '../../features/narration/speaking-line';
+import { SpeakingLine } from '../../features/narration/narration-bar';
 import { Transport } from '../../features/timeline/transport';
 import { ReplayPlace } from '../../features/why/replay-places';
 import styles from './shell.module.css';
 
-/** Below the picture: the line that speaks, and the run over time, or the card of a guide. */
+/** Below the picture: the narration, and the run over time, or the card of a guide. */
 export function TimeSheet() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isLed);

@@ -22,7 +22,7 @@ const MainSettings = part(
 /** An own system has none of these tools. */
 const OF_LABS = ['story', 'code', 'interview'];
 
-/** The picture with the time below it. @param line stands in place of the line that speaks */
+/** The picture with the time below it. @param line stands in place of the narration */
 export function RunColumn({ line }: { line?: ReactNode }) {
   // A verdict and the card of a guide stand in place of the charts, which show what a setting does.
   const hasCharts = !useGuide(isLed) && !line;

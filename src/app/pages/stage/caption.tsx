@@ -1,6 +1,6 @@
 import { Fragment, memo, type ReactNode } from 'react';
 import { labEntries } from '../../../labs/index';
-import type { Told } from '../../../protocol/messages';
+import type { Narration } from '../../../protocol/messages';
 import { stopUs, type Stop } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
@@ -8,7 +8,7 @@ import { stepTitles } from '../../state/lesson/line';
 import { useInvitation } from '../../state/lesson/store';
 import { awaitsGuess, useGuide } from '../../state/guide';
 import { codeFailure } from '../../features/narration/code-failure';
-import { useHeldLine } from '../../features/narration/held-line';
+import { useHeldLine } from '../../features/narration/held-narration';
 import { textOf } from '../../features/narration/hold';
 import { withKeyNames } from '../../features/narration/key-names';
 import { useLab } from '../../state/run/store';
@@ -17,7 +17,7 @@ import styles from './stage.module.css';
 import { beginSecondPart } from './talk';
 import { useTalk } from './talk-store';
 
-interface Said {
+interface CaptionText {
   main: ReactNode;
   /** The length of the main words, which decides their size. */
   letters: number;
@@ -30,20 +30,22 @@ export function Caption() {
   const isMoving = useTalk((talk) => talk.isMoving);
   const newPart = useTalk(newPartOf);
   const part = newPart !== '' && <b className={styles.part}>{newPart}</b>;
-  const told = useHeldLine(({ held }) => held?.told);
-  const isSecret = useGuide(awaitsGuess) && told?.rule === 'invariant';
+  const narration = useHeldLine(({ held }) => held?.narration);
+  const isSecret = useGuide(awaitsGuess) && narration?.rule === 'invariant';
   const title = useLab(({ lab }) => lab?.scenario.title);
   const invitation = useInvitation()?.is ?? title;
   const failure = useLab(codeFailure);
   const step = useLab((state) => state.step);
   const stop = phase === 'astray' ? undefined : guide?.stops[index];
-  const said = (): Said => {
-    if (stop && phase === 'playing') return onTheWay(stop, told && !isSecret ? textOf(told) : '');
+  const said = (): CaptionText => {
+    if (stop && phase === 'playing') return onTheWay(stop, narration && !isSecret ? textOf(narration) : '');
     // At a stop its caption stands until the speaker takes a step.
     if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
-    if (!stop && failure && (!told || told.rule === 'invariant')) return plain(failure);
+    if (!stop && failure && (!narration || narration.rule === 'invariant')) return plain(failure);
     if (!stop)
-      return told ? { ...plain(textOf(told)), main: <Marked {...told} /> } : plain(invitation ?? '', part);
+      return narration
+        ? { ...plain(textOf(narration)), main: <Marked {...narration} /> }
+        : plain(invitation ?? '', part);
     const asked = stop.run ? undefined : guide?.stops[index - 1]?.question;
     const answers = (right[index - 1] ?? []).map((i) => asked?.answers[i]?.text);
     const verdict = asked && answers.length > 0 && (
@@ -56,7 +58,7 @@ export function Caption() {
   return <Words {...said()} isMoving={isMoving} />;
 }
 
-function plain(main: string, below?: ReactNode): Said {
+function plain(main: string, below?: ReactNode): CaptionText {
   return { main, letters: main.length, below };
 }
 
@@ -71,10 +73,10 @@ function asking({ question }: Stop): ReactNode {
 }
 
 /** The caption of the stop that the run has left would not be true any more. */
-function onTheWay(stop: Stop, told: string): Said {
+function onTheWay(stop: Stop, sentence: string): CaptionText {
   const below = asking(stop);
-  if (stop.task) return plain(stop.task.says, below ?? told);
-  return plain((!below && told) || 'The run goes on. Watch what follows.', below);
+  if (stop.task) return plain(stop.task.says, below ?? sentence);
+  return plain((!below && sentence) || 'The run goes on. Watch what follows.', below);
 }
 
 /** So many letters fit two lines; above the charts, `short` ones fit one. */
@@ -82,7 +84,7 @@ const LETTERS = { short: 56, large: 88, middle: 118 };
 
 /** While one run gives way to another, the old words stay. */
 const Words = memo(
-  function Words({ main, letters, below }: Said & { isMoving: boolean }) {
+  function Words({ main, letters, below }: CaptionText & { isMoving: boolean }) {
     const size = below || letters > LETTERS.middle ? styles.long : letters > LETTERS.large && styles.middle;
     return (
       <div className={styles.caption}>
@@ -95,7 +97,7 @@ const Words = memo(
 );
 
 /** The line with its numbers in their colours. Keys have the names that the picture gives them. */
-function Marked({ parts }: Told) {
+function Marked({ parts }: Narration) {
   const keys = useLab(({ lab }) => lab?.names?.keys);
   return parts.map(({ text, mark }, i) => (
     <span key={i} data-mark={mark}>

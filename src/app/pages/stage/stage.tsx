@@ -7,7 +7,7 @@ import { useBarPlace } from '../../diagram/canvas/bar-place';
 import { SingleChart } from '../../charts/live/single-chart';
 import { StageCharts } from '../../charts/live/stage-charts';
 import { isLed, lookOf, useGuide } from '../../state/guide';
-import { followLine } from '../../features/narration/held-line';
+import { followLine } from '../../features/narration/held-narration';
 import { part } from '../../state/loading/part';
 import { useLab } from '../../state/run/store';
 import { isInLab } from '../../features/share/title';

@@ -130,8 +130,8 @@ async function skipLessonStep(): Promise<void> {
 
 function noteOutcome(): void {
   const [{ lesson, outcomes }, staged] = [useTalk.getState(), lessonStepOn(useLab.getState())];
-  const told = lesson && staged && lessonStepSentence(lesson, staged, staged.toldUs);
-  if (told) useTalk.setState({ outcomes: { ...outcomes, [staged.index]: textOf(told) } });
+  const narration = lesson && staged && lessonStepSentence(lesson, staged, staged.toldUs);
+  if (narration) useTalk.setState({ outcomes: { ...outcomes, [staged.index]: textOf(narration) } });
 }
 
 /** Stands at a stop, wherever the run is. */

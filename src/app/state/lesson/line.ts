@@ -1,5 +1,5 @@
 /** The line of a lesson step at a moment. Its numbers are those of both runs then, and it tells no outcome before its time. */
-import type { StagedLessonStep, Told, ToldPart, Track } from '../../../protocol/messages';
+import type { StagedLessonStep, Narration, NarrationPart, Track } from '../../../protocol/messages';
 import {
   lessonStepsOf,
   countedOf,
@@ -53,7 +53,7 @@ export function written(value: number): string {
 }
 
 /** The line at a time; null where the run's own line says more. */
-export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us: number): Told | null {
+export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us: number): Narration | null {
   const lessonStep = lessonStepsOf(lesson)[staged.index];
   if (!lessonStep) return null;
   const phase =
@@ -162,8 +162,8 @@ function filled(
   { id, claim, now }: LessonStep,
   staged: StagedLessonStep,
   us: number,
-): ToldPart[] {
-  return sentence.split(/[{}]/).flatMap((text, i): ToldPart[] => {
+): NarrationPart[] {
+  return sentence.split(/[{}]/).flatMap((text, i): NarrationPart[] => {
     if (i % 2 === 0) return text === '' ? [] : [{ text }];
     const [, name, other, words = ''] = /^#(\w+)(\.before)?(?: (.*))?$/.exec(text) ?? [];
     if (name === undefined) {

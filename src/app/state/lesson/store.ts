@@ -1,7 +1,7 @@
 /** The lesson steps of the open lab. Which one is on screen follows from the run, so undo and redo need no help. */
 import { create } from 'zustand';
 import { labEntries } from '../../../labs/index';
-import type { RunSpec, StagedLessonStep, Told } from '../../../protocol/messages';
+import type { RunSpec, StagedLessonStep, Narration } from '../../../protocol/messages';
 import { currentBranch } from '../../../run/history/log';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Invitation, Lab } from '../../../scenario/types';
@@ -109,7 +109,7 @@ export function isCalm(state: LabState): boolean {
 }
 
 /** The line of the lesson step on screen; null where the run's own line speaks. */
-export function lessonStepNarration(state: LabState): Told | null {
+export function lessonStepNarration(state: LabState): Narration | null {
   const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
   return lesson && staged && lessonStepSentence(lesson, staged, state.position.us);
 }

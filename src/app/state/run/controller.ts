@@ -10,10 +10,10 @@ import { FrameBus } from './frame-bus';
 import { remember, rememberLeaving } from './history';
 import { RunLife } from './life';
 import { type RunStart, keptSelection, placeOf, startOf, storeFrame, storePosition } from './place';
-import { tellMissing, tellRefusal } from './refusal';
+import { reportMissing, reportRefusal } from './refusal';
 import { ABOUT_STORAGE, EMPTY_RUN, knobsNow, notify, useLab, type RunPlace } from './store';
 import { Ticker } from './ticker';
-import { tellLoading, untilThere } from './until-there';
+import { reportLoading, untilThere } from './until-there';
 
 const SPEED_MIN = 0.001;
 const SPEED_MAX = 1000;
@@ -156,7 +156,7 @@ export class RunController {
         this.opening = null;
         this.life.send({ type: 'opened', playing: wasPlaying });
         this.ticker.start();
-        tellRefusal(error, name === null ? '' : `${name} was not opened: `, placed);
+        reportRefusal(error, name === null ? '' : `${name} was not opened: `, placed);
       }
       return false;
     }
@@ -189,7 +189,7 @@ export class RunController {
         if (lab && forPrograms.noteHung?.(lab.scenario, problem)) this.fail(problem);
         else if (client.loaded) this.replaceWorker(problem);
       },
-      onLoading: tellLoading,
+      onLoading: reportLoading,
     });
     return client;
   }
@@ -366,7 +366,7 @@ export class RunController {
     try {
       return await this.client.request(type, run, ask);
     } catch (error) {
-      tellRefusal(error);
+      reportRefusal(error);
       return null;
     }
   }
@@ -378,7 +378,7 @@ export class RunController {
     run = this.run,
   ): Promise<Answer<T> | null> {
     if (!this.client || run === 0) return null;
-    return this.client.request(type, run, ask).catch(tellMissing);
+    return this.client.request(type, run, ask).catch(reportMissing);
   }
 
   /**

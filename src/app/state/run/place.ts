@@ -49,7 +49,7 @@ function changesBy(frame: Frame, state: LabState): Partial<LabState> {
   }
   if (frame.clips) change.clips = frame.clips;
   if (frame.log) change.log = frame.log;
-  if (frame.told !== undefined) change.told = frame.told;
+  if (frame.narration !== undefined) change.narration = frame.narration;
   if (frame.stopped !== state.stopped) change.stopped = frame.stopped;
   if (frame.invariants.some((one, i) => one.brokenAtUs !== state.invariants[i]?.brokenAtUs)) {
     change.invariants = frame.invariants;

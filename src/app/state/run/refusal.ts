@@ -9,7 +9,7 @@ import { notify, useLab } from './store';
  * @param before the beginning of the sentence
  * @param placed adds the position in the file
  */
-export function tellRefusal(error: unknown, before = '', placed?: Placed): void {
+export function reportRefusal(error: unknown, before = '', placed?: Placed): void {
   if (!(error instanceof RequestProblem)) throw error;
   if (error.fatal || (error instanceof WorkerGone && !error.missing)) return;
   // If a lab cannot be opened at all, the page has nothing else to show.
@@ -22,7 +22,7 @@ export function tellRefusal(error: unknown, before = '', placed?: Placed): void 
 }
 
 /** Shows an error of a request that is repeated often. Only missing code is reported, and only once. */
-export function tellMissing(error: unknown): null {
+export function reportMissing(error: unknown): null {
   if (!isMissing(error)) return null;
   const told = useLab.getState().notices.some(({ text }) => text === error.message);
   if (!told) notify(error.message, 'bad', RELOAD);

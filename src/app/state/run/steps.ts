@@ -1,5 +1,5 @@
 /** Steps through the run on screen. The store keeps the step at which it stands, until the run plays or jumps. */
-import type { Act, Position, StepSize, ToldStep } from '../../../protocol/messages';
+import type { Act, Position, StepSize, NarratedStep } from '../../../protocol/messages';
 import { controller } from './controller';
 import { notify, useLab, type LabState, type CurrentStep } from './store';
 
@@ -64,7 +64,7 @@ export function meddle(act: Act): Promise<void> {
       step: step && { size: step.size, follows: step.follows },
     });
     if (answer?.hasInput) controller.noteInput(act, answer);
-    if (answer?.told) stand(answer.told, answer.position, null);
+    if (answer?.narration) stand(answer.narration, answer.position, null);
     useLab.setState({ selection: null });
   });
 }
@@ -80,7 +80,7 @@ async function stepByEvents(grain: 'event' | 'meaningful', back: boolean): Promi
 async function stepInProtocol(to: 'next' | 'previous' | { afterUs: number }, none: string): Promise<void> {
   const { step } = useLab.getState();
   const answer = await controller.ask('protocolStep', { to, follows: step?.follows ?? null });
-  if (answer?.told) stand(answer.told, answer.position, to === 'next' ? step : null);
+  if (answer?.narration) stand(answer.narration, answer.position, to === 'next' ? step : null);
   else if (answer) notify(none);
 }
 
@@ -90,13 +90,14 @@ async function returnTo(step: CurrentStep): Promise<void> {
 }
 
 async function tell(size: StepSize, follows: string | null): Promise<void> {
-  const told = await controller.ask('tellStep', { size, follows });
+  const narration = await controller.ask('narrateStep', { size, follows });
   const at = controller.frames.latest?.position;
-  if (told && at) stand(told, at, null);
+  if (narration && at) stand(narration, at, null);
 }
 
-function stand(told: ToldStep, at: Position, before: CurrentStep | null): void {
-  if (useLab.getState().life === 'paused') useLab.setState({ step: { ...told, at, before: cut(before) } });
+function stand(narration: NarratedStep, at: Position, before: CurrentStep | null): void {
+  if (useLab.getState().life === 'paused')
+    useLab.setState({ step: { ...narration, at, before: cut(before) } });
 }
 
 function cut(step: CurrentStep | null, kept = STEPS_KEPT): CurrentStep | null {

@@ -12,8 +12,8 @@ import type {
   RunId,
   RunSpec,
   ShownFace,
-  Told,
-  ToldStep,
+  Narration,
+  NarratedStep,
   Divergence,
 } from '../../../protocol/messages';
 import type { Experiment, Lab } from '../../../scenario/types';
@@ -74,7 +74,7 @@ export interface RunPlace {
 }
 
 /** The step at which the run stands. */
-export interface CurrentStep extends ToldStep {
+export interface CurrentStep extends NarratedStep {
   at: Position;
   /** The step from which the user came here, so that a step back returns to it. */
   before: CurrentStep | null;
@@ -111,7 +111,7 @@ export interface LabState {
   /** The time and the reason why the run cannot continue, in a sentence. */
   stopped: Frame['stopped'];
   /** The line about the last action of the user; null before the first one. */
-  told: Told | null;
+  narration: Narration | null;
   selection: Selection | null;
   notices: readonly Notice[];
   trial: Trial | null;
@@ -140,7 +140,7 @@ export const EMPTY_RUN = {
   nextUs: Infinity,
   step: null,
   stopped: null,
-  told: null,
+  narration: null,
   selection: null,
   overlay: null,
 } as const satisfies Partial<LabState>;

@@ -7,7 +7,7 @@ const late = { what: 'The simulator', error: new RequestProblem(LATE, false, tru
 let lateTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Tells that the simulator is loading. If that takes long, a sentence replaces the empty picture until it is there. */
-export function tellLoading(loading: boolean): void {
+export function reportLoading(loading: boolean): void {
   clearTimeout(lateTimer);
   useLab.setState(({ missing }) => ({ loading, missing: missing === late ? null : missing }));
   if (!loading) return;

@@ -136,7 +136,7 @@ export function namesFrom(start: string): string[] {
  * Tells the user that a change could not be stored. The message appears only once, because the reason applies to all
  * later changes too.
  */
-export function tellNotKept(why: Refusal | null): void {
+export function reportNotKept(why: Refusal | null): void {
   if (why === null || told.has(why)) return;
   told.add(why);
   notify(SENTENCES[why], 'warn', undefined, ABOUT_STORAGE);
@@ -178,8 +178,8 @@ export function remember(name: string, form: Form, fields: Fields): void {
   const text = formText(fields, form);
   if (isNewer(storedText(name), form)) {
     unstored.set(name, text);
-    tellNotKept('newer');
-  } else tellNotKept(keepText(name, text));
+    reportNotKept('newer');
+  } else reportNotKept(keepText(name, text));
 }
 
 /** Tells whether a text was written in a newer version of a format than this page knows. */

@@ -107,7 +107,7 @@ interface CardProps extends ShownLogs {
 function Card({ logs, window, named, clashes, election, size, onScroll }: CardProps) {
   const word = useWords(logs.at(0)?.id).epoch;
   const next = useLab(({ step }) => step?.next?.node);
-  const told = useLab(({ step }) => step?.nodes?.at(0));
+  const sentence = useLab(({ step }) => step?.nodes?.at(0));
   const selected = useLab(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
   const wheeled = useRef(0);
   const sizes = measure(size.width, size.height, {
@@ -139,7 +139,7 @@ function Card({ logs, window, named, clashes, election, size, onScroll }: CardPr
       head: <Head id={id} says={shown.headline} />,
       tail: <Tail log={log} election={election} sizes={sizes} hasVotes={hasVotes} hasGaps={!!skipped} />,
       outline: id === next ? outline : undefined,
-      isTold: id === told,
+      isTold: id === sentence,
       isDown: !log.isUp,
       beginsSide: id === sides.at(1)?.candidate,
       mark: named?.id === id ? named : undefined,

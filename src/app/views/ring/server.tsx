@@ -40,7 +40,7 @@ export const Server = memo(function Server({
   const button = useNodeButton(id);
   const counted = `${useWords(id).epoch} ${String(epoch)}`;
   const next = useLab((state) => state.step?.next?.node === id);
-  const told = useLab(({ step }) => ['acts', 'sender'][step?.nodes?.indexOf(id) ?? -1]);
+  const sentence = useLab(({ step }) => ['acts', 'sender'][step?.nodes?.indexOf(id) ?? -1]);
   const down = face?.life === 'down';
   const fault = faultOn(face);
   const style: CSSProperties & Record<'--term', string> = {
@@ -63,7 +63,7 @@ export const Server = memo(function Server({
       data-large={nodeR >= LARGE || undefined}
       data-mode={down || mode === null ? 'down' : mode.id}
       data-next={next || undefined}
-      data-told={told}
+      data-told={sentence}
       data-fault={fault !== '' || undefined}
       aria-label={inWords(member, counted, role, fault, firesInUs)}
       title={firesInUs === null ? undefined : `Its timer fires in ${formatSpan(firesInUs)}`}

@@ -96,11 +96,11 @@ export const ringStill: ViewStill = (sight, width) => {
     sight.faces.filter(({ signals }) => signals),
     { hasLeader, isStepping: false },
   );
-  const told = sight
+  const sentences = sight
     .pictures<Clash>('clash', null)
     .flatMap(({ picture }) => (picture?.told ? `${picture.told.client} was told ${picture.told.write}` : []))
     .sort();
-  const [lines, tone] = told.length > 0 ? [told, 'bad' as const] : [[clients.says], clients.tone];
+  const [lines, tone] = sentences.length > 0 ? [sentences, 'bad' as const] : [[clients.says], clients.tone];
   return {
     marks: [
       text('clients', { x: 4, y: 14 }, { size: 15, ink: 'ink', isBold: true }),

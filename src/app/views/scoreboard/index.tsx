@@ -6,7 +6,7 @@ import { NONE, useLab } from '../../state/run/store';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Empty, Loading } from '../frame';
 import styles from './scoreboard.module.css';
-import { sayAvailable, sayConsistent, sayCount, saySide, wasSplit, type Said } from './scores';
+import { sayAvailable, sayConsistent, sayCount, saySide, wasSplit, type ScoreCell } from './scores';
 
 const MARKS = { good: Check, bad: X, warn: null, muted: null };
 
@@ -115,7 +115,7 @@ function Row({
   title: string;
   help?: string;
   stores: readonly StoreScore[];
-  says: (score: StoreScore) => Said;
+  says: (score: StoreScore) => ScoreCell;
   strong?: boolean;
 }) {
   return (

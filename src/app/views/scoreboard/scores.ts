@@ -2,14 +2,14 @@
 import type { SideScore, StoreScore } from '../../../nodes/quorum/shown';
 
 /** The text of a cell, and whether the result is good. */
-export interface Said {
+export interface ScoreCell {
   text: string;
   /** Small words below it. */
   detail?: string;
   tone: 'good' | 'bad' | 'warn' | 'muted';
 }
 
-const NOT_YET: Said = { text: '–', tone: 'muted' };
+const NOT_YET: ScoreCell = { text: '–', tone: 'muted' };
 
 /**
  * A side counts as available if at least this share of its requests was answered. A few answers that were on their way
@@ -28,13 +28,13 @@ export function wasSplit({ sides }: StoreScore): boolean {
 }
 
 /** Tells whether all answers were consistent with a single copy of the data. */
-export function sayConsistent(score: StoreScore): Said {
+export function sayConsistent(score: StoreScore): ScoreCell {
   if (score.anomalies > 0) return { text: 'no', tone: 'bad' };
   return wasSplit(score) ? { text: 'yes', tone: 'good' } : NOT_YET;
 }
 
 /** Tells whether every side got answers during the partition. */
-export function sayAvailable(score: StoreScore): Said {
+export function sayAvailable(score: StoreScore): ScoreCell {
   const asked = score.sides.filter(({ askedSplit }) => askedSplit > 0);
   // The first answers were under way when the partition began.
   if (asked.reduce((sum, { askedSplit }) => sum + askedSplit, 0) < FEWEST) return NOT_YET;
@@ -45,7 +45,7 @@ export function sayAvailable(score: StoreScore): Said {
 }
 
 /** The share of answered operations on a side. */
-export function saySide(side: SideScore | undefined): Said {
+export function saySide(side: SideScore | undefined): ScoreCell {
   if (side === undefined || side.askedSplit === 0) return NOT_YET;
   const detail = `${side.answeredSplit} of ${side.askedSplit}`;
   const text = `${Math.round((100 * side.answeredSplit) / side.askedSplit)} %`;
@@ -53,6 +53,6 @@ export function saySide(side: SideScore | undefined): Said {
 }
 
 /** The number of bad results, such as lost writes. */
-export function sayCount(count: number, detail?: string): Said {
+export function sayCount(count: number, detail?: string): ScoreCell {
   return count > 0 ? { text: String(count), detail, tone: 'warn' } : { text: '0', tone: 'muted' };
 }

@@ -4,10 +4,10 @@ import type { Glance } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';
 
-type Told = Glance<ShardMap>;
+type MapGlance = Glance<ShardMap>;
 
 /** The picture of a shard; null while it is down. */
-function toldBy({ picture }: Told): ShardPicture | null {
+function toldBy({ picture }: MapGlance): ShardPicture | null {
   return picture?.role === 'shard' ? picture : null;
 }
 
@@ -42,7 +42,7 @@ export interface Recent {
 /** The time for which a request is shown. */
 const SHOWN_US = 3_000_000;
 
-export function recentOf(shards: readonly Told[], keys: number, nowUs: number): Recent[] {
+export function recentOf(shards: readonly MapGlance[], keys: number, nowUs: number): Recent[] {
   return shards.flatMap((shard) => {
     const told = toldBy(shard);
     if (told === null) return [];
@@ -68,7 +68,7 @@ export interface ShardRow {
  * One row for each shard that is present or has keys. A shard that is down serves nothing, whatever the planner last
  * heard from it.
  */
-export function rowsOf({ parts, perSec }: ShardMapPicture, shards: readonly Told[]): ShardRow[] {
+export function rowsOf({ parts, perSec }: ShardMapPicture, shards: readonly MapGlance[]): ShardRow[] {
   const rows = shards.flatMap((shard) => {
     const told = toldBy(shard);
     const { id } = shard;

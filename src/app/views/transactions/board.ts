@@ -56,7 +56,7 @@ export interface Board {
 type Picture = CoordinatorPicture | ParticipantPicture;
 
 /** The picture of a node, and whether the node is up. */
-type Told<P extends Picture = Picture> = P & { id: string; up: boolean };
+type NodePicture<P extends Picture = Picture> = P & { id: string; up: boolean };
 
 const NONE: Cell = { standing: 'none', says: '' };
 const UNDECIDED: Cell = { standing: 'waits', says: 'no decision' };
@@ -86,14 +86,14 @@ const SHOWN = 40;
 
 /** The board; null when no node has data about transactions. @param first the transaction that stands on top */
 export function boardOf(glances: readonly Glance<Transactions>[], first: number | null = null): Board | null {
-  const told = glances.flatMap(({ id, up, picture }): Told[] =>
+  const told = glances.flatMap(({ id, up, picture }): NodePicture[] =>
     picture === null ? [] : [{ ...picture, id, up }],
   );
   if (told.length === 0) return null;
   const ranks = { coordinator: 0, participant: 1 };
   told.sort((a, b) => ranks[a.role] - ranks[b.role]);
   const participants = told.filter((one) => one.role === 'participant');
-  const named = ({ id, up }: Told) => ({ id, up });
+  const named = ({ id, up }: NodePicture) => ({ id, up });
   return {
     nodes: told.map(named),
     participants: participants.map(named),
@@ -104,7 +104,7 @@ export function boardOf(glances: readonly Glance<Transactions>[], first: number 
   };
 }
 
-function transactionsOf(told: readonly Told[], first: number | null): TransactionRow[] {
+function transactionsOf(told: readonly NodePicture[], first: number | null): TransactionRow[] {
   const rows = new Map<number, { row: number; atUs: number }>();
   const note = (id: number, row: number, atUs: number): void => {
     const known = rows.get(id);
@@ -145,7 +145,7 @@ function transactionsOf(told: readonly Told[], first: number | null): Transactio
 }
 
 /** The state of each transaction at a node. */
-function cellsOf(told: Told): Map<number, Cell> {
+function cellsOf(told: NodePicture): Map<number, Cell> {
   const { up, transactions, ended, log } = told;
   const locks = told.role === 'participant' ? told.locks : [];
   const cells = new Map<number, Cell>();
@@ -168,7 +168,7 @@ function cellsOf(told: Told): Map<number, Cell> {
   return cells;
 }
 
-function locksOf(participants: readonly Told<ParticipantPicture>[]): LockRow[] {
+function locksOf(participants: readonly NodePicture<ParticipantPicture>[]): LockRow[] {
   const rows = new Set(participants.flatMap(({ locks }) => locks.map(({ row }) => row)));
   const cells = participants.map(cellsOf);
   return [...rows]

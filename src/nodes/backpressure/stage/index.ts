@@ -198,7 +198,7 @@ export const kind = defineNode({
           },
   }),
   noteMeaning: ({ type }: Message) => (type === 'demand' ? 'news' : 'beat'),
-  tells: {
+  narration: {
     explains: ({ count }) =>
       count('requests.rejected') > 0 ? 'the buffers have filled up, back to {me}' : null,
     harm: [

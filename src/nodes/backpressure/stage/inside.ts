@@ -3,7 +3,7 @@ import { stateOf, type Message } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
 import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
-import type { Inside, Piece, Said } from '../../serving/insides/instruments';
+import type { Inside, Piece, LabelledValue } from '../../serving/insides/instruments';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { counted } from '../../serving/phrases';
@@ -71,7 +71,7 @@ function buffer(seen: Stage): Vessel {
   // Any other blocked worker only waits for the receipt of its item.
   const isBlocked = (worker: number): boolean =>
     isHeld || state.outgoing.some((one) => one.worker === worker);
-  const said: Said = isHeld
+  const said: LabelledValue = isHeld
     ? {
         value: '',
         says: `${counted(blocked, 'worker')} ${isNextDown ? 'cannot send' : 'held back'}`,

@@ -1,5 +1,5 @@
 /** The receiving side of a stage: waiting senders, the buffer, and demand. */
-import { US_PER_MS, type Told } from '../../../kernel/index';
+import { US_PER_MS, type ReceivedNote } from '../../../kernel/index';
 import {
   askFor,
   buffered,
@@ -24,7 +24,7 @@ import { boundOf, hold, letGo, type Item, type StageContext, type StageState, ty
 export function onReady(
   ctx: StageContext,
   state: StageState,
-  { from, body }: Told<StageMessages, 'ready'>,
+  { from, body }: ReceivedNote<StageMessages, 'ready'>,
 ): void {
   const { session } = body;
   const known = state.publishers.get(from);

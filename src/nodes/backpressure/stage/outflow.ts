@@ -2,7 +2,7 @@
  * The sending side of a stage: the items that it may send, those without an answer, and the workers that wait for
  * them.
  */
-import { isClosed, US_PER_MS, type CallEnd, type Told } from '../../../kernel/index';
+import { isClosed, US_PER_MS, type CallEnd, type ReceivedNote } from '../../../kernel/index';
 import { heed, isLimited, maySend, nextNumber } from '../../../patterns/backpressure/index';
 import type { Handover, StageMessages } from '../messages';
 import { refill } from './intake';
@@ -114,7 +114,7 @@ export function sendClosedAgain(ctx: StageContext, state: StageState): void {
 export function onDemand(
   ctx: StageContext,
   state: StageState,
-  { body }: Told<StageMessages, 'demand'>,
+  { body }: ReceivedNote<StageMessages, 'demand'>,
 ): void {
   if (heed(state.outlet, body) === 'new') {
     const again = [...state.unanswered.values()];

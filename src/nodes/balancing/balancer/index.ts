@@ -325,7 +325,7 @@ export const kind = defineNode({
   face,
   machines: machinesOf,
   inspect,
-  tells: {
+  narration: {
     explains: ({ state, it, isGone }) => {
       if (state?.fleet.lookup) return staleCopy(state.fleet.lookup, it, isGone);
       return !isGone && state && isHealthy(state.fleet, it)

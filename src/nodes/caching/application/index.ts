@@ -91,7 +91,7 @@ export const kind = defineNode({
     inProgress: state.tasks.size,
     steps: [...state.tasks.values()].map(({ op, step }) => `${op}: ${step}`),
   }),
-  tells: {
+  narration: {
     explains: ({ params: { cache, database, strategy }, it, isGone }) => {
       if (it === database) return 'keys that leave the cache cannot be loaded from {it} in time';
       if (!isGone || it !== cache) return null;

@@ -135,7 +135,7 @@ export const kind = defineNode({
       .map(([key, { value, bornAtUs }]) => ({ key, value, ageMs: (clockUs - bornAtUs) / US_PER_MS })),
   }),
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     explains: ({ params, it, isGone }) =>
       isGone && it === params.next ? 'caches answer only the keys that they hold, until those expire' : null,
   },

@@ -1,5 +1,5 @@
 /** News of writes: a level tells other levels about its writes, and updates or deletes its copies after their writes. */
-import type { Told } from '../../../kernel/index';
+import type { ReceivedNote } from '../../../kernel/index';
 import { forget, outdate, type Leaver } from '../../../patterns/cache-levels/index';
 import type { LevelMessages } from '../messages';
 import { acknowledge, hasBroker, isFromBroker, publish } from './broker';
@@ -13,7 +13,11 @@ export function tell(ctx: LevelContext, written: Leaver): void {
 }
 
 /** Another node has written a key. A broker tells only the key. */
-export function hear(ctx: LevelContext, state: CacheLevelState, message: Told<LevelMessages, 'news'>): void {
+export function hear(
+  ctx: LevelContext,
+  state: CacheLevelState,
+  message: ReceivedNote<LevelMessages, 'news'>,
+): void {
   const { onNews, tags, forgetsNews } = ctx.params;
   const { key, copy } = isFromBroker(message) ? { key: acknowledge(ctx, message), copy: null } : message.body;
   const { level } = state;

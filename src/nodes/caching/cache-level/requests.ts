@@ -1,5 +1,5 @@
 /** Requests on their way down the levels, and answers on their way up. */
-import { isGood, type Ended, type Status, type Told } from '../../../kernel/index';
+import { isGood, type Ended, type Status, type ReceivedNote } from '../../../kernel/index';
 import { forget, handOver, look, type Copy } from '../../../patterns/cache-levels/index';
 import { clientFields } from '../../serving/client-fields';
 import type { LevelBody, LevelMessages, LevelRequest } from '../messages';
@@ -136,7 +136,7 @@ function settle(ctx: LevelContext, state: CacheLevelState, message: LevelRequest
 export function takeCopy(
   ctx: LevelContext,
   state: CacheLevelState,
-  { body }: Told<LevelMessages, 'keep'>,
+  { body }: ReceivedNote<LevelMessages, 'keep'>,
 ): void {
   if (ctx.params.on) admit(ctx, state, body);
 }

@@ -211,7 +211,7 @@ export const kind = defineNode({
   },
   face,
   inspect,
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'writesLost',

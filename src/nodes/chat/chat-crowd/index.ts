@@ -203,7 +203,7 @@ export const kind = defineNode({
     offline: offlineOf(state),
     connected: Object.fromEntries(state.shares.map(({ gateway, open }) => [gateway, open])),
   }),
-  tells: {
+  narration: {
     harm: [{ metric: 'offline', one: 'client is offline', many: 'clients are offline' }],
     whileGone: () => 'its clients are gone, and will all connect at once when it is back',
   },

@@ -151,7 +151,7 @@ export const kind = defineNode({
       }),
     ),
   pictures: [cursors],
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'fetched',

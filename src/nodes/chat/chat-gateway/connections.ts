@@ -1,5 +1,5 @@
 /** The connections of a gateway. Handshakes are done one after the other, each with a login, and only so many may wait. */
-import { US_PER_S, type Asked, type Told } from '../../../kernel/index';
+import { US_PER_S, type Asked, type ReceivedNote } from '../../../kernel/index';
 import type { ChatMessages } from '../messages';
 import { reportOnline, tellCrowd } from './presence';
 import type { Connection, GatewayContext, GatewayState, Handshakes } from './state';
@@ -76,7 +76,7 @@ export function connectCrowd(
 export function adoptCrowd(
   ctx: GatewayContext,
   state: GatewayState,
-  { from, body }: Told<ChatMessages, 'connected'>,
+  { from, body }: ReceivedNote<ChatMessages, 'connected'>,
 ): void {
   state.crowds.set(from, { round: body.round, open: body.clients, told: body.clients, heardAtUs: ctx.nowUs });
   ctx.gauge('connections', openCount(state));
@@ -85,7 +85,7 @@ export function adoptCrowd(
 export function answerCrowd(
   ctx: GatewayContext,
   state: GatewayState,
-  { from, body: { round } }: Told<ChatMessages, 'stillThere'>,
+  { from, body: { round } }: ReceivedNote<ChatMessages, 'stillThere'>,
 ): void {
   const known = state.crowds.get(from);
   if (known?.round !== round) {

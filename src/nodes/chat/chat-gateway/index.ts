@@ -1,6 +1,6 @@
 /** A gateway holds connections. It sends each message to the server of its room, and pushes numbered ones to devices. */
 import { counter, defineNode, gauge, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Ended, Face, Received, Told, Work } from '../../../kernel/index';
+import type { Asked, Ended, Face, Received, ReceivedNote, Work } from '../../../kernel/index';
 import { createRing, hashOf, walkRing } from '../../../patterns/consistent-hashing/index';
 import { grouped } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
@@ -24,7 +24,7 @@ import {
 } from './connections';
 import { sendGathered } from './presence';
 import { gatewayParams, type GatewayContext, type GatewayState, type Handshakes } from './state';
-import { tells } from './tells';
+import { narration } from './narration';
 
 const PROBE_EVERY_MS = 500;
 /** Gathered notices go out at every second probe. */
@@ -76,7 +76,11 @@ function catchUp(ctx: GatewayContext, state: GatewayState, asked: Asked<ChatMess
   ctx.call(ctx.params.history, 'rest', { room, cursor }, { policies: 'server', control: true, data: asked });
 }
 
-function push(ctx: GatewayContext, state: GatewayState, { body }: Told<ChatMessages, 'numbered'>): void {
+function push(
+  ctx: GatewayContext,
+  state: GatewayState,
+  { body }: ReceivedNote<ChatMessages, 'numbered'>,
+): void {
   for (const { node, device, room } of state.devices.values())
     if (room === body.room) ctx.send(node, 'push', { device, line: body.line });
 }
@@ -209,7 +213,7 @@ export const kind = defineNode({
     if (note.type === 'opened') return note.body.notices > 0 ? 'news' : 'beat';
     return note.type === 'push' ? 'news' : 'refusal';
   },
-  tells,
+  narration,
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     messages: MESSAGE_NAMES,

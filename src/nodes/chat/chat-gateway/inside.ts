@@ -2,7 +2,7 @@
 import { stateOf, US_PER_S } from '../../../kernel/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
-import type { Said, Strip } from '../../serving/insides/instruments';
+import type { LabelledValue, Strip } from '../../serving/insides/instruments';
 import { grouped, lasting } from '../../serving/phrases';
 import { offlineOf, type CrowdState } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
@@ -94,7 +94,7 @@ function jitterOf({ world }: Gateway): Strip | undefined {
     : { is: 'off', says: ['No jitter: all clients come back at the same moment', 'No jitter'] };
 }
 
-function refusedBy({ count, nowUs }: Gateway): Said {
+function refusedBy({ count, nowUs }: Gateway): LabelledValue {
   const refused = Math.round(count('refused', nowUs));
   return { value: grouped(refused), says: 'attempts refused', stress: refused > 0 ? 'hurts' : 'calm' };
 }

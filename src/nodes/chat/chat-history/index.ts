@@ -75,7 +75,7 @@ export const kind = defineNode({
   }),
   inspect: ({ durable }) =>
     Object.fromEntries([...durable].map(([room, { last, epoch }]) => [`room ${room}`, { last, epoch }])),
-  tells: {
+  narration: {
     whileGone: () => 'no message can be stored, so none is delivered',
     harm: [
       {

@@ -93,7 +93,7 @@ export const kind = defineNode({
     meters: [],
   }),
   inspect: ({ online }) => ({ devicesOnline: online.size }),
-  tells: {
+  narration: {
     missed: 'nobody is notified',
     goesOn: { says: 'the chat goes on', counters: ['numbered'] },
     explains: ({ state }) =>

@@ -146,7 +146,7 @@ export const kind = defineNode({
       ]),
     ),
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     whileGone,
     harm: [
       {

@@ -3,7 +3,7 @@
  * protocol itself is in `patterns/two-phase-commit`.
  */
 import { appendToLog, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { NoteFacts, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
+import type { NoteFacts, Received, Shared, Timer, ReceivedNote, Work } from '../../../kernel/index';
 import {
   answerOfUnknown,
   beginCoordination,
@@ -122,7 +122,7 @@ function begin(ctx: CoordinatorContext, state: CoordinatorState, message: Client
   showOpen(ctx, state);
 }
 
-function hear(ctx: CoordinatorContext, state: CoordinatorState, message: Told<CommitMessages>): void {
+function hear(ctx: CoordinatorContext, state: CoordinatorState, message: ReceivedNote<CommitMessages>): void {
   const { transaction, says, terms } = message.body;
   noteArrived(ctx, ctx.params.participants, message);
   const one = state.open.get(transaction);
@@ -307,6 +307,6 @@ export const kind = defineNode({
   machines,
   noteMeaning,
   steps: coordinatorSteps,
-  tells: { whileGone: withoutCoordinator, whenBack: coordinatorBack },
+  narration: { whileGone: withoutCoordinator, whenBack: coordinatorBack },
   unaffectedBy: { skew: 'compares no clocks' },
 });

@@ -3,7 +3,7 @@
  * has requests of its own clients, which need the same locks. The protocol itself is in `patterns/two-phase-commit`.
  */
 import { appendToLog, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { NoteFacts, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
+import type { NoteFacts, Received, Shared, Timer, ReceivedNote, Work } from '../../../kernel/index';
 import {
   beginnerOf,
   COORDINATOR,
@@ -151,7 +151,7 @@ function begin(ctx: ParticipantContext, state: ParticipantState, message: Client
   if (part !== undefined) part.client = message;
 }
 
-function hear(ctx: ParticipantContext, state: ParticipantState, message: Told<CommitMessages>): void {
+function hear(ctx: ParticipantContext, state: ParticipantState, message: ReceivedNote<CommitMessages>): void {
   const { transaction: id, says, terms } = message.body;
   noteArrived(ctx, ctx.params.group, message);
   const from = ctx.places(ctx.params.group).indexOf(message.from);
@@ -381,7 +381,7 @@ export const kind = defineNode({
   machines,
   noteMeaning,
   steps: participantSteps,
-  tells: {
+  narration: {
     whileGone: withoutParticipant,
     harm: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }],
   },

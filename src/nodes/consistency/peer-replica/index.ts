@@ -204,7 +204,7 @@ export const kind = defineNode({
   },
   face,
   inspect,
-  tells: {
+  narration: {
     explains: ({ count, isGone, it, me }) =>
       count('waited') > 0 && (isGone ? it !== me : it === '')
         ? 'a replica does not answer until it has the writes that the client needs'

@@ -17,7 +17,7 @@ import {
 import type { ShownAnomaly, ShownGuarantee } from '../shown';
 
 /** An operation with the number of its logical request and the answering replica. */
-export type Told = Shared &
+export type LoggedOperation = Shared &
   Entry & {
     readonly request: number;
     /** The replica that answered. */
@@ -30,12 +30,12 @@ export type Anomaly = Shared & {
   readonly atUs: number;
   readonly says: string;
   /** The operations of the anomaly, in the order of their answers. */
-  readonly events: readonly Told[];
+  readonly events: readonly LoggedOperation[];
 };
 
 /** The findings survive a crash of the client. */
 export type Findings = {
-  told: AppendLog<Told>;
+  told: AppendLog<LoggedOperation>;
   lasts: Lasts;
   anomalies: AppendLog<Anomaly>;
   /** For each guarantee, the number of violations. */
@@ -44,13 +44,18 @@ export type Findings = {
 
 export function createFindings(): Findings {
   const counts = Object.fromEntries(GUARANTEES.map((one) => [one, 0])) as Record<Guarantee, number>;
-  return { told: createLog<Told>(), lasts: createLasts(), anomalies: createLog<Anomaly>(), counts };
+  return {
+    told: createLog<LoggedOperation>(),
+    lasts: createLasts(),
+    anomalies: createLog<Anomaly>(),
+    counts,
+  };
 }
 
 /** Adds an operation to the history. @returns the guarantees that it shows to be broken */
 export function noteTold(
   { told, lasts, anomalies, counts }: Findings,
-  one: Operation & Pick<Told, 'request' | 'replica'>,
+  one: Operation & Pick<LoggedOperation, 'request' | 'replica'>,
   boundMs: number,
 ): Guarantee[] {
   appendToLog(told, { $shared: true, ...one, ...linksFor(told.items, told.length, lasts, one) });

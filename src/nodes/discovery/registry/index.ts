@@ -21,7 +21,7 @@ import { noteAction } from './recent-actions';
 import { registryParams } from './params';
 import { afterChange, delayUpdate, onLateUpdate, onRound, setRounds, updateAnswer } from './rounds';
 import { answerOf, type RegistryContext, type RegistryParams, type RegistryState } from './state';
-import { tells } from './tells';
+import { narration } from './narration';
 
 function createState(ctx: RegistryContext): RegistryState {
   const { knows, leaseMs, warmUpMs } = ctx.params;
@@ -151,7 +151,7 @@ export const kind = defineNode({
     updateInUse: state.plans.active?.number ?? null,
   }),
   pictures: [beliefs],
-  tells,
+  narration,
   unaffectedBy: { slow: 'answers from memory and does no processing' },
   steps: {
     events: {

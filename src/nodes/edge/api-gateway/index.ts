@@ -34,7 +34,7 @@ import {
   type GatewayState,
   type Passage,
 } from './state';
-import { drawStatuses, face, gatewayMetrics, tells } from './words';
+import { drawStatuses, face, gatewayMetrics, narration } from './words';
 
 const ENTRIES_KEPT = 1000;
 
@@ -152,7 +152,7 @@ export const kind = defineNode({
     recordsWaiting: durable.records.length,
   }),
   pictures: [matrix, beliefs],
-  tells,
+  narration,
   unaffectedBy: ({ addressLimit, userLimit, tokens }) => ({
     slow: 'forwards requests and does no processing of its own',
     ...(!addressLimit && !userLimit && tokens !== 'verifies' && { skew: 'compares no clocks' }),

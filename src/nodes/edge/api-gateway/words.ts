@@ -1,6 +1,6 @@
-/** What a gateway says about its answers: on its card, in the line under the picture, and as metrics. */
+/** What a gateway says about its answers: on its card, in the narration, and as metrics. */
 import { counter, gauge } from '../../../kernel/index';
-import type { Face, MetricSpec, Tells, Tone, Trouble } from '../../../kernel/index';
+import type { Face, MetricSpec, KindNarration, Tone, Trouble } from '../../../kernel/index';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
 import { counted, listed } from '../../serving/phrases';
 import type { MatrixCell, MatrixPicture } from '../../serving/shown';
@@ -129,7 +129,7 @@ function explains({ state, params, count, it, isGone }: Trouble<GatewayState, Ga
   return `${answers}: ${WORDS[cause][1]}`;
 }
 
-export const tells: Tells<GatewayState, GatewayParams> = {
+export const narration: KindNarration<GatewayState, GatewayParams> = {
   explains,
   harm: [
     {

@@ -70,7 +70,7 @@ export const kind = defineNode<typeof params, AuditState, AuditMessages>({
     })),
   }),
   pictures: [matrix],
-  tells: {
+  narration: {
     missed: 'gateways keep their records until it is back',
     goesOn: { says: 'requests go on', counters: ['requests.completed'] },
   },

@@ -148,7 +148,7 @@ export const kind = defineNode({
     usedAtUs,
   }),
   pictures: [beliefs],
-  tells: {
+  narration: {
     harm: [QUEUED],
     whileGone: ({ gone, nodes }) =>
       nodes.some(({ params: { auth, tokens } }) => auth === gone.id && tokens === 'verifies')

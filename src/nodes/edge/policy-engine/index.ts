@@ -81,6 +81,6 @@ export const kind = defineNode({
     highRisk: [...durable.risky],
     waiting: waitingCount(station),
   }),
-  tells: { harm: [QUEUED] },
+  narration: { harm: [QUEUED] },
   unaffectedBy: { skew: 'keeps no clock' },
 });

@@ -187,7 +187,7 @@ export const kind = defineNode({
     stolenToken: theft?.token ?? null,
   }),
   pictures: [exchanges],
-  tells: {
+  narration: {
     explains: ({ state, count }) =>
       state?.theft?.isRefused === false && count('stolenAnswers') > 0
         ? 'the gateway still accepts the stolen token'

@@ -362,7 +362,7 @@ export const kind = defineNode({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     explains: ({ params, it, isGone }) =>
       isGone && it === params.store ? 'without {it}, {me} can store no change' : null,
     whileGone: withoutService,

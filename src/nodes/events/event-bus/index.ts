@@ -215,7 +215,7 @@ export const kind = defineNode({
   face,
   inspect,
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     whileGone: withoutBus,
     harm: [
       { metric: 'lost', one: 'event was lost', many: 'events were lost', stays: true },

@@ -3,7 +3,7 @@
  * its incarnation survives a crash. The protocol itself is in `patterns/gossip`.
  */
 import { defineNode, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Message, NoteMeaning, Received, Timer, Told } from '../../../kernel/index';
+import type { Ended, Message, NoteMeaning, Received, Timer, ReceivedNote } from '../../../kernel/index';
 import {
   createMember,
   exchange,
@@ -26,7 +26,7 @@ import { board, face, inspect, machines } from './face';
 import { metrics, runMetrics } from './metrics';
 import { memberParams } from './params';
 import type { MemberContext, MemberState } from './state';
-import { tells } from './tells';
+import { narration } from './narration';
 
 /** So many messages can wait. Further gossip is lost, and further requests are refused. */
 const INBOX = 32;
@@ -51,7 +51,7 @@ function onStart(ctx: MemberContext, state: MemberState): void {
 }
 
 /** Tells whether a message is gossip. Scenarios may connect any nodes. */
-function isGossip(message: Received<GossipMessages>): message is Told<GossipMessages> {
+function isGossip(message: Received<GossipMessages>): message is ReceivedNote<GossipMessages> {
   const { role, body } = message;
   return role === 'note' && typeof body === 'object' && body !== null && 'checksum' in body && 'news' in body;
 }
@@ -146,7 +146,7 @@ export const kind = defineNode({
   machines,
   noteMeaning,
   pictures: [board],
-  tells,
+  narration,
   unaffectedBy: ({ workMs }) => ({
     skew: 'compares no clocks',
     ...(workMs === 0 && { slow: 'needs no time for a message' }),

@@ -149,7 +149,7 @@ export const kind = defineNode({
     answered,
   }),
   pictures: [picture],
-  tells: {
+  narration: {
     explains,
     harm: [
       { metric: 'wrongAnswers', one: 'answer was wrong', many: 'answers were wrong' },

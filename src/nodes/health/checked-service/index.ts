@@ -168,7 +168,7 @@ export const kind = defineNode({
     waiting: waitingCount(station),
     asksOthersFor: pending.size,
   }),
-  tells: {
+  narration: {
     explains: ({ params, it, isGone }) =>
       isGone && it === params.uses ? 'servers wait for {it}, and then answer without it' : null,
   },

@@ -222,7 +222,7 @@ export const kind = defineNode({
         { mode: known.mode, restartsInARow: known.restarts, says: report },
       ]),
     ),
-  tells: {
+  narration: {
     explains: ({ me, it, count }) =>
       it === me && count('restarts') > 0
         ? 'its probes get no answer, so {me} restarts healthy servers'

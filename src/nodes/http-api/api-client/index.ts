@@ -129,7 +129,7 @@ export const kind = defineNode({
     nextPages: [...walking.values()].slice(0, 5).map(({ next }) => next),
   }),
   pictures: [exchanges],
-  tells: {
+  narration: {
     explains: ({ state, count }) => {
       if (state?.refusal && count('requests.rejected') > count('stopped'))
         return `{me} gets ${state.refusal}`;

@@ -169,6 +169,6 @@ export const kind = defineNode({
     idempotencyKeys: keys.records.size,
   }),
   pictures: [matrix],
-  tells: { explains },
+  narration: { explains },
   unaffectedBy: { skew: 'compares no clocks', slow: 'spends all its time waiting for the database' },
 });

@@ -147,7 +147,7 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
       [...durable.objects].map(([name, { latest: _latest, ...object }]) => [name, object]),
     ),
   }),
-  tells: {
+  narration: {
     harm: [
       { metric: 'updatesLost', one: 'write was overwritten', many: 'writes were overwritten', stays: true },
       {

@@ -3,7 +3,7 @@ import { diskOf, type Message } from '../../../kernel/index';
 import type { FencedObject } from '../../../patterns/lease/index';
 import type { Arrow } from '../../serving/insides/arrows';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Inside, Said } from '../../serving/insides/instruments';
+import type { Inside, LabelledValue } from '../../serving/insides/instruments';
 import type { LogEntry, LogList } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
@@ -122,7 +122,7 @@ function entryOf(
 }
 
 /** What has gone wrong so far, or that no leader writes. */
-function troubleOf(seen: Storage, last: Write | undefined): Said | undefined {
+function troubleOf(seen: Storage, last: Write | undefined): LabelledValue | undefined {
   const { nowUs, secondUs, count } = seen;
   const [lost, refused] = [objectOf(seen)?.lost ?? 0, count('fencedOff', nowUs)];
   if (hasLeaders(seen) && last && last.atUs < nowUs - secondUs)

@@ -213,7 +213,7 @@ export const kind = defineNode({
     jobsDone: done,
     lease: inspectLease(leasing, clockUs),
   }),
-  tells: {
+  narration: {
     explains: ({ me, it, isGone }) =>
       isGone && it === me ? 'a new leader has to wait for the end of the old lease' : null,
     spare: 'only the one that leads is needed',

@@ -226,7 +226,7 @@ export const kind = defineNode({
       },
     },
   },
-  tells: { whileSlow: 'it keeps the lock longer, and the other clients wait for it' },
+  narration: { whileSlow: 'it keeps the lock longer, and the other clients wait for it' },
   face,
   machines: ({ leasing }: LockClientState) => leaseMachines(leasing),
   inspect: ({ leasing, phase, read, done }: LockClientState, _params, clockUs) => ({

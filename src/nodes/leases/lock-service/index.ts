@@ -184,7 +184,7 @@ export const kind = defineNode({
   },
   face: (state: LockServiceState, params, _policies, _nodes, clockUs = 0) =>
     params.showsLease ? leaseFace(state.durable, clockUs) : face(state, params),
-  tells: {
+  narration: {
     whileGone: ({ gone }) =>
       gone.params.showsLease === true
         ? 'nobody can renew or take the lease. The leader steps down when its time is over, and then nobody leads'

@@ -262,7 +262,7 @@ export const kind = defineNode({
     keys: limiters.byKey.size,
     latest: inspectDeciding(deciding),
   }),
-  tells: {
+  narration: {
     explains: ({ count, params, isGone }) => {
       if (count('undecided') > 0)
         return params.storeDown === 'open'

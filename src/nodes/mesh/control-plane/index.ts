@@ -25,7 +25,7 @@ import { certificateFor, configFor, routesOf, servicesOf, updateRoutes } from '.
 import { face, inspect, machines } from './face';
 import { controlParams } from './params';
 import type { ControlContext, ControlState, Mesh } from './state';
-import { tells } from './tells';
+import { narration } from './narration';
 import { noteReport, nothingSeen, onCheck, publishFile, retryCanary } from './trials';
 
 const USUAL_RULES = 120;
@@ -171,7 +171,7 @@ export const kind = defineNode({
   machines,
   pictures: [beliefs],
   noteMeaning: () => 'news',
-  tells,
+  narration,
   unaffectedBy: { slow: 'answers from memory and does no processing' },
   steps: {
     events: {

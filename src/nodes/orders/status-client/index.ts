@@ -127,7 +127,7 @@ export const kind = defineNode({
     ],
   }),
   inspect: ({ rate, open }) => ({ ratePerSec: rate, endUnknown: open }),
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'wronglyDone',

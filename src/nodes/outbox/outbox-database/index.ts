@@ -217,7 +217,7 @@ export const kind = defineNode({
     waiting: waitingCount(station),
     outbox: [...durable.outbox.values()].slice(0, 10).map(({ key, number }) => ({ request: key, number })),
   }),
-  tells: {
+  narration: {
     harm: [{ metric: 'outbox', one: 'event waits', many: 'events wait' }],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -138,7 +138,7 @@ export const kind = defineNode({
       step: plans[plan][stage].join(' and '),
     })),
   }),
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'halfDone',

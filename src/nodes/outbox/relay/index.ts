@@ -122,7 +122,7 @@ export const kind = defineNode({
     published: reading.published.size,
     inHand: [...hand.keys()].slice(0, 10),
   }),
-  tells: {
+  narration: {
     explains: ({ me, it, isGone }) =>
       isGone && it === me ? 'they are safe in the outbox until {me} is back' : null,
   },

@@ -146,6 +146,6 @@ export const kind = defineNode({
   texts,
   steps,
   noteMeaning,
-  tells: { leads: { mode: 'leader', says: 'leads' } },
+  narration: { leads: { mode: 'leader', says: 'leads' } },
   unaffectedBy: { slow: 'takes no time for its work' },
 });

@@ -306,7 +306,7 @@ export const kind = defineNode({
   face,
   inspect,
   pictures: [picture],
-  tells: {
+  narration: {
     harm: [{ metric: 'lag', one: 'record waits to be read', many: 'records wait to be read' }],
     missed: 'nobody notes which records have been read',
   },

@@ -3,7 +3,7 @@
  * others it follows the leader, which it asks for the next records.
  */
 import { defineNode, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, Received, Told } from '../../../kernel/index';
+import type { Ended, Received, ReceivedNote } from '../../../kernel/index';
 import { compact, expire } from '../../../patterns/partitioned-log/index';
 import { timeout } from '../../serving/traits/timeout';
 import { LOG_BROKER } from '../kinds';
@@ -51,7 +51,7 @@ function onMessage(ctx: BrokerContext, state: BrokerState, message: Received<Log
  * With a new disk it ignores maps until it has had an answer of the controller. An older map that is still in flight
  * may name it as leader of partitions that it has lost [PL29].
  */
-function hearMap(ctx: BrokerContext, state: BrokerState, message: Told<LogMessages, 'map'>): void {
+function hearMap(ctx: BrokerContext, state: BrokerState, message: ReceivedNote<LogMessages, 'map'>): void {
   const { newAtUs, version } = state.durable;
   if (newAtUs === 0 || version > 0) adopt(ctx, state, message.body);
 }
@@ -162,7 +162,7 @@ export const kind = defineNode({
   onMessage,
   onOutcome,
   face,
-  tells: { whileGone: withoutBroker, spare: 'other brokers have copies' },
+  narration: { whileGone: withoutBroker, spare: 'other brokers have copies' },
   inspect,
   pictures: [picture],
   noteMeaning: ({ type }) => (type === 'produce' ? 'news' : 'beat'),

@@ -157,7 +157,7 @@ export const kind = defineNode({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
-  tells: { whileGone: withoutConsumer, spare: 'the others read its partitions' },
+  narration: { whileGone: withoutConsumer, spare: 'the others read its partitions' },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     events: {

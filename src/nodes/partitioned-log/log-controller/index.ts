@@ -280,7 +280,7 @@ export const kind = defineNode({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     harm: [{ metric: 'leaderless', one: 'partition has no leader', many: 'partitions have no leader' }],
     neededOnly: 'when a broker fails',
   },

@@ -47,7 +47,7 @@ describe('a producer', () => {
 
 describe('the knobs of a producer', () => {
   /** The advice at all changed parameters, as one text. */
-  const saidOf = (own: ParamValues): string => {
+  const labelledValueOf = (own: ParamValues): string => {
     const values = { ...defaultParams(producerParams), ...own };
     const { acks, inFlight, idempotent } = producerParams;
     return Object.entries({ acks, inFlight, idempotent })
@@ -56,15 +56,15 @@ describe('the knobs of a producer', () => {
   };
 
   it('[PL19] say that it is not idempotent, and why', () => {
-    expect(saidOf({})).toBe('');
-    expect(saidOf({ inFlight: 5 })).toBe('');
+    expect(labelledValueOf({})).toBe('');
+    expect(labelledValueOf({ inFlight: 5 })).toBe('');
     for (const acks of ['leader', 'none'])
-      expect(saidOf({ acks })).toBe('Idempotence is off because it needs acks all.');
-    expect(saidOf({ inFlight: 6 })).toMatch(/^Idempotence is off because .* last 5 batches/);
+      expect(labelledValueOf({ acks })).toBe('Idempotence is off because it needs acks all.');
+    expect(labelledValueOf({ inFlight: 6 })).toMatch(/^Idempotence is off because .* last 5 batches/);
   });
 
   it('say nothing when nobody means it to be', () => {
-    expect(saidOf({ idempotent: false, acks: 'leader' })).toBe('');
-    expect(saidOf({ idempotent: false, inFlight: 6 })).toBe('');
+    expect(labelledValueOf({ idempotent: false, acks: 'leader' })).toBe('');
+    expect(labelledValueOf({ idempotent: false, inFlight: 6 })).toBe('');
   });
 });

@@ -209,7 +209,7 @@ export const kind = defineNode({
     outOfOrder: durable.outOfOrder,
   }),
   pictures: [picture],
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'skipped',

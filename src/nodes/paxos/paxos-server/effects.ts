@@ -1,5 +1,5 @@
 /** Carries out the effects of the pattern. */
-import type { Received, Sent, Timer, Told } from '../../../kernel/index';
+import type { Received, Sent, Timer, ReceivedNote } from '../../../kernel/index';
 import { handle, type Effect, type News, type PaxosEvent } from '../../../patterns/paxos/index';
 import { answerCommand } from '../../serving/commands';
 import { compareEntry } from '../../serving/conflicts';
@@ -11,7 +11,7 @@ import { sayAboutBallot, sayAboutSlot } from './steps';
 /** Other protocols have notes of the same types, but without a ballot. */
 export function isFromServer(
   message: Received<PaxosMessages> | Sent<PaxosMessages>,
-): message is Told<PaxosMessages> {
+): message is ReceivedNote<PaxosMessages> {
   const { role, body } = message;
   return role === 'note' && typeof body === 'object' && body !== null && 'ballot' in body;
 }

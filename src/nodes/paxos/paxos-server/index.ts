@@ -21,7 +21,7 @@ import { answers, cluster, face, inspect, log, machines, member } from './face';
 import { steps } from './letters';
 import { params, settingsOf } from './params';
 import type { PaxosContext, PaxosNodeState } from './state';
-import { tells } from './tells';
+import { narration } from './narration';
 
 /** The word that a server proposes when the user names none, by its place in the cluster. */
 const WORDS = ['apple', 'pear', 'plum', 'fig', 'lime', 'kiwi', 'mango'];
@@ -139,7 +139,7 @@ export const kind = defineNode({
     role === 'stopped' ? null : timers[role === 'leader' ? 'heartbeat' : 'patience'],
   pictures: [log, member, answers],
   steps,
-  tells,
+  narration,
   unaffectedBy: ({ diskMs }) => ({
     skew: 'compares no clocks',
     ...(diskMs === 0 && { slow: 'has no processing that takes time while disk writes take none' }),

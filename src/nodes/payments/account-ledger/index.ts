@@ -150,7 +150,7 @@ export const kind = defineNode({
     latest: latest === null ? null : { order: latest.order, charged: latest.cents.map(sayEuros).join(', ') },
   }),
   machines: ({ followed }: AccountLedgerState) => [keyMachine(followed)],
-  tells: {
+  narration: {
     harm: [
       { metric: 'chargedAgain', one: 'charge was made twice', many: 'charges were made twice', stays: true },
     ],

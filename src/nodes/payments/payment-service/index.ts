@@ -289,7 +289,7 @@ export const kind = defineNode({
     keysOnDisk: durable.keys.records.size,
   }),
   machines: ({ followed }: PaymentServiceState) => (followed.key === '' ? [] : [keyMachine(followed)]),
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'repeats',

@@ -189,7 +189,7 @@ export const kind = defineNode({
     })),
     last: last && { request: requestText(last.request), sum: last.sum, believed: [...last.from] },
   }),
-  tells: {
+  narration: {
     explains: ({ state, count }) =>
       state && count('disputed') > 0
         ? `clients wait for ${counted(neededOf(state, false), 'equal reply', 'equal replies')}`

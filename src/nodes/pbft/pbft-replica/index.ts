@@ -9,7 +9,7 @@ import { answers, cluster, face, inspect, machines, member } from './face';
 import { FIELDS, steps } from './letters';
 import { params, settingsOf } from './params';
 import type { ReplicaContext, ReplicaState } from './state';
-import { tells } from './tells';
+import { narration } from './narration';
 
 const MEANINGS: Readonly<Partial<Record<string, NoteMeaning>>> = {
   prepare: 'answer',
@@ -112,6 +112,6 @@ export const kind = defineNode({
   dial: ({ running, timers }) => (running.view ? timers.view : null),
   pictures: [member, answers],
   steps,
-  tells,
+  narration,
   unaffectedBy: { skew: 'compares no clocks', slow: 'has no processing that takes time' },
 });

@@ -9,11 +9,14 @@ import type { ReplicaContext } from './state';
 import { sayAboutView } from './view-steps';
 
 /** A new primary may number many requests at once. */
-const MOST_NUMBERS_TOLD = 2;
+const MOST_NUMBERS_LISTED = 2;
 
 export function tellSteps(ctx: ReplicaContext, happened: Happened): void {
   ctx.step(sayAboutView, happened);
-  const given = [...factsOf(happened, 'split'), ...factsOf(happened, 'numbered')].slice(0, MOST_NUMBERS_TOLD);
+  const given = [...factsOf(happened, 'split'), ...factsOf(happened, 'numbered')].slice(
+    0,
+    MOST_NUMBERS_LISTED,
+  );
   for (const fact of given) ctx.step(sayNumbered, { happened, fact });
   if (given.length === 0 && factsOf(happened, 'entered').length === 0) ctx.step(sayAboutRequest, happened);
 }

@@ -73,7 +73,7 @@ export const kind = defineNode({
   face,
   inspect,
   pictures: [picture],
-  tells: {
+  narration: {
     explains: ({ state, params, it, isGone }) =>
       isGone && params.ejectAfter === 0 && params.copies === 1 && state?.nodes.some(({ id }) => id === it)
         ? 'their keys belong to {it}, and {me} still sends them there'

@@ -247,7 +247,7 @@ export const kind = defineNode({
       ]),
     ),
   }),
-  tells: {
+  narration: {
     harm: [
       { metric: 'lost', one: 'copy was lost', many: 'copies were lost', stays: true },
       { metric: 'waiting', one: 'message waits', many: 'messages wait' },

@@ -204,7 +204,7 @@ export const kind = defineNode({
     missed: durable.missed,
     seen: Object.fromEntries([...durable.seen].map(([subject, n]) => [`subject ${subject}`, n])),
   }),
-  tells: {
+  narration: {
     harm: [{ metric: 'missed', one: 'message never arrived', many: 'messages never arrived', stays: true }],
     explains: ({ me, it, isGone, params }) => (isGone && it === me ? WHILE_AWAY[params.subscription] : null),
   },

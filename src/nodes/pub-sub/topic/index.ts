@@ -44,7 +44,7 @@ export const kind = defineNode({
   }),
   inspect: ({ passedOn }: TopicState) => ({ passedOn }),
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     explains: ({ me, it, isGone }) =>
       isGone && it === me ? 'without {it}, nobody hears what has changed' : null,
   },

@@ -207,7 +207,7 @@ export const kind = defineNode({
   },
   face,
   inspect,
-  tells: {
+  narration: {
     spare: 'enough copies are left',
     explains,
     harm: [

@@ -1,5 +1,5 @@
 /** Detects network partitions, and refuses requests that this side must not accept. */
-import { NO_EVENT, US_PER_MS, type Told } from '../../../kernel/index';
+import { NO_EVENT, US_PER_MS, type ReceivedNote } from '../../../kernel/index';
 import {
   createDetector,
   noteReports,
@@ -43,7 +43,7 @@ export function beat(ctx: QuorumContext, { split }: QuorumNodeState): void {
 export function onBeat(
   ctx: QuorumContext,
   { split }: QuorumNodeState,
-  message: Told<QuorumMessages, 'beat'>,
+  message: ReceivedNote<QuorumMessages, 'beat'>,
 ): void {
   if (split === null) return;
   noteReports(split.detector, message.from, message.body.reports, ctx.clockUs());

@@ -3,7 +3,7 @@
  * write.
  */
 import { DEFAULT_BYTES, NO_EVENT } from '../../../kernel/index';
-import type { ModeChange, Sent, Timer, Told } from '../../../kernel/index';
+import type { ModeChange, Sent, Timer, ReceivedNote } from '../../../kernel/index';
 import {
   entryAt,
   handle,
@@ -51,7 +51,7 @@ export function happen(
 }
 
 /** Tells whether a message is a note between Raft servers: its body repeats its type. */
-export function isFromServer(message: Sent<RaftMessages>): message is Told<RaftMessages> {
+export function isFromServer(message: Sent<RaftMessages>): message is ReceivedNote<RaftMessages> {
   const { role, type, body } = message;
   return role === 'note' && typeof body === 'object' && body !== null && 'type' in body && body.type === type;
 }

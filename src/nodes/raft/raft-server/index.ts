@@ -129,7 +129,7 @@ export const kind = defineNode({
   dial,
   pictures: [log, member, election, clash],
   steps,
-  tells: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'leads' } },
+  narration: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'leads' } },
   unaffectedBy: ({ preVote, checkQuorum, reads, diskMs }) => {
     const faults: Record<string, string> = {};
     if (!preVote && !checkQuorum && reads !== 'lease')

@@ -51,7 +51,7 @@ interface Scene {
 }
 
 const same = (...pairs: [said: string | undefined, is: string | number | undefined][]): boolean =>
-  pairs.every(([said, is]) => said === String(is));
+  pairs.every(([text, is]) => text === String(is));
 const ENTRIES = String.raw`entr(?:y|ies) (\d+)(?: (?:and|to) (\d+))?(?: \((.+?)\))?`;
 const lead = ({ was, body }: Scene): number =>
   was.lastTerm - Number(body.lastTerm) || was.last - Number(body.lastIndex);
@@ -62,7 +62,7 @@ function isSplit(servers: Seen[], term: number, needs: number): boolean {
 }
 
 /** Each sentence, with “It” for the server, and what must be true when it is said. */
-const CLAIMS: readonly [string, (scene: Scene, ...said: string[]) => boolean][] = [
+const CLAIMS: readonly [string, (scene: Scene, ...texts: string[]) => boolean][] = [
   [
     'It hears from no leader and times out( first: each timeout is random)?',
     ({ was, from, before }, first?: string) =>
@@ -219,8 +219,8 @@ function untrueIn(text: string, scene: Scene, used: Set<number>): string {
   let rest = text.replace(new RegExp(`(?<!for |of )\\{${scene.is.id}\\}`, 'g'), 'It').replace(/[{}]/g, '');
   while (rest !== '') {
     const place = SENTENCES.findIndex((sentence) => sentence.test(rest));
-    const [whole, ...said] = SENTENCES[place]?.exec(rest) ?? [];
-    if (whole === undefined || !CLAIMS[place][1](scene, ...said)) break;
+    const [whole, ...texts] = SENTENCES[place]?.exec(rest) ?? [];
+    if (whole === undefined || !CLAIMS[place][1](scene, ...texts)) break;
     used.add(place);
     rest = rest.slice(whole.length);
   }

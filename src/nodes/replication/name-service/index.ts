@@ -191,7 +191,9 @@ export const kind = defineNode({
     regions: Object.fromEntries([...state.regions.keys()].map((id) => [id, healthOf(state, id).text])),
   }),
   noteMeaning: () => 'news',
-  tells: { neededOnly: 'when users must move to another region. Until then they keep their last address' },
+  narration: {
+    neededOnly: 'when users must move to another region. Until then they keep their last address',
+  },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: { messages: MESSAGE_NAMES, events: { check: '{me} checks the health of the regions' } },
 });

@@ -1,6 +1,6 @@
 /** The card of a region, its metrics, and its words for the line. */
 import { counter, gauge, NO_EVENT, stateOf } from '../../../kernel/index';
-import type { Absence, Face, Tells } from '../../../kernel/index';
+import type { Absence, Face, KindNarration } from '../../../kernel/index';
 import type { Role } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';
 import { waitingCount } from '../../serving/station';
@@ -100,7 +100,7 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
   return hasSwitched && !isOverloaded(state) ? `${news}, and serves all users now` : null;
 }
 
-export const tells: Tells<RegionState, RegionContext['params']> = {
+export const narration: KindNarration<RegionState, RegionContext['params']> = {
   spare: 'the other region serves the users',
   harm: [
     {

@@ -21,7 +21,7 @@ import { extendLease, hearOf, noteRenewal, renew, takeOver, WITNESS } from '../r
 import { refuse, settle } from '../replica/serving';
 import { become, createState, emptyDisk, othersOf } from '../replica/state';
 import { actions, countDeleted, showRows } from './deleting';
-import { face, regionMetrics, tells } from './face';
+import { face, regionMetrics, narration } from './face';
 import { accept, askDatabase, finish, FORWARD, GROWING, resize, scale, SERVING } from './front';
 import { asksWitness, hasPrimary, regionParams } from './params';
 import type { RegionContext, RegionState } from './state';
@@ -221,7 +221,7 @@ export const kind = defineNode({
   },
   actions: { ...actions, rebuild },
   face,
-  tells,
+  narration,
   inspect: (state, params, clockUs) => ({
     servers: state.servers,
     backups: state.durable.backups.map(({ rows }) => rows.length),

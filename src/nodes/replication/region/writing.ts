@@ -1,5 +1,5 @@
 /** A region where all regions take writes: it stamps them, exchanges them with the others, and acknowledges them. */
-import { US_PER_MS, type Asked, type Message, type Timer, type Told } from '../../../kernel/index';
+import { US_PER_MS, type Asked, type Message, type Timer, type ReceivedNote } from '../../../kernel/index';
 import { beyond, type Write } from '../../../patterns/consistency/index';
 import { merge, safeAtUs, stamped } from '../../../patterns/regions/index';
 import { applyNext, write as append } from '../../../patterns/replication/index';
@@ -72,7 +72,7 @@ function sendWrites(ctx: RegionContext, state: RegionState): void {
 export function exchange(
   ctx: RegionContext,
   state: RegionState,
-  note: Told<ReplicationMessages, 'regionWrites' | 'regionHas'>,
+  note: ReceivedNote<ReplicationMessages, 'regionWrites' | 'regionHas'>,
 ): void {
   const { copy } = state.durable;
   if (!othersOf(ctx).includes(note.from)) return;

@@ -286,7 +286,7 @@ export const kind = defineNode({
   onMessage,
   onCancel: cancelPassed,
   onOutcome,
-  tells: { retries: true },
+  narration: { retries: true },
   face,
   inspect: ({ lead, avoided, open, note: problem }: ReplicaRouterState) => ({
     primary: lead.primary,

@@ -1,5 +1,5 @@
 /** Replication of the log: replicas store and confirm the records of their primary. */
-import { US_PER_MS, type Told } from '../../../kernel/index';
+import { US_PER_MS, type ReceivedNote } from '../../../kernel/index';
 import {
   applyNext,
   confirm,
@@ -25,7 +25,7 @@ export const APPLYING = 'apply';
 export function takeRecords(
   ctx: ReplicaContext,
   state: ReplicaState,
-  message: Told<ReplicationMessages, 'records'>,
+  message: ReceivedNote<ReplicationMessages, 'records'>,
 ): void {
   const { durable } = state;
   const { store } = durable;

@@ -60,7 +60,7 @@ export const kind = defineNode({
   onMembers,
   actions: { rebuild },
   face,
-  tells: {
+  narration: {
     spare: 'the other copies do its work',
     harm: [
       {

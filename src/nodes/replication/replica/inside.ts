@@ -61,7 +61,7 @@ function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Co
   );
 }
 
-function saidOf(own: Copy, { primary, former }: Copies): LogRow['said'] {
+function labelledValueOf(own: Copy, { primary, former }: Copies): LogRow['said'] {
   const [lost, behind] = [own.disk.acknowledged - own.kept, primary.kept - own.kept];
   if (lost > 0) return { value: lost, says: 'lost', stress: 'hurts' };
   if (own === former) return { value: 0, says: 'lost' };
@@ -85,7 +85,7 @@ function log(seen: Watched<Params>): LogRows | null {
   const hasWaited = saved?.copy === own && own === copies.primary && !copies.former && saved.waitedUs > 0;
   const note =
     hasWaited && followed ? { from: followed, to: followed, words: WAITS } : noteOf(entries, own, copies);
-  const row = { entries, said: saidOf(own, copies), note };
+  const row = { entries, said: labelledValueOf(own, copies), note };
   return { is: 'log', form: 'row', group: params.group, rows: [row], keep };
 }
 

@@ -17,7 +17,7 @@ import {
 } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
-import type { Order, SagaMessages, Told } from '../messages';
+import type { Order, SagaMessages, SagaReport } from '../messages';
 import { orderOf, waitUs } from '../ordering';
 import { SAGA_ORCHESTRATOR } from '../kinds';
 import { orchestratorIsBack, withoutOrchestrator } from '../absence';
@@ -199,7 +199,7 @@ function send(ctx: OrchestratorContext, saga: Saga, one: Ask): void {
   const { step, undo } = one;
   noteAsked(saga, one, ctx.nowUs);
   const to = placeOf(ctx.params, step);
-  const told: Told = { saga: saga.id, step, undo, order: orderIn(saga) };
+  const told: SagaReport = { saga: saga.id, step, undo, order: orderIn(saga) };
   const data: AskData = { saga: saga.id, step, undo };
   ctx.call(to, 'command', told, { policies: STEP, request: saga.id, data });
 }
@@ -293,7 +293,7 @@ export const kind = defineNode({
   pictures: [picture],
   machines,
   steps,
-  tells: {
+  narration: {
     whileGone: withoutOrchestrator,
     whenBack: orchestratorIsBack,
     harm: [

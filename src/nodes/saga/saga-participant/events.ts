@@ -4,7 +4,7 @@
  */
 import { isGood, US_PER_MS, type CallEnd } from '../../../kernel/index';
 import { leftAfter, ORDER_SAGA, type SagaNews } from '../../../patterns/saga/index';
-import type { Order, Told } from '../messages';
+import type { Order, SagaReport } from '../messages';
 import { waitUs } from '../ordering';
 import { placeOf } from '../wording';
 import { showBooks, type Outbound, type ParticipantContext, type ParticipantState } from './state';
@@ -30,7 +30,7 @@ export function tell(ctx: ParticipantContext, state: ParticipantState, news: Sag
 function send(ctx: ParticipantContext, { id, news, order }: Outbound): void {
   const { saga, step, undo } = news;
   const to = placeOf(ctx.params, step);
-  const told: Told = { saga, step, undo, order };
+  const told: SagaReport = { saga, step, undo, order };
   ctx.call(to, 'event', told, { policies: EVENT, request: saga, data: id });
 }
 

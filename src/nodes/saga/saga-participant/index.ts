@@ -15,7 +15,7 @@ import {
 import { createStation } from '../../serving/station';
 import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
 import { timeout } from '../../serving/traits/timeout';
-import type { OrderRequest, SagaMessages, Told } from '../messages';
+import type { OrderRequest, SagaMessages, SagaReport } from '../messages';
 import { orderOf } from '../ordering';
 import { SAGA_PARTICIPANT } from '../kinds';
 import { withoutService } from '../absence';
@@ -61,7 +61,7 @@ function read(ctx: ParticipantContext, state: ParticipantState, message: Asked<S
 
 /** Begins an order without an orchestrator. It goes from one participant to the next. */
 function begin(ctx: ParticipantContext, state: ParticipantState, message: OrderRequest): void {
-  const told: Told = { saga: message.request, step: 0, undo: false, order: orderOf(message) };
+  const told: SagaReport = { saga: message.request, step: 0, undo: false, order: orderOf(message) };
   const isNew = !state.durable.books.holdings.has(told.saga);
   const { answer } = book(ctx, state, told, null);
   if (isNew) ctx.count('sagasBegun');
@@ -87,7 +87,7 @@ function carryOut(
 }
 
 /** Tells whether the participant fails now, or can never undo this step. */
-function fails(ctx: ParticipantContext, { saga, undo }: Told): boolean {
+function fails(ctx: ParticipantContext, { saga, undo }: SagaReport): boolean {
   const { failureRatio, stuckRatio } = ctx.params;
   if (undo && stuckRatio > 0 && murmur3(`${ctx.id} ${saga}`) / 2 ** 32 < stuckRatio) return true;
   return failureRatio > 0 && ctx.uniform('failures') < failureRatio;
@@ -100,7 +100,7 @@ function fails(ctx: ParticipantContext, { saga, undo }: Told): boolean {
 function book(
   ctx: ParticipantContext,
   state: ParticipantState,
-  told: Told,
+  told: SagaReport,
   orchestrator: NodeId | null,
 ): Performed {
   const { params } = ctx;
@@ -125,7 +125,7 @@ function book(
 
 function commandOf(
   ctx: ParticipantContext,
-  { saga, step, undo, order }: Told,
+  { saga, step, undo, order }: SagaReport,
   choreographed: boolean,
 ): Command {
   const { customer, item, price } = order;
@@ -141,7 +141,7 @@ function commandOf(
 function note(
   ctx: ParticipantContext,
   state: ParticipantState,
-  told: Told,
+  told: SagaReport,
   { answer, effect }: Performed,
   isNew: boolean,
   choreographed: boolean,
@@ -206,7 +206,7 @@ export const kind = defineNode({
   mainFields: ['available', 'held', 'taken', 'waiting', 'needPerson'],
   pictures: [picture],
   steps,
-  tells: {
+  narration: {
     whileGone: withoutService,
     harm: [
       {

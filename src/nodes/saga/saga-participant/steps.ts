@@ -10,7 +10,7 @@ import {
 } from '../../../patterns/saga/index';
 import { lasting } from '../../serving/phrases';
 import { SAGA_ORCHESTRATOR } from '../kinds';
-import type { SagaMessages, Told } from '../messages';
+import type { SagaMessages, SagaReport } from '../messages';
 import { waitUs } from '../ordering';
 import { failureWords, orderName, placeOf, sagaLetter, stepName, taskOf, type Failure } from '../wording';
 import type { ParticipantContext, ParticipantRequest } from './state';
@@ -46,7 +46,7 @@ export const sayArrived: Wording<{ message: ParticipantRequest; fits: boolean }>
   };
 };
 
-export const sayFails: Wording<Told> = (told, me) => ({
+export const sayFails: Wording<SagaReport> = (told, me) => ({
   says: `{${me}} fails to ${taskOf(told, told.saga)}. It changes nothing, and reports an error.`,
   of: orderName(told.saga),
   notices: true,
@@ -54,7 +54,7 @@ export const sayFails: Wording<Told> = (told, me) => ({
 
 interface Booked extends Performed {
   params: Params;
-  told: Told;
+  told: SagaReport;
   /** The state of the order here before the step; undefined for none. */
   before: HoldingState | undefined;
   /** It was refused by chance, and not for lack of money or goods. */

@@ -337,7 +337,7 @@ export const kind = defineNode({
     ...(params.addWaitMs >= 0 && { waitsToAdd: waits.add > 0 }),
     ...(params.removeWaitMs >= 0 && { waitsToRemove: waits.remove > 0 }),
   }),
-  tells: { neededOnly: 'when the load changes' },
+  narration: { neededOnly: 'when the load changes' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     events: {

@@ -207,7 +207,7 @@ export const kind = defineNode({
       ...(done === null ? {} : { lastSec: done.tookUs / US_PER_S, lastServers: done.servers }),
     })),
   }),
-  tells: { neededOnly: 'for its own job' },
+  narration: { neededOnly: 'for its own job' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     events: { look: '{me} asks the systems for their load', again: '{me} sends a part of its job again' },

@@ -80,7 +80,7 @@ export const kind = defineNode({
   onMembers: addUp,
   face,
   inspect: ({ first, second }: MeterState, params) => ({ [params.first]: first, [params.second]: second }),
-  tells: { neededOnly: 'to add up the bill' },
+  narration: { neededOnly: 'to add up the bill' },
   unaffectedBy: {
     skew: 'compares no clocks',
     drift: 'shows the current price per hour and uses no clock',

@@ -163,7 +163,7 @@ export const kind = defineNode({
     ratePerSec: rate,
     loggedIn: loggedIn.map(({ size }) => size),
   }),
-  tells: {
+  narration: {
     harm: [
       { metric: 'sessionsLost', one: 'user was logged out', many: 'users were logged out', stays: true },
     ],

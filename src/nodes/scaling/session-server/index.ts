@@ -227,7 +227,7 @@ export const kind = defineNode({
     askingTheStore: asking,
     sessionsInMemory: sessions.size,
   }),
-  tells: { harm: [QUEUED] },
+  narration: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: { events: SERVING },
 });

@@ -2,7 +2,7 @@
 import { kindName } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Inside, Piece, Said } from '../../serving/insides/instruments';
+import type { Inside, Piece, LabelledValue } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { seatsOf, type Seats } from '../../serving/insides/seats';
 import type { Slot, Slots } from '../../serving/insides/slots';
@@ -61,7 +61,7 @@ function seats({ state, params, nowUs }: Server): Seats {
   }));
 }
 
-function loginsSaid(seen: Server): Said {
+function loginsLabel(seen: Server): LabelledValue {
   const { came, left } = movedOf(seen);
   if (came.length > 0) return { value: came.length, says: 'users logged out', stress: 'hurts' };
   if (left.length > 0) return { value: left.length, says: 'logins left behind', stress: 'warns' };
@@ -70,7 +70,7 @@ function loginsSaid(seen: Server): Said {
 
 function head(seen: Server): Pick<Inside, 'setting' | 'said'> {
   const { inMemory, store } = seen.params;
-  if (inMemory) return { said: loginsSaid(seen) };
+  if (inMemory) return { said: loginsLabel(seen) };
   if (store === '') return {};
   return { setting: 'keeps no logins', said: NO_NUMBER };
 }

@@ -179,7 +179,7 @@ export const kind = defineNode({
         ]),
     ),
   }),
-  tells: {
+  narration: {
     harm: [{ metric: 'missed', one: 'run was missed', many: 'runs were missed', stays: true }],
     missed: 'the leader cannot note a launch, so it launches nothing new',
   },

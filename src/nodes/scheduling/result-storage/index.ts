@@ -192,7 +192,7 @@ export const kind = defineNode({
     refused,
     latest: latest ? runName(latest.job, latest.due) : 'none',
   }),
-  tells: {
+  narration: {
     servesOld: ({ readAgeMin }) => readAgeMin >= STALE_MIN,
     harm: [
       { metric: 'doubles', one: 'run took effect twice', many: 'runs took effect twice', stays: true },

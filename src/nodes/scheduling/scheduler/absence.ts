@@ -1,4 +1,4 @@
-/** What the line under the picture says while a scheduler, or a node that it needs, is gone. */
+/** What the narration says while a scheduler, or a node that it needs, is gone. */
 import { stateOf, type Absence, type Trouble } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { JOB_STORE, RESULT_STORAGE, SCHEDULER } from '../kinds';

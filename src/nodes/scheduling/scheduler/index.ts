@@ -150,7 +150,7 @@ export const kind = defineNode({
         .map(({ job, task }) => [job.name, task?.does ?? 'idle']),
     ),
   }),
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'launchesFailed',

@@ -1,5 +1,5 @@
 /** The instrument *coins*: one payment from a purse to another, its two steps, and what such payments have lost. */
-import type { Piece, Said, Stress } from './instruments';
+import type { Piece, LabelledValue, Stress } from './instruments';
 
 export type Purse = { name: string; place: string; isDown: boolean };
 
@@ -17,5 +17,5 @@ export type Coins = {
   steps: readonly { name: string; pieces: readonly Pick<Piece, 'text' | 'look'>[] }[];
   verdict: { words: readonly string[]; stress: Stress };
   /** The number of payments whose coins are lost. Each is a stack. */
-  lost: Said & { value: number };
+  lost: LabelledValue & { value: number };
 };

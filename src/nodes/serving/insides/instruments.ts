@@ -51,7 +51,7 @@ export type Piece = {
 export type Stress = 'calm' | 'warns' | 'hurts';
 
 /** A number with its words: `50`, `answers/s for nobody`. */
-export type Said = { value: number | string; says: string; stress?: Stress };
+export type LabelledValue = { value: number | string; says: string; stress?: Stress };
 
 /** The last messages that went over one way of a link, the oldest first. `isOnIt`: where wires cross, they lie on theirs. */
 export type Wire = {
@@ -59,7 +59,7 @@ export type Wire = {
   from: string;
   to: string;
   pieces: readonly Piece[];
-  said?: Said;
+  said?: LabelledValue;
 };
 
 /** Words along the lower edge of a card, from the longest to the shortest. `off`: the place of a defence that is not there. */
@@ -73,7 +73,7 @@ export type Inside = {
   chip?: string;
   /** The settings that matter, in a few words: `8 places, evicts by LRU`. */
   setting?: string;
-  said?: Said;
+  said?: LabelledValue;
   /** The case that the card follows. */
   follows?: string;
   instruments: readonly Instrument[];

@@ -1,5 +1,5 @@
 /** The instrument *log*: numbered entries, in rows that share their columns or as a list. */
-import type { Said, Stress } from './instruments';
+import type { LabelledValue, Stress } from './instruments';
 
 export type LogEntry = {
   /** Its position. Neighbours differ by one, so that what is left out can be counted. */
@@ -32,7 +32,7 @@ export type LogRow = {
   /** It stands in a place of its own while the row has no entry. */
   empty?: string;
   /** It stands at the right: `2`, `behind`. */
-  said?: Said;
+  said?: LabelledValue;
   /** A bracket below some positions, with its words from the longest to the shortest. */
   note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
   /** The sets that its only entry belongs to, as named loops around it. They overlap where it is in both. */
@@ -85,13 +85,13 @@ export type LogList = {
   /** A defence that is switched off, as a dashed place below the entries: `No fence`, `tokens are not checked`. */
   off?: { name: string; says?: string };
   /** It stands at the bottom. */
-  said?: Said;
+  said?: LabelledValue;
 };
 
 export type Log = LogRows | LogList;
 
 /** For the head of a card whose log has the number that matters. */
-export const NO_NUMBER: Said = { value: '', says: '' };
+export const NO_NUMBER: LabelledValue = { value: '', says: '' };
 
 /** A bracket from the first to the last entry with a state; none without such an entry. */
 export function noteOver(

@@ -2,7 +2,7 @@
 import type { Message } from '../../../kernel/index';
 import { endOf, type Bar } from './attempts';
 import type { Watched } from './contract';
-import type { Said } from './instruments';
+import type { LabelledValue } from './instruments';
 import type { Remark } from './notes';
 
 /** A row for each server that is watched, with its signs of life over time. */
@@ -69,7 +69,7 @@ export type Parts = {
     untilUs?: number;
     hasFailed: boolean;
     /** `isLate`: it holds up the answer. `said` stands behind its bars. */
-    lanes: readonly { name: string; bars: readonly Bar[]; isLate?: boolean; said?: Said }[];
+    lanes: readonly { name: string; bars: readonly Bar[]; isLate?: boolean; said?: LabelledValue }[];
     /** What happened, from the longest wording to the shortest. */
     notes: readonly string[];
   }[];

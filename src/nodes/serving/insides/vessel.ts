@@ -1,5 +1,5 @@
 /** The instrument *vessel*: something that fills and drains. */
-import type { Piece, Said } from './instruments';
+import type { Piece, LabelledValue } from './instruments';
 import type { Remark } from './notes';
 
 export type Vessel = {
@@ -34,11 +34,11 @@ export type Vessel = {
   /** The level at which a pile without a limit overflows. */
   brim?: { level: number; says: string };
   /** What is the matter with it now. */
-  state?: Said;
+  state?: LabelledValue;
   /** What it is, or what its level means. */
   note?: Remark;
   /** Those who take its items. */
-  workers?: { states: readonly ('free' | 'busy' | 'blocked')[]; said: Said };
+  workers?: { states: readonly ('free' | 'busy' | 'blocked')[]; said: LabelledValue };
   /** More vessels like it, for other clients. */
   others?: { count: number; first: readonly Vessel[] };
 };

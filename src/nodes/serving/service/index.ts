@@ -149,7 +149,7 @@ export const kind = defineNode({
       .map((job) => ({ request: job.message.request, sinceUs: job.startedAtUs })),
   }),
   noteMeaning: ({ type }) => (type === 'demand' || type === 'span' ? 'beat' : 'refusal'),
-  tells: {
+  narration: {
     explains: ({ state, params, it, isGone }) =>
       state?.dependencies.includes(it) && state.station.busy >= params.workers
         ? '{me} has no free thread for anybody: its threads wait for {it}'

@@ -2,7 +2,7 @@
 import { policyStateOf } from '../../../kernel/index';
 import { viewBreaker, type Breaker, type BreakerMode } from '../../../patterns/circuit-breaker/index';
 import type { Seen } from '../insides/contract';
-import type { Piece, Said } from '../insides/instruments';
+import type { Piece, LabelledValue } from '../insides/instruments';
 import { hasFaultyLink, isWell, remark, type Remark } from '../insides/notes';
 import type { Vessel } from '../insides/vessel';
 import { CIRCUIT_BREAKER } from '../kinds';
@@ -12,7 +12,7 @@ import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-const MODES: Readonly<Record<BreakerMode, Said>> = {
+const MODES: Readonly<Record<BreakerMode, LabelledValue>> = {
   closed: { value: 'closed', says: '' },
   open: { value: 'open', says: '', stress: 'hurts' },
   halfOpen: { value: 'half-open', says: '', stress: 'warns' },

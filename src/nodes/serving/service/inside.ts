@@ -2,7 +2,7 @@
 import { policyStateOf, US_PER_MS, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { defineInside, type Seen, type Watched } from '../insides/contract';
-import type { Inside, Piece, Said } from '../insides/instruments';
+import type { Inside, Piece, LabelledValue } from '../insides/instruments';
 import { isWell, NO_NUMBER } from '../insides/notes';
 import { lookOf, requestPiece } from '../insides/pieces';
 import { seatsOf, type Seat, type Seats } from '../insides/seats';
@@ -34,12 +34,12 @@ function settingOf({ params, state, shows }: Service): string {
 }
 
 /** What its guards refuse, or else the way in which most requests end. */
-function saidOf({ rate }: Service): Said {
+function labelledValueOf({ rate }: Service): LabelledValue {
   const late = rate('servedLate');
   const [byBreaker, byBulkhead] = [rate('refusedByBreaker'), rate('refusedByBulkhead')].map(Math.round);
   if (byBreaker > 0) return { value: byBreaker, says: 'refusals/s, at once', stress: 'warns' };
   if (byBulkhead > 0) return { value: byBulkhead, says: 'refusals/s by the bulkhead', stress: 'warns' };
-  const ways: (Said & { value: number })[] = [
+  const ways: (LabelledValue & { value: number })[] = [
     { value: rate('requests.completed') - late, says: late > 0 ? 'answers/s in time' : 'answers/s' },
     { value: late, says: 'answers/s for nobody', stress: 'hurts' },
     { value: rate('requests.failed'), says: 'errors/s', stress: 'hurts' },
@@ -57,7 +57,7 @@ function head(seen: Service): Pick<Inside, 'setting' | 'said'> {
   const isTold = ['load', 'sampling'].some((part) => shows.includes(part));
   return {
     setting: shows.includes('sampling') ? samplingWords(seen) : settingOf(seen),
-    said: isTold ? NO_NUMBER : saidOf(seen),
+    said: isTold ? NO_NUMBER : labelledValueOf(seen),
   };
 }
 

@@ -1,4 +1,4 @@
-/** What the card, the inspector and the line under the picture say of a sidecar. */
+/** What the card, the inspector and the narration say of a sidecar. */
 import { US_PER_S, type Face, type Harm, type Plain } from '../../../kernel/index';
 import { canServe, type Sidecar } from './sidecar';
 

@@ -299,7 +299,7 @@ export const kind = defineNode({
   face,
   inspect: (state: SourceState) => ({ inFlight: state.inFlight, users: state.users, ratePerSec: state.rate }),
   noteMeaning: () => 'refusal',
-  tells: {
+  narration: {
     explains: ({ params, count }) =>
       params.retryBudget && count('retries') > 0
         ? `only ${counted(count('retries'), 'retry was', 'retries were')} sent, because of the budget`

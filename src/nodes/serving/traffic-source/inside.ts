@@ -68,7 +68,10 @@ function budget({ node }: Clients): Vessel | null {
 const RATE_SEC = 2.5;
 
 /** The rate of tries on their way out, and on the way back that nobody waits for the answers. */
-function saidOf({ from, to, pieces }: Wire, { node, recent, nowUs, secondUs }: Watched): Wire['said'] {
+function labelledValueOf(
+  { from, to, pieces }: Wire,
+  { node, recent, nowUs, secondUs }: Watched,
+): Wire['said'] {
   if (from !== node.id)
     return pieces.every(({ look }) => look === 'gone')
       ? { value: '', says: 'too late', stress: 'hurts' }
@@ -88,5 +91,5 @@ export const inside = defineInside<SourceState, SourceContext['params']>({
   head,
   parts: { attempts, budget },
   piece: (message, seen) => (seen.params.retry ? tryPiece(message, seen) : null),
-  wires: (sampled, seen) => sampled.map((wire) => ({ ...wire, said: saidOf(wire, seen) })),
+  wires: (sampled, seen) => sampled.map((wire) => ({ ...wire, said: labelledValueOf(wire, seen) })),
 });

@@ -161,7 +161,7 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   machines,
-  tells: { neededOnly: 'when keys move' },
+  narration: { neededOnly: 'when keys move' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     messages: MESSAGE_NAMES,

@@ -99,7 +99,7 @@ export const kind = defineNode({
   face,
   inspect,
   pictures: [picture],
-  tells: {
+  narration: {
     explains: ({ me, it, isGone }) =>
       isGone && me === it ? 'their keys are on {it}, and no other shard has a copy' : null,
   },

@@ -9,7 +9,7 @@ import { FEED_STORE } from '../kinds';
 import { secondsBehind } from '../lateness';
 import type { SocialMessages } from '../messages';
 import { PATIENT, patience } from '../patience';
-import { withoutCopy } from '../tells';
+import { withoutCopy } from '../narration';
 import type { FeedStoreState, Request } from './state';
 
 const params = {
@@ -101,6 +101,6 @@ export const kind = defineNode({
   inspect: ({ progress }) => ({
     completeUpToSec: Object.fromEntries([...progress].map(([writer, us]) => [writer, us / US_PER_S])),
   }),
-  tells: { harm: [QUEUED], whileGone: withoutCopy, servesOld: ({ isOld }) => isOld },
+  narration: { harm: [QUEUED], whileGone: withoutCopy, servesOld: ({ isOld }) => isOld },
   unaffectedBy: { skew: 'compares no clocks' },
 });

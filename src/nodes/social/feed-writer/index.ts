@@ -17,7 +17,7 @@ import { secondsBehind } from '../lateness';
 import { MESSAGE_NAMES } from '../message-names';
 import type { SocialMessages } from '../messages';
 import { PATIENT, patience } from '../patience';
-import { withoutWriter } from '../tells';
+import { withoutWriter } from '../narration';
 import { feedWriterMetrics, feedWriterRunMetrics } from './metrics';
 import type { FeedWriterState } from './state';
 
@@ -191,7 +191,7 @@ export const kind = defineNode({
       .slice(0, 5)
       .map(({ spread, written }) => ({ post: spread.post, feeds: spread.audience.count, written })),
   }),
-  tells: { whileGone: withoutWriter },
+  narration: { whileGone: withoutWriter },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     messages: MESSAGE_NAMES,

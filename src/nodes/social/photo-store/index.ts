@@ -68,7 +68,7 @@ export const kind = defineNode({
     meters: [{ label: 'jobs too early', text: { metric: 'tooEarly', stat: 'rate' }, unit: '/s' }],
   }),
   inspect: ({ durable }) => ({ photos: durable.size }),
-  tells: {
+  narration: {
     harm: [
       { metric: 'tooEarly', one: 'resize job found no original', many: 'resize jobs found no original' },
     ],

@@ -6,7 +6,7 @@ import { POST_STORE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { SocialMessages } from '../messages';
 import { patience } from '../patience';
-import { afterAction } from '../tells';
+import { afterAction } from '../narration';
 import { actions } from './actions';
 import { postStoreMetrics, postStoreRunMetrics } from './metrics';
 import { answerPoll, lateIn, showDelay } from './outbox';
@@ -86,7 +86,7 @@ export const kind = defineNode({
     deleted: posts.filter(({ deletedAtUs }) => deletedAtUs >= 0).map(({ id }) => id),
   }),
   pictures: [costs, followPlane],
-  tells: {
+  narration: {
     harm: [
       { metric: 'latePosts', one: 'post is late for its feeds', many: 'posts are late for their feeds' },
       QUEUED,

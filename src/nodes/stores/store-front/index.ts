@@ -125,7 +125,7 @@ export const kind = defineNode({
     transactions: transactions.size,
     committedButUnconfirmed: durable.committed.size,
   }),
-  tells: {
+  narration: {
     explains: ({ me, it, isGone }) => (isGone && me === it ? 'they are the tasks on {it}' : null),
     untilBack,
   },

@@ -202,7 +202,7 @@ export const kind = defineNode({
   }),
   inspect: ({ waiting, durable }) => ({ underWay: waiting, halfDoneTransfers: durable.halfDone }),
   pictures: [adviser],
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'halfTransfers',

@@ -206,7 +206,7 @@ export const kind = defineNode({
     })),
   }),
   noteMeaning: () => 'refusal',
-  tells: {
+  narration: {
     explains: ({ me, it, count, params }) =>
       it !== '' && it !== me && count('asked') > 0
         ? `{me} needs every part${params.hedge ? '' : ', and asks no other server for it'}`

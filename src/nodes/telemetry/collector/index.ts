@@ -144,7 +144,7 @@ export const kind = defineNode({
     newest: [...kept.keys()].slice(-5),
   }),
   pictures: [traces, trace],
-  tells: {
+  narration: {
     harm: [{ metric: 'slowKept', one: 'request was slow', many: 'requests were slow' }],
     explains: ({ state, it, isGone, count }) =>
       !isGone && state?.slowest === it && count('slowKept') > 0

@@ -149,7 +149,7 @@ export const kind = defineNode({
     ...inspectLookup(lookup),
   }),
   pictures: [monitoring, table],
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'unwatched',

@@ -76,7 +76,7 @@ export const kind = defineNode({
     meters: [],
   }),
   inspect: ({ reports }) => [...reports.values()],
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'votesWaiting',

@@ -60,7 +60,7 @@ export const kind = defineNode({
     says: statusOf(state).text,
     votes: Object.fromEntries(shownVotes(state).map((votes, i) => [OPTIONS[i], votes])),
   }),
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'missed',

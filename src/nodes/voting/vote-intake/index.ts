@@ -184,7 +184,7 @@ export const kind = defineNode({
   }),
   pictures: [closePicture],
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     afterAction: () => ({
       says: 'later votes do not count. The result is final when every tally has passed the close',
       tone: 'calm',

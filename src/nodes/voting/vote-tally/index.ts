@@ -121,7 +121,7 @@ export const kind = defineNode({
     })),
   pictures: [picture],
   noteMeaning: () => 'news',
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'countedTwice',

@@ -110,7 +110,7 @@ export const kind = defineNode({
     meters: [],
   }),
   inspect: ({ left, tries }) => ({ tries, triesLeft: Object.fromEntries(left) }),
-  tells: { afterAction: afterAttack, neededOnly: 'for attacks' },
+  narration: { afterAction: afterAttack, neededOnly: 'for attacks' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: { events: { look: '{me} looks at the shop', try: '{me} tries an attack' } },
 });

@@ -61,7 +61,7 @@ export const kind = defineNode({
     meters: [],
   }),
   inspect: (_state, { filters }) => ({ filters }),
-  tells: {
+  narration: {
     explains: ({ it, count }) =>
       it === '' && count('honestRefused') > 0
         ? 'the filter takes a search for “credit union select card” for an attack'

@@ -101,7 +101,7 @@ export const kind = defineNode({
   },
   face,
   inspect: ({ durable }) => ({ unreadComments: durable.newComments.length, harmDone: { ...durable.harm } }),
-  tells: {
+  narration: {
     explains: ({ it, isGone, count }) => {
       if (isGone) return null;
       if (it === '' && count('honest.validation') > 0)

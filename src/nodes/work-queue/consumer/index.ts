@@ -273,7 +273,7 @@ export const kind = defineNode({
       return [{ message: id, attempt, sinceUs: job.startedAtUs }];
     }),
   }),
-  tells: { spare: 'the others do its work', whileGone: withoutCopy },
+  narration: { spare: 'the others do its work', whileGone: withoutCopy },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     events: {

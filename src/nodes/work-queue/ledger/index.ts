@@ -89,7 +89,7 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
     waiting: waitingCount(station),
     latest: latest === null ? null : { ...latest.entry, times: latest.times },
   }),
-  tells: {
+  narration: {
     harm: [
       {
         metric: 'duplicateEffects',

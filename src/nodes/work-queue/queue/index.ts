@@ -3,7 +3,7 @@
  * A delivery is a call: a good answer acknowledges the message, a bad one refuses it.
  */
 import { defineNode, isClosed, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { CallEnd, Message, Received, Told, Unaffected, Work } from '../../../kernel/index';
+import type { CallEnd, Message, Received, ReceivedNote, Unaffected, Work } from '../../../kernel/index';
 import {
   acknowledge,
   createWorkQueue,
@@ -76,7 +76,7 @@ function onMessage(ctx: QueueContext, state: QueueState, message: Received<Queue
 function noteAsking(
   ctx: QueueContext,
   state: QueueState,
-  { from, body }: Told<QueueMessages, 'demand'>,
+  { from, body }: ReceivedNote<QueueMessages, 'demand'>,
 ): void {
   noteAsked(state);
   const { free, forMs } = body;
@@ -348,7 +348,7 @@ export const kind = defineNode({
   },
   face,
   inspect: (state: QueueState, { order }, clockUs) => inspectQueue(state, order === 'groups', clockUs),
-  tells: {
+  narration: {
     harm: [
       { metric: 'lost', one: 'job was lost', many: 'jobs were lost', stays: true },
       { metric: 'waiting', one: 'message waits', many: 'messages wait' },

@@ -11,7 +11,7 @@ import { clash, cluster, dial, face, inspect, log, machines, member } from './fa
 import { isFromServer, steps } from './letters';
 import { zabServerParams, zabSettings } from './params';
 import type { ZabContext, ZabNodeState } from './state';
-import { tells } from './tells';
+import { narration } from './narration';
 import { election } from './votes';
 
 function createState(ctx: ZabContext, durable: Durable): ZabNodeState {
@@ -110,7 +110,7 @@ export const kind = defineNode({
   pictures: [log, member, election, clash],
   cluster,
   steps,
-  tells,
+  narration,
   unaffectedBy: ({ diskMs }) => ({
     skew: 'compares no clocks',
     ...(diskMs === 0 && { slow: 'has no processing that takes time while disk writes take none' }),

@@ -1,5 +1,5 @@
 /** The messages and timers of a server in words. The names are those of ZooKeeper. */
-import type { Letter, Received, Sent, StepWords, Told } from '../../../kernel/index';
+import type { Letter, Received, Sent, StepWords, ReceivedNote } from '../../../kernel/index';
 import { zxidText, type ZabMessage } from '../../../patterns/zab/index';
 import { DISK_EVENT } from '../../serving/disk';
 import type { ZabMessages } from '../messages';
@@ -8,7 +8,7 @@ import { resultText } from './happened';
 /** Tells whether a message is a note between Zab servers: its body repeats its type. */
 export function isFromServer(
   message: Received<ZabMessages> | Sent<ZabMessages>,
-): message is Told<ZabMessages> {
+): message is ReceivedNote<ZabMessages> {
   const { role, type, body } = message;
   return role === 'note' && typeof body === 'object' && body !== null && 'kind' in body && body.kind === type;
 }

@@ -226,7 +226,7 @@ const CLAIMS: readonly Claim[] = [
 /** What the kinds count as harm: a gauge now, or a counter of all nodes of the kind since a fault began. */
 function harmClaims({ session }: Heard): Claim[] {
   const { nodes, catalog } = session.model;
-  const harms = nodes.flatMap((node) => (node.kind.tells?.harm ?? []).map((harm) => ({ node, ...harm })));
+  const harms = nodes.flatMap((node) => (node.kind.narration?.harm ?? []).map((harm) => ({ node, ...harm })));
   const sizesOf = (heard: Heard, { node, metric }: (typeof harms)[number]): number[] => {
     const place = catalog.places.get(`${node.id}.${metric}`);
     if (place?.type === 'gauge') return [session.sim.world.metrics.gauges[place.index]];

@@ -9,7 +9,7 @@ import { causeWords } from '../cause';
 import { crowdAt } from '../crowd';
 import { messageOf, scanRun, type Followed, type Scan } from '../scan';
 import { capital, withLinks } from '../../narration/parts';
-import type { ToldPart } from '../../narration/told';
+import type { NarrationPart } from '../../narration/narration';
 import { causeOf } from './cause';
 import { Evidence } from './evidence';
 
@@ -36,7 +36,7 @@ const hasFailed = ({ end }: Followed): boolean =>
  * `All writes are refused: pg has no primary.` Null when no request has failed lately.
  * @param drawing its cards are named in place of the groups inside them
  */
-export function whyFailing(traced: Traced, nowUs: number, drawing?: Scenario): ToldPart[] | null {
+export function whyFailing(traced: Traced, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
   if (!hasFailedLately(traced, nowUs)) return null;
   for (const { us, events } of STRETCHES) {
     const lengthUs = Math.min(us, nowUs, Math.ceil((events * nowUs) / traced.sim.world.events));

@@ -52,7 +52,7 @@ export function refusalOf(evidence: Evidence, node: ModelNode, one: Followed, ho
 function withoutServer(evidence: Evidence, node: ModelNode, hop?: Hop): Reason | undefined {
   const wires = evidence.wiresFrom(node);
   for (const { name, to } of hop?.type === 'read' ? [] : wires) {
-    const what = to[0].kind.tells?.leads?.mode;
+    const what = to[0].kind.narration?.leads?.mode;
     if (what === undefined) continue;
     if (!to.some((one) => evidence.modeOf(one) === what)) return { reason: 'noLeader', others: [name], what };
     if (to.includes(node) && evidence.modeOf(node) !== what)

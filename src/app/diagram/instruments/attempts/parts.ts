@@ -5,7 +5,7 @@ import type { Named } from '../drawers';
 import { box, group, line, text, type Ink, type Mark, type Type } from '../marks';
 import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
 import { widthOf } from '../../../../ui/text-width';
-import { broken, fitted, paragraph, saidMarks, saidWords } from '../type';
+import { broken, fitted, paragraph, labelledValueMarks, labelledValueWords } from '../type';
 
 export type Parts = Extract<Named<'attempts'>, { form: 'parts' }>;
 type Row = Parts['rows'][number];
@@ -99,7 +99,9 @@ function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
   return [
     ...fitted([one.name], { x: left - 8, y }, left - 8, { ...NAME, size, ink: one.isLate ? 'bad' : 'ink2' }),
     ...barsMarks(one, row, scale, y),
-    ...(one.said && lane >= 16 ? saidMarks(one.said, { x: width, y }, lane >= 24 ? 20 : 15, 'end') : []),
+    ...(one.said && lane >= 16
+      ? labelledValueMarks(one.said, { x: width, y }, lane >= 24 ? 20 : 15, 'end')
+      : []),
   ];
 }
 
@@ -201,7 +203,7 @@ function hopMarks({ rows }: Parts, proxy: NonNullable<Parts['proxy']>, size: Siz
   const heading = { words: headingOf(row, false), stress: row.hasFailed ? 'hurts' : 'calm' } as const;
   const calls = [
     ...barsMarks({ ...one, bars }, { ...row, fromUs: 0 }, scale, y),
-    ...(one.said ? saidMarks(one.said, { x: width, y }, 24, 'end') : []),
+    ...(one.said ? labelledValueMarks(one.said, { x: width, y }, 24, 'end') : []),
   ];
   const told = top > 0 ? noteMarks(heading, { x: 2, y: 9 }, width - 2) : [];
   return [...sidecar, ...told, { ...group('calls', { x: 0, y: 0 }, calls), request: row.request }];
@@ -247,7 +249,7 @@ export function sayParts({ rows, missing, proxy, defence = proxy }: Parts): stri
       `A sample of the last requests, with their parts${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map((row) => {
       const counts = row.lanes.flatMap(({ name, said }) =>
-        said ? `${saidWords(said)} ${proxy ? 'by' : 'to'} ${name}` : [],
+        said ? `${labelledValueWords(said)} ${proxy ? 'by' : 'to'} ${name}` : [],
       );
       return `${[headingOf(row)[0], ...counts].join('; ')} (number ${formatNumber(row.request)}).`;
     }),

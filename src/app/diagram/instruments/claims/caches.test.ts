@@ -55,8 +55,8 @@ const CLAIMS: Record<string, (broken: Step, cured: Step, price: Step) => void> =
       'hurts',
     ]);
     expect(broken.arrow('bus', 'app')).toBeUndefined();
-    const told = cured.arrows.filter(({ from }) => from === 'bus').map(({ to }) => to);
-    expect([...told, cured.arrow('app', 'bus')?.from].sort()).toEqual(['app1', 'app2', 'app3']);
+    const sentences = cured.arrows.filter(({ from }) => from === 'bus').map(({ to }) => to);
+    expect([...sentences, cured.arrow('app', 'bus')?.from].sort()).toEqual(['app1', 'app2', 'app3']);
     expect((limit.arrow('bus', 'app2') ?? limit.arrow('app2', 'bus'))?.fate).toBe('lost');
     expect(limit.arrow('app', 'clients')?.look).toBe('wrong');
   },

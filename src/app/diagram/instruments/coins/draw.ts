@@ -4,7 +4,7 @@ import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';
 import { box, group, line, ORIGIN, text, type Ink, type Mark, type Type } from '../marks';
 import { cross, pieceMarks, pieceWidth } from '../signs';
-import { fitted, saidMarks, saidWidth, saidWords, STRESS } from '../type';
+import { fitted, labelledValueMarks, labelledValueWidth, labelledValueWords, STRESS } from '../type';
 import { SHAPE_HEIGHT, shapeMarks } from './shape';
 
 type Coins = Named<'coins'>;
@@ -122,12 +122,13 @@ function frameMarks(data: Coins, room: Box): Mark[] {
 }
 
 function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
-  const said = saidWidth(lost, 24) <= width ? lost : { ...lost, says: lost.says.replace(/^\S+ /, '') };
+  const said =
+    labelledValueWidth(lost, 24) <= width ? lost : { ...lost, says: lost.says.replace(/^\S+ /, '') };
   const pitch = Math.max(8, Math.min(30, width / Math.max(1, lost.value)));
   const count = height < 54 ? 0 : Math.min(lost.value, Math.floor(width / pitch));
   const coins = stack(amount, { width: pitch - 4, height: height - 32 }, 'bad');
   return [
-    ...saidMarks(said, { x: 0, y: y + 15 }, 24),
+    ...labelledValueMarks(said, { x: 0, y: y + 15 }, 24),
     ...Array.from({ length: count }, (_, i) =>
       group(`lost ${i}`, { x: (i + 0.5) * pitch, y: y + height }, coins),
     ),
@@ -150,7 +151,7 @@ function drawLow(data: Coins, { width, height }: Size): Mark[] {
     ...purseMarks(data, purses),
     ...fitted([data.frame.name], at(-1), width - x, { ...frameType(data), ...small }),
     ...fitted(data.verdict.words, at(0), width - x, { ...verdictType(data), ...small }),
-    ...fitted([saidWords(data.lost)], at(1), width - x, lost),
+    ...fitted([labelledValueWords(data.lost)], at(1), width - x, lost),
   ];
 }
 
@@ -176,7 +177,7 @@ export const drawer: Drawer<Coins> = {
   wants: () => ({ least: 190, grows: 1 }),
   draw,
   say: ({ amount, are, frame, steps, verdict, lost }) => [
-    `${frame.name}: ${amount} coins are ${are}. ${verdict.words[0] ?? ''}. ${saidWords(lost)}.`,
+    `${frame.name}: ${amount} coins are ${are}. ${verdict.words[0] ?? ''}. ${labelledValueWords(lost)}.`,
     ...steps.map(({ name, pieces }) => `${name}: ${pieces.map((piece) => piece.text).join(', ')}.`),
   ],
 };

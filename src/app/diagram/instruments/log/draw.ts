@@ -1,6 +1,6 @@
 /** Log: numbered entries, in rows or as a list. */
 import type { Drawer, Named } from '../drawers';
-import { saidWords } from '../type';
+import { labelledValueWords } from '../type';
 import type { Entry, List, Rows } from './cell';
 import { drawList } from './list';
 import { drawRows } from './rows';
@@ -39,7 +39,7 @@ function sayList({ name = 'A list', above, off, below, said, entries, empty }: L
     off?.name,
     longest(below?.text),
   ];
-  return [joined([...words, said && saidWords(said)], '; '), ...sayEntries(entries)];
+  return [joined([...words, said && labelledValueWords(said)], '; '), ...sayEntries(entries)];
 }
 
 function sayRows({ rows }: Rows): string[] {
@@ -49,7 +49,7 @@ function sayRows({ rows }: Rows): string[] {
       off?.[0],
       longest(loops?.left?.text),
       longest(loops?.right?.text),
-      said && saidWords(said),
+      said && labelledValueWords(said),
       note?.words[0],
     ]),
   );

@@ -4,7 +4,7 @@ import type { Size } from '../../../../ui/use-size';
 import { CARD_EDGES } from '../../layout/levels';
 import { disc, group, text, type Mark, type Type } from '../marks';
 import { widthOf } from '../../../../ui/text-width';
-import { broken, fitted, paragraph, saidMarks, saidWidth } from '../type';
+import { broken, fitted, paragraph, labelledValueMarks, labelledValueWidth } from '../type';
 import { cellOf, offPlace, RING, type Entry, type List } from './cell';
 
 const GAP = 7;
@@ -121,8 +121,8 @@ export function drawList(list: List, size: Size): Mark[] {
     return { ...free, y, height: height - GAP };
   };
   const marks: Mark[] = [];
-  const said = list.said && saidWidth(list.said, 24) <= free.width && take(SAID, 'bottom');
-  if (list.said && said) marks.push(...saidMarks(list.said, { x: RING, y: said.y + 14 }, 24));
+  const said = list.said && labelledValueWidth(list.said, 24) <= free.width && take(SAID, 'bottom');
+  if (list.said && said) marks.push(...labelledValueMarks(list.said, { x: RING, y: said.y + 14 }, 24));
   const levelled = (at: number): Box => {
     const { above: head, below: foot } = CARD_EDGES;
     return { ...free, y: Math.max(RING, at * (head + size.height + foot) - head - step / 2), height: step };

@@ -1,5 +1,5 @@
 /** Logs as rows. Those of one group have the same columns, so what one has and another lacks stands above each other. */
-import type { Said } from '../../../../protocol/messages';
+import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
 import type { Place, Named } from '../drawers';
 import { group, line, text, type Ink, type Leg, type Mark, type Type } from '../marks';
@@ -150,7 +150,12 @@ function noteMarks({ note, entries }: Row, grid: Grid, y: number, room: number):
   return [line(bracket, { stroke: ink }), text(words, { x, y: y + 19 }, type)];
 }
 
-function saidAtRight({ value, says, stress = 'calm' }: Said, x: number, y: number, room: number): Mark[] {
+function saidAtRight(
+  { value, says, stress = 'calm' }: LabelledValue,
+  x: number,
+  y: number,
+  room: number,
+): Mark[] {
   const [number, ink] = [formatNumber(value), STRESS[stress]];
   const small = {
     ink: stress === 'calm' ? 'ink2' : ink,

@@ -4,7 +4,7 @@ import type { Drawer, Named, Place } from '../drawers';
 import type { Mark } from '../marks';
 import { noteMarks } from '../note';
 import { NO_BREAK } from '../../../../ui/text-width';
-import { fitted, paragraph, saidMarks, saidWidth } from '../type';
+import { fitted, paragraph, labelledValueMarks, labelledValueWidth } from '../type';
 import { BOUNCE, bounceMarks } from './bounce';
 import { gridOf, NEARLY } from './grid';
 import { heapMarks, queueMarks, queueWords } from './queue';
@@ -57,7 +57,7 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
     says: top > 0 ? `${queue.says ?? 'in the queue'}${isFull ? ': full' : ''}` : 'queued',
     stress,
   } as const;
-  const words = hasQueue(data) ? saidWidth({ ...said, value: '000' }, 17) : 0;
+  const words = hasQueue(data) ? labelledValueWidth({ ...said, value: '000' }, 17) : 0;
   const title =
     top > 0
       ? fitted(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - words - 8, {
@@ -76,7 +76,7 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
       ]
     : queueMarks(queue, room, x - 20);
   return [
-    ...saidMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
+    ...labelledValueMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
     ...(x - left < 44 ? [] : waiting),
     ...title,
     ...grid.at(x, y),

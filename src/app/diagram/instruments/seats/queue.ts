@@ -1,12 +1,12 @@
 /** The queue of seats. It folds towards them, the oldest nearest. Where it is too long, its middle is a number. */
-import type { Said } from '../../../../protocol/messages';
+import type { LabelledValue } from '../../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
 import type { Named } from '../drawers';
 import { around, box, disc, group, line, ORIGIN, text, type Leg, type Mark } from '../marks';
 import { inkOf, pieceMarks, pieceWidth } from '../signs';
 import { widthOf } from '../../../../ui/text-width';
-import { saidMarks, saidWidth } from '../type';
+import { labelledValueMarks, labelledValueWidth } from '../type';
 
 type Queue = Named<'seats'>['queue'];
 
@@ -15,20 +15,20 @@ const MOST_PLACES = 54;
 /** The words above the queue, in as many lines as there is room for. */
 export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box, lines: number): Mark[] {
   const stress = length > 0 && length === limit ? 'warns' : 'calm';
-  const all: Said = {
+  const all: LabelledValue = {
     value: length,
     says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
     stress,
   };
-  const lost = ['whose callers have given up', 'for nobody'].map((says): Said => ({
+  const lost = ['whose callers have given up', 'for nobody'].map((says): LabelledValue => ({
     value: gone,
     says: gone === 1 ? says.replace('callers have', 'caller has') : says,
     stress: 'hurts',
   }));
   const wordings = [[all, { ...all, says: 'queued' }], ...(gone > 0 ? [lost] : [])].slice(-lines);
   return wordings.flatMap((some, i) => {
-    const said = some.find((one) => saidWidth(one, 20) <= width);
-    return said ? saidMarks(said, { x, y: y + 12 + (i + lines - wordings.length) * 24 }, 20) : [];
+    const said = some.find((one) => labelledValueWidth(one, 20) <= width);
+    return said ? labelledValueMarks(said, { x, y: y + 12 + (i + lines - wordings.length) * 24 }, 20) : [];
   });
 }
 

@@ -61,9 +61,9 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
     wrapped.length > 1 || (state === 'off' && room < 160)
       ? whole
       : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
-  const told = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
+  const sentences = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
   const both = lineOf(
-    [...told, ...(slot.column === undefined ? [title, short] : [value ?? title, short])],
+    [...sentences, ...(slot.column === undefined ? [title, short] : [value ?? title, short])],
     room,
     15,
     bold,

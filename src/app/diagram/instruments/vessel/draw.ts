@@ -6,7 +6,7 @@ import type { Drawer, Named, Place } from '../drawers';
 import { box, disc, group, line, ORIGIN, type Leg, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { widthOf } from '../../../../ui/text-width';
-import { fitted, paragraph, saidMarks, saidWidth, saidWords } from '../type';
+import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValueWords } from '../type';
 import { drawPile } from './pile';
 import { lacking, wall } from './wall';
 import { drawWindow } from './window';
@@ -98,7 +98,9 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
     ...(isOut && size.height >= 40
       ? fitted(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY)
       : []),
-    ...(saidWidth(said, 20) <= width ? saidMarks(said, { x: middle, y: floor + 16 }, 20, 'middle') : []),
+    ...(labelledValueWidth(said, 20) <= width
+      ? labelledValueMarks(said, { x: middle, y: floor + 16 }, 20, 'middle')
+      : []),
     ...fitted([name], { x: middle, y: floor + 35 }, width, {
       ...centred,
       ink: 'ink',
@@ -198,7 +200,7 @@ function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers, n
     items: `${count} ${name}`,
     calls: `${name}: ${formatNumber(level)} of the last ${formatNumber(calls)} calls failed`,
   };
-  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? saidWords(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
+  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? labelledValueWords(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
 }
 
 export const drawer: Drawer<Vessel> = {

@@ -1,12 +1,12 @@
 /** A vessel of items. The more there are, the smaller they get; its limit gives its height. */
-import type { Said } from '../../../../protocol/messages';
+import type { LabelledValue } from '../../../../protocol/messages';
 import { formatNumber } from '../../../../ui/format';
 import type { Box } from '../../canvas/geometry';
 import type { Named, Place } from '../drawers';
 import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { inkOf, pieceMarks, pieceWidth } from '../signs';
-import { fitted, paragraph, saidMarks, saidWidth } from '../type';
+import { fitted, paragraph, labelledValueMarks, labelledValueWidth } from '../type';
 import { lacking, wall } from './wall';
 
 type Vessel = Named<'vessel'>;
@@ -24,7 +24,7 @@ const WIDEST = 330;
 
 const isFull = ({ level, limit }: Vessel): boolean => limit !== null && level >= limit;
 
-function countOf(data: Vessel): Said {
+function countOf(data: Vessel): LabelledValue {
   const { name, level, limit, isHarm, mark } = data;
   if (limit !== null)
     return {
@@ -38,7 +38,7 @@ function countOf(data: Vessel): Said {
 
 function drawRow(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
   const { items = [], state } = data;
-  const said = [state ?? countOf(data), countOf(data)].find((one) => saidWidth(one, 17) <= width);
+  const said = [state ?? countOf(data), countOf(data)].find((one) => labelledValueWidth(one, 17) <= width);
   const top = height >= 46 && said && !data.isCounted ? 22 : 0;
   const isPlain = items.every(({ text: words }) => words === '');
   const size = Math.min(isPlain ? 13 : 24, height - top - 2);
@@ -65,7 +65,7 @@ function drawRow(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
         : pieceMarks(item, small, hasWords ? step : 0),
     );
   });
-  return [...(top > 0 && said ? saidMarks(said, { x: 0, y: 9 }, 17) : []), ...pieces];
+  return [...(top > 0 && said ? labelledValueMarks(said, { x: 0, y: 9 }, 17) : []), ...pieces];
 }
 
 function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
@@ -87,9 +87,13 @@ function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
 function headOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number] {
   const [said, x] = [countOf(data), width / 2];
   if (data.isOff) return [[], isNarrow ? 62 : 32];
-  if (!isNarrow) return [saidWidth(said, 24) <= width ? saidMarks(said, { x, y: 14 }, 24, 'middle') : [], 32];
+  if (!isNarrow)
+    return [
+      labelledValueWidth(said, 24) <= width ? labelledValueMarks(said, { x, y: 14 }, 24, 'middle') : [],
+      32,
+    ];
   const words = paragraph(said.says, { x, y: 35 }, width, 2, { align: 'middle', ink: 'ink', isBold: true });
-  return [[...saidMarks({ ...said, says: '' }, { x: x + 2, y: 13 }, 24, 'middle'), ...words], 62];
+  return [[...labelledValueMarks({ ...said, says: '' }, { x: x + 2, y: 13 }, 24, 'middle'), ...words], 62];
 }
 
 /** The items in a row: so many that a full vessel has only full rows, where these fit. */
@@ -129,7 +133,7 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
       ? lacking(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
       : drawRow(data, place);
   const { level, limit, mark, brim, items = [], state } = data;
-  const [head, below] = headOf(data, width, width < 150 || saidWidth(countOf(data), 24) > width);
+  const [head, below] = headOf(data, width, width < 150 || labelledValueWidth(countOf(data), 24) > width);
   const note = height >= 200 && !data.isOff ? data.note : undefined;
   const top = below + (note ? 42 : 0);
   const hasWorkers = data.workers !== undefined && height >= 190;
@@ -173,8 +177,8 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
     { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
     ...pieces,
     ...(hasWorkers ? workerMarks(data, width, floor + 21) : []),
-    ...(state && !data.workers && saidWidth(state, 15) <= width + 14
-      ? saidMarks(state, { x: width / 2, y: floor + 15 }, 15, 'middle')
+    ...(state && !data.workers && labelledValueWidth(state, 15) <= width + 14
+      ? labelledValueMarks(state, { x: width / 2, y: floor + 15 }, 15, 'middle')
       : []),
   ];
   if (brim) {

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { viewOf } from '../run/metrics/view';
-import { tell } from '../run/narration/index';
+import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import type { Session } from '../run/session';
 import { loadAllParts } from '../scenario/parts';
@@ -14,7 +14,7 @@ const ids = testedLabs.map(({ id }) => id);
 
 function lineAt(session: Session, sec: number): string {
   session.advance(sec * US_PER_S);
-  return textOf(tell(session)?.parts ?? []);
+  return textOf(narrate(session)?.parts ?? []);
 }
 
 async function opened(id: string, inputs: readonly string[]): Promise<Session> {

@@ -9,14 +9,14 @@ import { US_PER_S } from '../kernel/time';
 import { adopt } from '../run/steering/inherit';
 import { createLog } from '../run/history/log';
 import type { Session } from '../run/session';
-import { tell, Without } from '../run/narration/index';
+import { narrate, Without } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { loadAllParts } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
 import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';
 import { inputsOf, runFor, sessionOf } from './testing/runs';
-import { falsehoodsOf } from './testing/told';
+import { falsehoodsOf } from './testing/narration';
 
 const LONG = process.env.FAULTLINE_LONG !== undefined;
 /** Pairs that are drawn from all faults of a lab. */
@@ -106,11 +106,11 @@ describe('the line with two faults', { timeout: LONG ? 1_800_000 : 60_000 }, () 
       runWith(session, [during(FIRST, first), during(SECOND, second)]);
       return LOOKS_SEC.flatMap((sec, i) => {
         session.advance(sec * US_PER_S);
-        const told = tell(session, without);
-        if (!told) return ['The line says nothing.'];
-        const text = textOf(told.parts);
+        const narration = narrate(session, without);
+        if (!narration) return ['The line says nothing.'];
+        const text = textOf(narration.parts);
         const blame = i < alone.length ? wrongBlame(session, text, alone[i]) : [];
-        return [...falsehoodsOf(session, told), ...blame].map(
+        return [...falsehoodsOf(session, narration), ...blame].map(
           (problem) => `${first}, ${second}, at ${sec} s: “${text}” But: ${problem}`,
         );
       });
@@ -130,9 +130,12 @@ describe('the line with two faults', { timeout: LONG ? 1_800_000 : 60_000 }, () 
     ['web-attacks', 'users', 'shop', /^shop crashed\. Nobody asks now\. users is still down\.$/],
   ])('in %s tells of a crash of %s, and then of %s', async (id, first, second, says) => {
     const lab = await loadLab(id);
-    const told =
+    const narration =
       lab &&
-      tell(runFor(lab, 17, { inputs: [`10s crash ${first}`, `13s crash ${second}`] }), new Without(Infinity));
-    expect(told && textOf(told.parts)).toMatch(says);
+      narrate(
+        runFor(lab, 17, { inputs: [`10s crash ${first}`, `13s crash ${second}`] }),
+        new Without(Infinity),
+      );
+    expect(narration && textOf(narration.parts)).toMatch(says);
   });
 });

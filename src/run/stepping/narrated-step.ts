@@ -1,6 +1,6 @@
 /** A step as the page shows it. Types only. */
 import type { Letter } from '../../kernel/steps';
-import type { ToldPart } from '../narration/told';
+import type { NarrationPart } from '../narration/narration';
 
 /** The size of a step: one event, or up to the next event of the protocol that changes something. */
 export type StepSize = 'event' | 'protocol';
@@ -20,18 +20,18 @@ export interface NextStep {
   /** The node at which it happens; null for a fault that hits several. */
   node: string | null;
   /** A clause without a full stop. */
-  parts: readonly ToldPart[];
+  parts: readonly NarrationPart[];
   /** The message that will arrive; null for a timer, work or a fault. */
   letter: ShownLetter | null;
   /** The case that it belongs to. */
   of?: string;
 }
 
-export interface ToldStep {
+export interface NarratedStep {
   size: StepSize;
   /** The event that it tells; 0 at the start of the run. The playhead may be later, where the next message has left. */
   event: number;
-  parts: readonly ToldPart[];
+  parts: readonly NarrationPart[];
   /** The node at which it happened, and then the sender of its message. Empty for an input. */
   nodes?: readonly string[];
   /** The case that it tells, also at the last step of that case. */

@@ -1,5 +1,5 @@
-/** The words of a control plane for the line under the picture. */
-import { US_PER_S, type Absence, type Tells, type Trouble } from '../../../kernel/index';
+/** The words of a control plane for the narration. */
+import { US_PER_S, type Absence, type KindNarration, type Trouble } from '../../../kernel/index';
 import { counted, linked } from '../../serving/phrases';
 import { membersOf, sidecarOf } from '../sidecars';
 import type { ControlParams, ControlState } from './state';
@@ -44,7 +44,7 @@ function explains({ state, params, it, isGone, count }: Trouble<ControlState, Co
     : null;
 }
 
-export const tells: Tells<ControlState, ControlParams> = {
+export const narration: KindNarration<ControlState, ControlParams> = {
   whileGone,
   explains,
   answers: {

@@ -1,5 +1,5 @@
-/** What the line under the picture says of a Paxos cluster. */
-import { stateOf, type Absence, type Acted, type Tells } from '../../../kernel/index';
+/** What the narration says of a Paxos cluster. */
+import { stateOf, type Absence, type Acted, type KindNarration } from '../../../kernel/index';
 import { quorumOf } from '../../../patterns/paxos/index';
 import { counted } from '../../serving/phrases';
 import { PAXOS_SERVER } from '../kinds';
@@ -31,7 +31,7 @@ function asks(who: string, state: Readonly<PaxosNodeState>): string {
   return `${who} wants to lead, but has ${has} and needs ${quorumOf(state, 'promiseQuorum')}`;
 }
 
-function afterAction({ action, count }: Acted): ReturnType<NonNullable<Tells['afterAction']>> {
+function afterAction({ action, count }: Acted): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (action !== 'propose') return null;
   if (count('wishesChosen') > 0)
     return { says: 'a value of a proposer’s own is chosen for the slot', tone: 'good' };
@@ -45,7 +45,7 @@ function afterAction({ action, count }: Acted): ReturnType<NonNullable<Tells['af
   };
 }
 
-export const tells: Tells<PaxosNodeState> = {
+export const narration: KindNarration<PaxosNodeState> = {
   leads: { mode: 'leader', says: 'leads' },
   spare: 'the other servers still make a quorum',
   whileGone,

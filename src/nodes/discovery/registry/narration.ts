@@ -1,5 +1,5 @@
-/** The words of a registry for the line under the picture. */
-import type { Absence, Tells, Trouble } from '../../../kernel/index';
+/** The words of a registry for the narration. */
+import type { Absence, KindNarration, Trouble } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import { linked } from '../../serving/phrases';
 import { lookupOf } from '../parties';
@@ -51,7 +51,7 @@ function untilBack({ gone, nodes }: Absence): string | null {
   return `{${gone.id}} is not on the list of ${linked(unaware.map(({ id }) => id))} yet`;
 }
 
-export const tells: Tells<RegistryState, RegistryParams> = {
+export const narration: KindNarration<RegistryState, RegistryParams> = {
   explains,
   whileGone,
   untilBack,

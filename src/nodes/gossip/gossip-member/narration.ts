@@ -1,5 +1,5 @@
-/** The words of a member for the line under the picture. */
-import type { Absence, Acted, Tells, Trouble } from '../../../kernel/index';
+/** The words of a member for the narration. */
+import type { Absence, Acted, KindNarration, Trouble } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { membersWith } from '../group';
 import type { MemberParams, MemberState } from './state';
@@ -46,7 +46,7 @@ function explains({ me, it, state, count }: Trouble<MemberState, MemberParams>):
     : null;
 }
 
-function afterAction({ action, count }: Acted): ReturnType<NonNullable<Tells['afterAction']>> {
+function afterAction({ action, count }: Acted): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (action === 'startRumour')
     return {
       says: `${counted(count('heardRumour'), 'other member has', 'other members have')} heard it so far`,
@@ -59,7 +59,7 @@ function afterAction({ action, count }: Acted): ReturnType<NonNullable<Tells['af
     : null;
 }
 
-export const tells: Tells<MemberState, MemberParams> = {
+export const narration: KindNarration<MemberState, MemberParams> = {
   whileGone,
   untilBack,
   whenBack,

@@ -5,8 +5,8 @@ import { controller } from '../../state/run/controller';
 import { takeStep } from '../../state/run/steps';
 import type { CurrentStep } from '../../state/run/store';
 import { askWhy } from '../../state/why/ask-why';
-import line from './speaking-line.module.css';
-import styles from './step-line.module.css';
+import line from './narration-bar.module.css';
+import styles from './step-narration.module.css';
 import { Words } from './words';
 
 /** In the place of the line: what a step did, what comes next, and the button that takes the next step. */

@@ -1,12 +1,12 @@
 /** What the line says of the whole feed: while one of its nodes is gone, and after an action of the celebrity. */
-import { diskOf, type Absence, type Acted, type SeenNode, type Tells } from '../../kernel/index';
+import { diskOf, type Absence, type Acted, type SeenNode, type KindNarration } from '../../kernel/index';
 import { heldUp, writerOf, type Spread } from '../../patterns/feed/backlog';
 import { CELEBRITY } from '../../patterns/feed/follows';
 import { counted, grouped } from '../serving/phrases';
 import { FEED_WRITER, POST_STORE } from './kinds';
 import type { Post } from './post-store/state';
 
-type Said = ReturnType<NonNullable<Tells['afterAction']>>;
+type Sentence = ReturnType<NonNullable<KindNarration['afterAction']>>;
 
 const waits = (count: number): string => (count === 1 ? 'waits' : 'wait');
 
@@ -31,7 +31,7 @@ export function withoutCopy({ gone, nodes }: Absence): string | null {
   return 'other copies answer the reads, but feeds get old: the writers wait until each copy has each post';
 }
 
-export function afterAction(acted: Acted): Said {
+export function afterAction(acted: Acted): Sentence {
   const { action, nodes } = acted;
   if (action === 'delete') return afterDeletion(acted);
   if (action === 'answer') return afterAnswer(acted);
@@ -43,7 +43,7 @@ export function afterAction(acted: Acted): Said {
   return { says: 'her new photo waits for its four sizes', tone: 'calm' };
 }
 
-function afterPush({ nodes, count }: Acted, { id, pushed }: Post): Said {
+function afterPush({ nodes, count }: Acted, { id, pushed }: Post): Sentence {
   const feeds = `${grouped(pushed)} feeds`;
   if (!outboxOf(nodes).some(({ post }) => post === id)) {
     const waited = `${counted(count('postsHeldUp'), 'post')} of others had to wait`;
@@ -60,7 +60,7 @@ function afterPush({ nodes, count }: Acted, { id, pushed }: Post): Said {
   return { says: `writer {${writer.id}} copies it into ${feeds}${behind}`, tone: 'bad' };
 }
 
-function afterPull({ nodes, count }: Acted): Said {
+function afterPull({ nodes, count }: Acted): Sentence {
   const seen = `${counted(count('celebritySeen'), 'reader')} got it so far`;
   const says = `${count('celebrityPosted') > 0 ? 'her new photo' : 'it'} needs no writer, and ${seen}`;
   return isWell(nodes) ? { says: `${says}. No post is late`, tone: 'good' } : { says, tone: 'calm' };
@@ -70,7 +70,7 @@ function isWell(nodes: readonly SeenNode[]): boolean {
   return nodes.every((node) => node.up && (diskOf(node, POST_STORE)?.late ?? 0) === 0);
 }
 
-function afterDeletion({ nodes, count }: Acted): Said {
+function afterDeletion({ nodes, count }: Acted): Sentence {
   const [shown, hidden] = [count('deletedShown'), count('deletedHidden')];
   if (shown > 0)
     return {
@@ -86,7 +86,7 @@ function afterDeletion({ nodes, count }: Acted): Said {
   return { says: `nobody sees it any more${left}`, tone: 'good' };
 }
 
-function afterAnswer({ count }: Acted): Said {
+function afterAnswer({ count }: Acted): Sentence {
   const [shown, held] = [count('answersEarly'), count('answersHeld')];
   if (shown > 0) return { says: `${counted(shown, 'reader')} saw the answer without the photo`, tone: 'bad' };
   if (held === 0) return { says: 'no reader has got the answer before the photo', tone: 'calm' };

@@ -1,4 +1,4 @@
-/** The words that node kinds and policies give to the line under the picture. Types only. */
+/** The words that node kinds and policies give to the narration. Types only. */
 import type { SeenNode } from './kinds';
 
 /** A metric of harm that the requests of clients do not show, and the words after its number. */
@@ -61,8 +61,8 @@ export interface Acted {
   count: (metric: string) => number;
 }
 
-/** Words of the line under the picture about the nodes of a kind. Nothing here is about one fault or one lab. */
-export interface Tells<S = unknown, P = unknown> {
+/** Words of the narration about the nodes of a kind. Nothing here is about one fault or one lab. */
+export interface KindNarration<S = unknown, P = unknown> {
   /** The worst first: only one of them is said. */
   harm?: readonly Harm[];
   /** The mode that one node has for all others, and what follows its name when it has it. */

@@ -1,5 +1,5 @@
-/** What the line under the picture says of a PBFT cluster. */
-import { stateOf, type Absence, type Acted, type Tells } from '../../../kernel/index';
+/** What the narration says of a PBFT cluster. */
+import { stateOf, type Absence, type Acted, type KindNarration } from '../../../kernel/index';
 import { primaryOf, quorumOf, type Behaviour } from '../../../patterns/pbft/index';
 import { counted, linked } from '../../serving/phrases';
 import { PBFT_REPLICA } from '../kinds';
@@ -33,7 +33,7 @@ function untilBack({ gone }: Absence): string | null {
   return state && isBehind(state) ? `{${gone.id}} is behind, and has to catch up` : null;
 }
 
-function afterAction({ count }: Acted): ReturnType<NonNullable<Tells['afterAction']>> {
+function afterAction({ count }: Acted): ReturnType<NonNullable<KindNarration['afterAction']>> {
   if (count('equivocations') === 0)
     return { says: 'it waits for two requests, to give both the same number', tone: 'calm' };
   const lie = 'it gave one number to two requests';
@@ -49,7 +49,7 @@ const AS_PRIMARY: Readonly<Partial<Record<Behaviour, string>>> = {
   slow: '{me} proposes just before each view timeout ends, so nobody replaces it',
 };
 
-export const tells: Tells<ReplicaState> = {
+export const narration: KindNarration<ReplicaState> = {
   leads: { mode: 'primary', says: 'is the primary' },
   spare: 'the other replicas still give enough signatures',
   harm: [

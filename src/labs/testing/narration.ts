@@ -1,4 +1,4 @@
-/** Laws of the line under the picture: what it says must be what the counters and the cards show. */
+/** Laws of the narration: what it says must be what the counters and the cards show. */
 import { askedBetween } from '../../kernel/asked';
 import { US_PER_S } from '../../kernel/time';
 import { showFace } from '../../run/cards/faces';
@@ -6,7 +6,7 @@ import { chartedErrors } from '../../run/narration/testing/figures';
 import { countOf } from '../../run/metrics/metrics-of';
 import type { Session } from '../../run/session';
 import { textOf } from '../../run/narration/parts';
-import type { Told } from '../../run/narration/told';
+import type { Narration } from '../../run/narration/narration';
 
 /** Rules that say that nothing follows, or not yet. */
 export const DENIALS = ['early', 'none', 'needless', 'unaffected'];
@@ -36,7 +36,7 @@ function failedSince(session: Session, fromUs: number): number {
 }
 
 /** Numbers of requests and names of clients that the counters contradict. */
-function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
+function wrongCounts(session: Session, { parts, aboutInput }: Narration): string[] {
   const actionUs = session.branch.inputs.find(({ id }) => id === aboutInput)?.atUs ?? 0;
   const { metrics } = session.sim.world;
   const text = textOf(parts);
@@ -68,7 +68,7 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
 }
 
 /** Statements that work goes on, or that it does not. */
-function wrongStates(session: Session, { parts, rule }: Told): string[] {
+function wrongStates(session: Session, { parts, rule }: Narration): string[] {
   const { model, sim, playheadUs: nowUs } = session;
   const { metrics, nodes } = sim.world;
   const text = textOf(parts);
@@ -95,7 +95,7 @@ function wrongStates(session: Session, { parts, rule }: Told): string[] {
 }
 
 /** Wrong plurals in the line and on the cards. */
-function wrongWords({ sim, playheadUs }: Session, { parts }: Told): string[] {
+function wrongWords({ sim, playheadUs }: Session, { parts }: Narration): string[] {
   const faces = sim.world.nodes.map((node) => showFace(sim, node, playheadUs));
   const cards = faces.flatMap(({ chip, slots, note }) => [chip?.text ?? '', slots?.label ?? '', note]);
   const twice = faces
@@ -105,6 +105,6 @@ function wrongWords({ sim, playheadUs }: Session, { parts }: Told): string[] {
 }
 
 /** What is false in the line at the playhead; empty when all is true. */
-export function falsehoodsOf(session: Session, told: Told): string[] {
-  return [wrongCounts, wrongStates, wrongWords].flatMap((law) => law(session, told));
+export function falsehoodsOf(session: Session, narration: Narration): string[] {
+  return [wrongCounts, wrongStates, wrongWords].flatMap((law) => law(session, narration));
 }

@@ -1,4 +1,4 @@
-/** The line that speaks, over first breaks and faults in every lab: what it says must be so. */
+/** The narration, over first breaks and faults in every lab: what it says must be so. */
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { askedBetween } from '../kernel/asked';
@@ -6,9 +6,9 @@ import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { meanOf } from '../run/metrics/metrics-of';
 import type { Session } from '../run/session';
-import { tell } from '../run/narration/index';
+import { narrate } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
-import type { Told } from '../run/narration/told';
+import type { Narration } from '../run/narration/narration';
 import { breaksOf, firstBreak } from '../scenario/first-break';
 import { loadAllParts } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
@@ -17,7 +17,7 @@ import { formatInput } from '../scenario/words';
 import { loadLab } from './index';
 import { testedLabs } from './testing/open-lab';
 import { inputsOf, sessionOf } from './testing/runs';
-import { DENIALS, falsehoodsOf } from './testing/told';
+import { DENIALS, falsehoodsOf } from './testing/narration';
 import { adopt } from '../run/steering/inherit';
 
 const AT_SEC = 10;
@@ -39,11 +39,11 @@ function breakIt(session: Session, action: string, untilSec = ''): void {
 }
 
 /** The line so many seconds after the action. */
-function lineAt(session: Session, afterSec: number): Told {
+function lineAt(session: Session, afterSec: number): Narration {
   session.advance((AT_SEC + afterSec) * US_PER_S);
-  const told = tell(session);
-  if (!told) throw new Error('The line says nothing.');
-  return told;
+  const narration = narrate(session);
+  if (!narration) throw new Error('The line says nothing.');
+  return narration;
 }
 
 function firstWords(lab: Lab): string {
@@ -81,7 +81,7 @@ function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, u
 }
 
 /** Nodes that a line names although they stand exactly as in the run without the action. */
-function untouched(session: Session, { parts, aboutInput }: Told, calm: Map<string, unknown>): string[] {
+function untouched(session: Session, { parts, aboutInput }: Narration, calm: Map<string, unknown>): string[] {
   // These sentences say that a node has not changed.
   if (/has not noticed yet|on with the last copy/.test(textOf(parts))) return [];
   const hit = session.branch.inputs.find(({ id }) => id === aboutInput)?.target.split(/<?->/) ?? [];
@@ -93,7 +93,7 @@ function untouched(session: Session, { parts, aboutInput }: Told, calm: Map<stri
 }
 
 /** Since the action somebody was refused or got no answer, although the line denies it. */
-function deniesLoss({ sim }: Session, { rule }: Told): boolean {
+function deniesLoss({ sim }: Session, { rule }: Narration): boolean {
   if (!DENIALS.includes(rule)) return false;
   const clients = sim.model.nodes.flatMap(({ kind }, index) => (kind.isSource === true ? [index] : []));
   return clients.some(
@@ -130,19 +130,19 @@ describe.each(testedLabs.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
     for (const fault of faultsOf(lab)) {
       breakIt(session, fault, `..${AT_SEC + 8}s`);
       const lines = times.map((sec, i) => {
-        const told = lineAt(session, sec);
-        const text = `${fault}, ${sec} s later: ${textOf(told.parts)}`;
-        expect(untouched(session, told, calm[i]), text).toEqual([]);
-        expect(falsehoodsOf(session, told), text).toEqual([]);
-        expect(deniesLoss(session, told), text).toBe(false);
+        const narration = lineAt(session, sec);
+        const text = `${fault}, ${sec} s later: ${textOf(narration.parts)}`;
+        expect(untouched(session, narration, calm[i]), text).toEqual([]);
+        expect(falsehoodsOf(session, narration), text).toEqual([]);
+        expect(deniesLoss(session, narration), text).toBe(false);
         // After three seconds something has followed, or the line says why not.
-        if (sec === 3 && told.rule === 'early') expect(text).toMatch(/answers may take/);
-        return told;
+        if (sec === 3 && narration.rule === 'early') expect(text).toMatch(/answers may take/);
+        return narration;
       });
       session.seek((AT_SEC + 3) * US_PER_S);
-      expect(tell(session)).toEqual(lines[1]);
+      expect(narrate(session)).toEqual(lines[1]);
       session.seek((AT_SEC + 12) * US_PER_S);
-      expect(tell(session)).toEqual(lines[3]);
+      expect(narrate(session)).toEqual(lines[3]);
     }
   });
 });

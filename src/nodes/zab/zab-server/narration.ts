@@ -1,5 +1,5 @@
-/** What the line under the picture says of a Zab cluster. */
-import { diskOf, isKilled, stateOf, US_PER_S, type Absence, type Tells } from '../../../kernel/index';
+/** What the narration says of a Zab cluster. */
+import { diskOf, isKilled, stateOf, US_PER_S, type Absence, type KindNarration } from '../../../kernel/index';
 import { isMajority } from '../../../patterns/zab/index';
 import { counted } from '../../serving/phrases';
 import { ZAB_SERVER } from '../kinds';
@@ -29,7 +29,7 @@ function whenBack({ gone, count }: Absence): string | null {
   return `{${gone.id}} dropped ${dropped === 1 ? 'a change' : counted(dropped, 'change')} that the new leader does not have`;
 }
 
-export const tells: Tells = {
+export const narration: KindNarration = {
   spare: 'a majority of the servers is enough',
   leads: { mode: 'leader', says: 'leads' },
   harm: [

@@ -1,5 +1,5 @@
-/** What the line under the picture says about a gateway that is gone. */
-import { isKilled, stateOf, type Acted, type SeenNode, type Tells } from '../../../kernel/index';
+/** What the narration says about a gateway that is gone. */
+import { isKilled, stateOf, type Acted, type SeenNode, type KindNarration } from '../../../kernel/index';
 import { grouped } from '../../serving/phrases';
 import { offlineOf } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
@@ -33,7 +33,7 @@ function whileOffline({ actor, nodes, count }: Acted): { says: string; tone: 'wa
   };
 }
 
-export const tells: Tells = {
+export const narration: KindNarration = {
   afterAction: (acted) => {
     const { actor, nodes, isAlone, count } = acted;
     if (areOffline(nodes)) return whileOffline(acted);

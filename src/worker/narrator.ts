@@ -1,10 +1,10 @@
-/** The line that speaks, for one run: sent when it has changed. Loaded at the first action. */
-import type { Told } from '../protocol/messages';
+/** The narration, for one run: sent when it has changed. Loaded at the first action. */
+import type { Narration } from '../protocol/messages';
 import type { Session } from '../run/session';
-import { tell, Without } from '../run/narration/index';
+import { narrate, Without } from '../run/narration/index';
 import type { ChartContext } from '../scenario/signals';
 
-export class Teller {
+export class Narrator {
   private readonly without = new Without();
   /** The line that the page has, as text. The page begins with none. */
   private sent = 'null';
@@ -15,12 +15,12 @@ export class Teller {
   }
 
   /** The line, when it is not what the page has; null for none. */
-  news(session: Session, charts: ChartContext): Told | null | undefined {
+  news(session: Session, charts: ChartContext): Narration | null | undefined {
     this.without.isBehind = false;
-    const told = tell(session, this.without, charts);
-    const text = JSON.stringify(told);
+    const narration = narrate(session, this.without, charts);
+    const text = JSON.stringify(narration);
     if (text === this.sent) return undefined;
     this.sent = text;
-    return told;
+    return narration;
   }
 }

@@ -14,16 +14,16 @@ export function followLine(): () => void {
   const look = (): void => {
     const state = useLab.getState();
     const { life } = state;
-    const told = lessonStepNarration(state) ?? state.told;
+    const narration = lessonStepNarration(state) ?? state.narration;
     const { held } = useHeldLine.getState();
-    const next = hold(held, told, performance.now(), life !== 'running');
+    const next = hold(held, narration, performance.now(), life !== 'running');
     if (next !== held) useHeldLine.setState({ held: next });
   };
   look();
   const timer = setInterval(look, EVERY_MS);
   const end = useLab.subscribe((state, before) => {
     if (
-      state.told !== before.told ||
+      state.narration !== before.narration ||
       state.life !== before.life ||
       lessonStepOn(state) !== lessonStepOn(before)
     )

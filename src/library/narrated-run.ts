@@ -4,7 +4,7 @@ import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { Sweeper, type Swept } from '../run/sweep/sweep';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
-import { tell, Without } from '../run/narration/index';
+import { narrate, Without } from '../run/narration/index';
 import { textOf } from '../run/narration/parts';
 import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/catalogue';
@@ -21,7 +21,7 @@ const STEP_US = 5 * US_PER_S;
  * Makes the first run of a plan. Its line is null when no input has happened.
  * @param events the run ends after this many events at the latest
  */
-export function toldRun(
+export function narratedRun(
   catalogue: Catalogue,
   plan: SweepPlan,
   events: number,
@@ -33,12 +33,12 @@ export function toldRun(
   const session = lightSession(catalogue, plan);
   if (events === Infinity) advanceLightly(session, untilUs);
   else advanceWithin(session, untilUs, events);
-  const told = tell(session, new Without(Infinity), { scope, step: null });
+  const narration = narrate(session, new Without(Infinity), { scope, step: null });
   const { model, sim, spec } = session;
   return {
     summary: summarise({ model, sim, spec, playheadUs: untilUs }, plan.lab, plan.inputWords),
     refusals: session.refusals.take().map(({ sentence }) => sentence),
-    told: told && textOf(told.parts),
+    told: narration && textOf(narration.parts),
   };
 }
 

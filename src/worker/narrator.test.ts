@@ -1,21 +1,21 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Told } from '../protocol/messages';
+import type { Narration } from '../protocol/messages';
 import { createLog } from '../run/history/log';
 import { chainSpec, Rig, rigWithRun } from './testing/rig';
 
 const crash = { action: 'crash', target: 'back', args: [] };
 
-const textOf = (told: Told | null | undefined): string | undefined =>
-  told?.parts.map(({ text }) => text).join('');
+const textOf = (narration: Narration | null | undefined): string | undefined =>
+  narration?.parts.map(({ text }) => text).join('');
 
 /** Plays for so many real milliseconds. @returns the lines that came with the frames */
-function play(rig: Rig, ms: number): (Told | null)[] {
+function play(rig: Rig, ms: number): (Narration | null)[] {
   const before = rig.frames.length;
   for (let passed = 0; passed < ms; passed += 20) {
     rig.nowMs += 20;
     rig.tick(20, 1);
   }
-  return rig.frames.slice(before).flatMap(({ told }) => (told === undefined ? [] : [told]));
+  return rig.frames.slice(before).flatMap(({ narration }) => (narration === undefined ? [] : [narration]));
 }
 
 describe('the line', () => {
@@ -24,11 +24,11 @@ describe('the line', () => {
     expect(play(rig, 1_000)).toEqual([]);
     await rig.ask('act', crash);
     rig.tick(0, 1);
-    expect(textOf(rig.lastFrame.told)).toBe('back crashed. No client has noticed yet.');
+    expect(textOf(rig.lastFrame.narration)).toBe('back crashed. No client has noticed yet.');
     const lines = play(rig, 3_000);
     expect(lines.length).toBeGreaterThan(2);
     expect(lines.length).toBeLessThanOrEqual(12);
-    for (const [i, told] of lines.entries()) expect(told).not.toEqual(lines[i - 1]);
+    for (const [i, narration] of lines.entries()) expect(narration).not.toEqual(lines[i - 1]);
   });
 
   it('is taken back by a jump to before the action, and is the same when the run comes there again', async () => {
@@ -37,11 +37,11 @@ describe('the line', () => {
     await rig.ask('act', crash);
     play(rig, 2_000);
     await rig.ask('seek', { us: 2_000_000 });
-    const { told } = rig.lastFrame;
+    const { narration } = rig.lastFrame;
     await rig.ask('seek', { us: 500_000 });
-    expect(rig.lastFrame.told).toBeNull();
+    expect(rig.lastFrame.narration).toBeNull();
     await rig.ask('seek', { us: 2_000_000 });
-    expect(rig.lastFrame.told).toEqual(told);
+    expect(rig.lastFrame.narration).toEqual(narration);
   });
 
   it('is the same in a run that is opened long after the action as in one that was played there', async () => {
@@ -60,7 +60,7 @@ describe('the line', () => {
     await opened.ask('open', { lab: 'none', spec, at: played.lastFrame.position });
     opened.tick(0, 1);
     const [seen, first, last] = [played.frames, opened.frames.slice(0, 1), opened.frames].map((frames) =>
-      textOf(frames.findLast(({ told }) => told)?.told),
+      textOf(frames.findLast(({ narration }) => narration)?.narration),
     );
     expect(first).not.toBe(seen);
     expect(last).toBe(seen);
@@ -76,10 +76,10 @@ describe('the line', () => {
     const inputs = [{ id: 'i1', atUs: 0, untilUs: null, muted: false, ...crash }];
     const spec = { scenario, seed, knobs, invariants, log: createLog(inputs) };
     const run = new ShownRun(1, spec, () => 0, new Map(), show);
-    expect(run.frame().told).toBeUndefined();
+    expect(run.frame().narration).toBeUndefined();
     await vi.waitFor(() => {
       expect(show).toHaveBeenCalledOnce();
     }, 20_000);
-    expect(textOf(run.frame().told)).toMatch(/^back crashed\. /);
+    expect(textOf(run.frame().narration)).toMatch(/^back crashed\. /);
   });
 });

@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
-import type { Told } from '../../../protocol/messages';
+import type { Narration } from '../../../protocol/messages';
 import { labEntries } from '../../../labs/index';
 import { OWN_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
@@ -22,12 +22,12 @@ import { useShare } from '../../state/share';
 import { askWhy } from '../../state/why/ask-why';
 import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
-import { followLine, useHeldLine } from './held-line';
+import { followLine, useHeldLine } from './held-narration';
 import { lossesIn } from '../../state/pointed';
 import { RescueButton } from './rescue-button';
-import styles from './speaking-line.module.css';
+import styles from './narration-bar.module.css';
 import { StepByStepButton, StepThroughButton } from './step-buttons';
-import { StepLine } from './step-line';
+import { StepLine } from './step-narration';
 import { Words } from './words';
 
 const OwnInvitation = part('The line', async () => (await import('./invitation')).OwnInvitation, {
@@ -37,7 +37,7 @@ const OwnInvitation = part('The line', async () => (await import('./invitation')
 /** One to two sentences: what this is and what to break first, and then what followed from what was done last. */
 export function SpeakingLine() {
   useEffect(followLine, []);
-  const told = useHeldLine(({ held }) => held?.told ?? null);
+  const narration = useHeldLine(({ held }) => held?.narration ?? null);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
   const step = useLab((state) => state.step);
@@ -45,7 +45,13 @@ export function SpeakingLine() {
   const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
   return (
     <section className={styles.line} aria-label="What happens">
-      {step ? <StepLine step={step} /> : told ? <Telling told={told} /> : !isReplaying && <Invitation />}
+      {step ? (
+        <StepLine step={step} />
+      ) : narration ? (
+        <Telling narration={narration} />
+      ) : (
+        !isReplaying && <Invitation />
+      )}
       {!isAtThing && selection && selection.kind !== 'message' && (
         <div className={styles.actions}>
           <b className={styles.whose}>
@@ -93,11 +99,11 @@ function Invitation() {
   );
 }
 
-function Telling({ told }: { told: Told }) {
+function Telling({ narration }: { narration: Narration }) {
   const last = useHistory(({ past }) => past.at(-1)?.words);
   const isHealed = useLab((state) => healRefusal(state) !== null);
   // The line of a lesson step names the lesson step, so the action is that of the run's own line.
-  const ofRun = useLab((state) => (told.rule === 'lessonStep' ? state.told : told));
+  const ofRun = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
   const isSelecting = useLab(({ selection }) => selection !== null);
   const { isOffered, staged } = useLessonStepPlace();
   // A lesson step asks about its own harm. A lesson step without a trouble has nothing to ask about.
@@ -105,7 +111,7 @@ function Telling({ told }: { told: Told }) {
   return (
     <>
       <p className={styles.words}>
-        <Words parts={told.parts} isBad={told.tone === 'bad'} />
+        <Words parts={narration.parts} isBad={narration.tone === 'bad'} />
       </p>
       <Buttons>
         {isOffered && !isHealed && !staged && <CureButton isMain={false} />}
@@ -124,7 +130,7 @@ function Telling({ told }: { told: Told }) {
             Why?
           </Button>
         )}
-        {ofRun && <RescueButton told={ofRun} isSmall={isOffered || isSelecting} />}
+        {ofRun && <RescueButton narration={ofRun} isSmall={isOffered || isSelecting} />}
         {ofRun && <StepThroughButton input={ofRun.aboutInput} />}
         {isOffered ? <LessonButton /> : isHealed ? <BreakButton /> : <CureButton />}
       </Buttons>
@@ -143,7 +149,7 @@ function Buttons({ children }: { children: ReactNode }) {
 }
 
 /** The question that belongs to the line: about its event, else about one of its lost requests, else about its first node. */
-function whyOf({ parts, tone }: Told): (() => void) | null {
+function whyOf({ parts, tone }: Narration): (() => void) | null {
   const links = parts.flatMap(({ link }) => (link ? [link] : []));
   const event = links.find((link) => 'event' in link);
   if (event) return () => void askWhy({ about: 'event', event: event.event });
