@@ -84,14 +84,14 @@ test('a draft that cannot be read is kept as it is, and can be saved as a file @
 });
 
 /** A page of its own, whose browser has this done to it first. */
-async function pageWith(browser: Browser, harm: () => void): Promise<{ page: Page; errors: string[] }> {
+async function pageWith(browser: Browser, impact: () => void): Promise<{ page: Page; errors: string[] }> {
   const page = await (await browser.newContext()).newPage();
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
   });
-  await page.addInitScript(harm);
+  await page.addInitScript(impact);
   return { page, errors };
 }
 
@@ -111,14 +111,14 @@ const fill = (): void => {
   IDBObjectStore.prototype.put = refuse;
 };
 
-for (const [what, harm, sentence] of [
+for (const [what, impact, sentence] of [
   ['blocked', block, 'does not allow the page to store data'],
   ['full', fill, 'storage is full'],
 ] as const) {
   test(`with storage that is ${what} a lab runs, and whoever changes something is told once @slow`, async ({
     browser,
   }) => {
-    const { page, errors } = await pageWith(browser, harm);
+    const { page, errors } = await pageWith(browser, impact);
     await openLab(page, 'load-balancing');
     const told = page.getByRole('status').filter({ hasText: sentence });
     await expect(told).toBeHidden();

@@ -33,14 +33,14 @@ test(
     await expect(line(page)).toContainText('the retries keep it down');
     await clock(page).toBe(18.5);
     await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
-    const harm = chart(page, 'lesson').locator("[data-numbers] p:not([data-ink='ink2'])");
-    const failed = Number(await harm.locator('b').innerText());
+    const impact = chart(page, 'lesson').locator("[data-numbers] p:not([data-ink='ink2'])");
+    const failed = Number(await impact.locator('b').innerText());
     await expect(line(page)).toContainText(`${failed} requests failed`);
 
     await button(page, 'Same moment, with a budget').click();
     await expect(line(page)).toContainText(/has caught up.*last second: \d+ without a budget, \d+ with it/);
     await expect(step(page)).toHaveText('2Cure');
-    await expect.poll(async () => Number(await harm.locator('b').innerText())).toBeLessThan(failed);
+    await expect.poll(async () => Number(await impact.locator('b').innerText())).toBeLessThan(failed);
     expect(await barriers(page)).toEqual([]);
     const cured = await line(page).locator('p').innerText();
     await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -136,7 +136,7 @@ test('links, embedded labs, the stage and experiments keep the released knobs @s
   expect(hashes[0]).toBe(hashes[1]);
 });
 
-test('on a phone the steps, the line, the button and the harm are in sight together', async ({ page }) => {
+test('on a phone the steps, the line, the button and the impact are in sight together', async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 812 });
   await openLab(page, 'retries');
   await button(page, 'Stall the API for 2 s').click();

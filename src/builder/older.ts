@@ -8,7 +8,7 @@ import { NEWER, type Newer } from './palette';
 import { settle } from './settle';
 
 /** What would go wrong at a card without the setting; nothing where the setting would not matter. */
-type Harm = (kinds: Kinds, scenario: Scenario, card: DrawnCard) => string | false | undefined;
+type Impact = (kinds: Kinds, scenario: Scenario, card: DrawnCard) => string | false | undefined;
 
 /** The first group of several servers that a card sends to. Behind a router, only the router sees the servers. */
 function groupBehind(kinds: Kinds, scenario: Scenario, name: string): string | undefined {
@@ -17,7 +17,7 @@ function groupBehind(kinds: Kinds, scenario: Scenario, name: string): string | u
   )?.to;
 }
 
-const HARMS: Readonly<Record<Newer, Harm>> = {
+const IMPACTS: Readonly<Record<Newer, Impact>> = {
   skipsDead: (kinds, scenario, { name, front }) => {
     const copies = namedIn(kinds, front, 'replicas').find((one) => nodesCalled(scenario, one).length > 1);
     if (copies)
@@ -53,7 +53,7 @@ function lacksOf(kinds: Kinds, scenario: Scenario, card: DrawnCard) {
     const nodes = card.nodes.filter(
       (node) => param in specOf(kinds, node).params && node.params?.[param] === undefined,
     );
-    const says = card.part && nodes.length > 0 && HARMS[param](kinds, scenario, card);
+    const says = card.part && nodes.length > 0 && IMPACTS[param](kinds, scenario, card);
     return says ? [{ param, nodes, says, title: specOf(kinds, nodes[0]).params[param].title }] : [];
   });
 }

@@ -44,16 +44,16 @@ describe('a dead member', () => {
     ['a server behind an API gateway', behind('api-gateway', 'gateway'), 'api1'],
     ['a server behind a CDN', behind('cdn', 'cdn'), 'api1'],
   ])('is skipped: %s. An older drawing gets that with one press', (_, scenario, id) => {
-    const harmed = (one: Scenario): number => {
+    const impacted = (one: Scenario): number => {
       const run = runSystem(one, 30, [`5s crash ${id}`]);
       const slowest = run.quantile('responseTimeMs', 0.99, 12);
       return failed(run, 12) + Number(slowest > 900);
     };
-    expect(harmed(scenario)).toBe(0);
-    expect(harmed(older(scenario))).toBeGreaterThan(0);
+    expect(impacted(scenario)).toBe(0);
+    expect(impacted(older(scenario))).toBeGreaterThan(0);
     expect(check(kinds, older(scenario)).about).toBe('trap');
     expect(check(kinds, mended(older(scenario))).about).toBe('ready');
-    expect(harmed(mended(older(scenario)))).toBe(0);
+    expect(impacted(mended(older(scenario)))).toBe(0);
   });
 
   it.each(['crash', 'kill', 'pause'])('[K-C16] gets its share again after a %s', (fault) => {
@@ -64,11 +64,11 @@ describe('a dead member', () => {
 
   it('gives a refused connection to another server, when the balancer is told so', () => {
     const shop = draw('clients balancer service*3 clients>lb lb>api');
-    const harmed = (redispatch: boolean): number =>
+    const impacted = (redispatch: boolean): number =>
       failed(runSystem(shop, 15, ['10100ms kill api1'], { 'lb.redispatch': redispatch }));
-    expect(harmed(false)).toBeGreaterThan(15);
+    expect(impacted(false)).toBeGreaterThan(15);
     // Only the requests that the server had begun.
-    expect(harmed(true)).toBeLessThanOrEqual(4);
+    expect(impacted(true)).toBeLessThanOrEqual(4);
   });
 
   it('[WQ13] returns the message of a killed worker at once', () => {

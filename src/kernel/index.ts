@@ -86,7 +86,7 @@ export { forEachPending, NO_EVENT, type EventHandle } from './queue';
 export { createStreams, nextUniform, streamOffset } from './random';
 export { unlinked, type Letter, type ProtocolStep, type StepWords, type Wording } from './steps';
 export type { Task } from './tasks';
-export type { Absence, Acted, Answers, Harm, KindNarration, Trouble } from './narration';
+export type { Absence, Acted, Answers, Impact, KindNarration, Trouble } from './narration';
 export { formatDuration, US_PER_MS, US_PER_S } from './time';
 export type { EntryKind, NoteFacts, TraceEntry } from './trace';
 export type { Handler, Handlers, Trait, WithParams } from './trait';

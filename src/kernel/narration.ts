@@ -1,8 +1,8 @@
 /** The words that node kinds and policies give to the narration. Types only. */
 import type { SeenNode } from './kinds';
 
-/** A metric of harm that the requests of clients do not show, and the words after its number. */
-export interface Harm {
+/** A metric of impact that the requests of clients do not show, and the words after its number. */
+export interface Impact {
   /** A gauge of what waits or is behind, or a counter of what went wrong. */
   metric: string;
   one: string;
@@ -64,7 +64,7 @@ export interface Acted {
 /** Words of the narration about the nodes of a kind. Nothing here is about one fault or one lab. */
 export interface KindNarration<S = unknown, P = unknown> {
   /** The worst first: only one of them is said. */
-  harm?: readonly Harm[];
+  impact?: readonly Impact[];
   /** The mode that one node has for all others, and what follows its name when it has it. */
   leads?: {
     mode: string;
@@ -75,7 +75,7 @@ export interface KindNarration<S = unknown, P = unknown> {
   answers?: Answers;
   /** A healed fault is not over until the machines of the node are back in this mode. */
   until?: Until;
-  /** The node's own part in the harm, with `{me}` and `{it}`; null when it has none. It is asked only when there is harm. */
+  /** The node's own part in the impact, with `{me}` and `{it}`; null when it has none. It is asked only when there is harm. */
   explains?(trouble: Trouble<S, P>): string | null;
   /** While requests queue because no worker is free: the nodes and groups that each worker waits for. Else empty. */
   stalledBy?(state: S, params: P): string[][];

@@ -23,7 +23,7 @@ async function opened(id: string, inputs: readonly string[]): Promise<Session> {
 
 beforeAll(loadAllParts, 120_000);
 
-/** The words with which a lab counts a harm that no healing undoes. */
+/** The words with which a lab counts an impact that no healing undoes. */
 const LASTING = /lost|overwritten|double|skipped|s missed|half done|without an event|stuck|logged out/;
 
 /** A fault that causes such a loss in each of these labs, and the counter of the loss. */
@@ -47,7 +47,7 @@ const LOSSES: Readonly<Partial<Record<string, readonly [metric: string, ...input
 describe.each(ids)('the line of %s', { timeout: 60_000 }, (id) => {
   it('tells a lasting loss first, and never that all is well', async () => {
     const lesson = await loadLesson(id);
-    const says = lesson && 'harm' in lesson ? lesson.harm.says : '';
+    const says = lesson && 'impact' in lesson ? lesson.impact.says : '';
     const [metric, ...inputs] = LOSSES[id] ?? [];
     // A page that a cache has missed is loaded again.
     expect(metric !== undefined, says).toBe(LASTING.test(says) && id !== 'cache-eviction');

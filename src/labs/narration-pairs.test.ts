@@ -1,5 +1,5 @@
 /**
- * The line with two faults, in every lab: it says what is so, and blames the fault that did the harm.
+ * The line with two faults, in every lab: it says what is so, and blames the fault that did the impact.
  * @module-tag slow
  */
 import { beforeAll, describe, expect, it } from 'vitest';

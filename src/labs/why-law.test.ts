@@ -143,16 +143,16 @@ it.each(testedLabs)(
   async ({ id }) => {
     const session = await broken(id);
     const lesson = await loadLesson(id);
-    const harm = lesson && 'harm' in lesson ? { ...lesson.harm, total: 0 } : undefined;
+    const impact = lesson && 'impact' in lesson ? { ...lesson.impact, total: 0 } : undefined;
     const [untilUs, hash] = [session.playheadUs, session.sim.hashHex()];
-    const replay = replayOf(session, { about: null, untilUs, harm });
+    const replay = replayOf(session, { about: null, untilUs, impact });
     expect([session.playheadUs, session.sim.hashHex()]).toEqual([untilUs, hash]);
     if (!replay) throw new Error('There is nothing to replay.');
     const { captions, request } = replay;
     expect(captions.length).toBeGreaterThanOrEqual(request ? 3 : 2);
     expect(captions.length).toBeLessThanOrEqual(4);
     // Where the lab counts the failures of some clients, the request is one of theirs.
-    const victim = victimOf(harm?.metric);
+    const victim = victimOf(impact?.metric);
     if (
       request?.fate === 'failed' &&
       session.model.nodes.some((node) => node.id === victim && node.kind.isSource)

@@ -92,7 +92,7 @@ interface Opened {
   invitation?: Invitation;
   /** Notes for a speaker, on the opening. */
   notes?: string;
-  /** What differs in the chart from the harm. */
+  /** What differs in the chart from the impact. */
   chart?: Partial<Counted>;
   /** What has happened when an invariant is broken, in the words of the picture, by its id. The main one comes first. */
   broken?: Readonly<Record<string, string>>;
@@ -106,14 +106,14 @@ export interface FixLesson extends Opened {
   /** The opening and the trouble that older links to the steps have, and the inputs of their price. */
   formerly?: Trouble & { opening: KnobValues; price?: Pick<Trouble, 'inputs'> };
   /** `atLeast`: the smallest harm that shows the trouble, where that is not three. */
-  harm: Figure & { atLeast?: number };
+  impact: Figure & { atLeast?: number };
   /** Other knobs, or the figure of a rival that stands beside the harmed system. */
   cure: Pressed & {
     knobs?: KnobValues;
     rival?: Counted;
     /** The name of the cure, as it stands behind "with" and "without": `a budget`. */
     setting?: string;
-    /** The chart's words for the figure of the harm, where the outcome compares that and not the totals. */
+    /** The chart's words for the figure of the impact, where the outcome compares that and not the totals. */
     recovery?: string;
   };
   price: Pressed & {
@@ -126,7 +126,7 @@ export interface FixLesson extends Opened {
     /** The cure does nothing against the second trouble. */
     isLimit?: true;
     /** Whether the price is a wrong result or an outage, and not a wait, a refusal or more work. Default: see `isCost`. */
-    isHarm?: boolean;
+    isDamage?: boolean;
     /** What differs in the chart from the figure. */
     chart?: Partial<Counted>;
   };
@@ -172,7 +172,7 @@ export interface LessonStep extends Pressed {
 }
 
 export function lessonStepsOf(lesson: Lesson): LessonStep[] {
-  return 'harm' in lesson ? ofCure(lesson) : ofProtocol(lesson);
+  return 'impact' in lesson ? ofCure(lesson) : ofProtocol(lesson);
 }
 
 /** A first step that lasts no longer than this has short windows. */
@@ -188,7 +188,7 @@ export function stepGridOf(lab: Lab, lesson: Lesson, pressUs: number, untilUs: n
 
 /** The lesson steps as older links have them; null where they are the same. */
 export function formerLesson(lesson: Lesson): Lesson | null {
-  if (!('harm' in lesson) || !lesson.formerly) return null;
+  if (!('impact' in lesson) || !lesson.formerly) return null;
   const { opening, price, ...trouble } = lesson.formerly;
   return { ...lesson, opening, break: { ...lesson.break, ...trouble }, price: { ...lesson.price, ...price } };
 }
@@ -202,7 +202,7 @@ function pressed({ button, words }: Pressed): Pressed {
  * @param figure the figure of that run
  */
 export function countedOf(lesson: Lesson, id: LessonStep['id'], figure: Counted): Counted | null {
-  const isCure = 'harm' in lesson;
+  const isCure = 'impact' in lesson;
   const own =
     id === 'price' ? (isCure ? priceChart(lesson) : lesson.chart) : isCure ? lesson.chart : undefined;
   const isRival = isCure && id !== 'break' && figure === lesson[id].rival;
@@ -214,24 +214,24 @@ export function countedOf(lesson: Lesson, id: LessonStep['id'], figure: Counted)
   return counted.stat !== 'broken' && (isCure || own?.metric !== undefined) ? counted : null;
 }
 
-/** The third step keeps what the first two show around their harm. */
+/** The third step keeps what the first two show around their impact. */
 function priceChart({ chart: { opposite, beside, acts } = {}, price }: FixLesson): Partial<Counted> {
   return { opposite, beside, acts, ...price.chart };
 }
 
 /** Tells whether the figure of a step is a cost, which is amber. Failures, pitfalls and limits are harm, unless the lab says otherwise. */
 export function isCost(lesson: Lesson, id: LessonStep['id']): boolean {
-  if (id !== 'price' || !('harm' in lesson)) return false;
-  const { pitfall, isLimit, isHarm, figure } = lesson.price;
-  if (isHarm !== undefined) return !isHarm;
+  if (id !== 'price' || !('impact' in lesson)) return false;
+  const { pitfall, isLimit, isDamage, figure } = lesson.price;
+  if (isDamage !== undefined) return !isDamage;
   return !pitfall && !isLimit && !/failed|errors/.test(figure.metric);
 }
 
-function ofCure({ opening = {}, break: trouble, harm, cure, price }: FixLesson): LessonStep[] {
+function ofCure({ opening = {}, break: trouble, impact, cure, price }: FixLesson): LessonStep[] {
   const { inputs, when } = trouble;
   const knobs = { ...opening, ...cure.knobs };
-  const broken: Play = { knobs: opening, inputs, when, figure: harm };
-  const cured: Play = { knobs, inputs, figure: cure.rival ?? harm, like: broken };
+  const broken: Play = { knobs: opening, inputs, when, figure: impact };
+  const cured: Play = { knobs, inputs, figure: cure.rival ?? impact, like: broken };
   const [figure, paid] = [price.figure, price.rival ?? price.figure];
   const priced = price.inputs
     ? {

@@ -14,7 +14,7 @@ import { themedSvg, type Drawing } from './steps-svg';
 const PADDING = { wide: 16, phone: 8 };
 const GAP = 10;
 
-/** The preview shows the break of a lab, and the call of an outage, where its harm lasts. */
+/** The preview shows the break of a lab, and the call of an outage, where its impact lasts. */
 function cardOf(id: string): { title: string; question: string; step: number } {
   const outage = outageCards.find((one) => OUTAGE_LAB + one.id === id);
   if (outage) return { title: outage.title, question: outage.summary, step: 3 };

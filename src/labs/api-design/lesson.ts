@@ -34,7 +34,7 @@ export const lesson: FixLesson = {
         '{api} sent {#total failures} as 200 OK. The monitor reads only the status, so it shows no error.',
     },
   },
-  harm: { says: 'hidden failures', metric: 'shoppers.hiddenFailures', stat: 'count' },
+  impact: { says: 'hidden failures', metric: 'shoppers.hiddenFailures', stat: 'count' },
   cure: {
     button: 'Answer with 503',
     setting: 'an error status',

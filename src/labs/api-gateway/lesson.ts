@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
         'The flood fills {auth} before any limit sees it. The tokens of {users} cannot be checked: {#total requests} failed.',
     },
   },
-  harm: FAILED,
+  impact: FAILED,
   cure: {
     button: 'Limit by address first',
     setting: 'the limit first',

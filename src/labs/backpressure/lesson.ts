@@ -33,7 +33,7 @@ export const lesson: FixLesson = {
     },
   },
   chart: { title: 'Items lost at writer' },
-  harm: { says: 'items lost', metric: 'writer.itemsLost', stat: 'count', toSec: 5 },
+  impact: { says: 'items lost', metric: 'writer.itemsLost', stat: 'count', toSec: 5 },
   cure: {
     button: 'Push back',
     knobs: { 'reader.policy': 'shed', 'inner.policy': 'credits' },

@@ -25,7 +25,7 @@ export const lesson: FixLesson = {
         'The scans push the popular pages out of the {cache}. {#total reads} of evicted pages had to wait for the database.',
     },
   },
-  harm: { says: 'popular pages missed', metric: 'cache.missedAgain', stat: 'count' },
+  impact: { says: 'popular pages missed', metric: 'cache.missedAgain', stat: 'count' },
   cure: {
     button: 'Evict the least often used',
     setting: 'LFU',
@@ -39,7 +39,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: true,
+    isDamage: true,
     button: 'Make other pages popular',
     inputs: ['0s set readers.firstKey 6'],
     figure: { says: 'misses', metric: 'db.reads', stat: 'count' },

@@ -33,7 +33,7 @@ export const lesson: FixLesson = {
         'Each change passes only one server, so the others keep older prices. {#total reads} got a price that {db} no longer has.',
     },
   },
-  harm: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
+  impact: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
   cure: {
     button: 'Tell every cache',
     setting: 'invalidation',

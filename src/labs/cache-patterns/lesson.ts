@@ -31,7 +31,7 @@ export const lesson: FixLesson = {
       atSec: 1,
     },
   },
-  harm: { says: 'lost writes', metric: 'cache.writesLost', stat: 'count' },
+  impact: { says: 'lost writes', metric: 'cache.writesLost', stat: 'count' },
   cure: {
     button: 'Write through',
     setting: 'write-through',

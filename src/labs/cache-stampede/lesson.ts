@@ -30,7 +30,7 @@ export const lesson: FixLesson = {
       atSec: 1,
     },
   },
-  harm: { says: 'loads at db', metric: 'db.requests.arrived', stat: 'count' },
+  impact: { says: 'loads at db', metric: 'db.requests.arrived', stat: 'count' },
   cure: {
     button: 'Let only one reader load it',
     setting: 'a lock',

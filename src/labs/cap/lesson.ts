@@ -10,7 +10,7 @@ function ofClients(store: string, says: string, metric: string): Counted {
   return { says, metric: `*-${store}.${metric}`, stat: 'count', opposite };
 }
 
-const harm = ofClients('ap', 'old prices shown', 'outdatedReads');
+const impact = ofClients('ap', 'old prices shown', 'outdatedReads');
 const refused = ofClients('ap', 'requests refused', '{failed,unknown}');
 
 export const lesson: FixLesson = {
@@ -20,7 +20,7 @@ export const lesson: FixLesson = {
     is: 'A store keeps copies of a price in the north and the south.',
     try: 'Split the network. Do both sides see the same price?',
   },
-  chart: { opposite: harm.opposite },
+  chart: { opposite: impact.opposite },
   break: {
     button: 'Split north from south',
     inputs: [SPLIT],
@@ -32,11 +32,11 @@ export const lesson: FixLesson = {
         'Both sides answer, but no change crosses the split. Users were shown {#total old price|old prices}.',
     },
   },
-  harm,
+  impact,
   cure: {
     button: 'Same split, a consistent store',
     rival: {
-      ...ofClients('cp', harm.says, 'outdatedReads'),
+      ...ofClients('cp', impact.says, 'outdatedReads'),
       beside: { says: 'refused', metric: '*-cp.{failed,unknown}' },
     },
     words: {
@@ -50,7 +50,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: false,
+    isDamage: false,
     button: 'Lose one more copy',
     inputs: [SPLIT, '0s crash cp3', '0s crash ap3'],
     figure: refused,

@@ -18,7 +18,7 @@ export const lesson: FixLesson = {
         'Readers wait for {reviews} and hold the threads of {shop}. {#total buyers} failed, who need only {stock}.',
     },
   },
-  harm: {
+  impact: {
     says: 'buyers failed',
     metric: 'buyers.requests.{failed,rejected,timedOut,dropped}',
     stat: 'count',

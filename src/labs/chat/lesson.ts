@@ -27,7 +27,7 @@ export const lesson: FixLesson = {
         '{gateway1} stopped, and all its clients come back at once, wave after wave. {gateway2} has refused {#total attempts}.',
     },
   },
-  harm: { says: 'attempts refused', metric: 'gateway*.refused', stat: 'count' },
+  impact: { says: 'attempts refused', metric: 'gateway*.refused', stat: 'count' },
   cure: {
     button: 'Come back at random times',
     knobs: { 'crowds.jitterSec': 30 },

@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
         'The {caller} keeps calling although the {dependency} hangs. Its workers are stuck, so {#total requests} failed.',
     },
   },
-  harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 6 },
+  impact: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 6 },
   cure: {
     button: 'Add a breaker',
     knobs: { 'caller.breaker': true },

@@ -17,7 +17,7 @@ export const lesson: FixLesson = {
         'Users bid at one replica, and reloaded from another. {#total reads} missed the user’s own bid.',
     },
   },
-  harm: { says: 'reads that miss one’s own write', metric: 'c.readYourWrites', stat: 'count' },
+  impact: { says: 'reads that miss one’s own write', metric: 'c.readYourWrites', stat: 'count' },
   chart: { says: 'own bids not seen' },
   cure: {
     button: 'Read your own writes',

@@ -20,7 +20,7 @@ export const lesson: FixLesson = {
       atSec: 3,
     },
   },
-  harm: { says: 'of 200 keys moved', metric: 'router.keysMoved', stat: 'count' },
+  impact: { says: 'of 200 keys moved', metric: 'router.keysMoved', stat: 'count' },
   cure: {
     button: 'Put the nodes on a ring',
     setting: 'a ring',
@@ -35,7 +35,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: false,
+    isDamage: false,
     button: 'Give each node only one part',
     inputs: ['0s join node-5'],
     pitfall: { 'router.virtualNodes': 1 },

@@ -24,7 +24,7 @@ export const lesson: FixLesson = {
       atSec: 3.5,
     },
   },
-  harm: { says: 'users miss their own change', metric: 'users.ownMissing', stat: 'count' },
+  impact: { says: 'users miss their own change', metric: 'users.ownMissing', stat: 'count' },
   cure: {
     button: 'Wait for my version',
     setting: 'reads that wait',

@@ -18,7 +18,7 @@ export const lesson: FixLesson = {
         'Without a transaction the coins are taken, but never given. Two databases together left {#total transfers} half done.',
     },
   },
-  harm: { says: 'transfers half done', metric: 'app.halfTransfers', stat: 'count' },
+  impact: { says: 'transfers half done', metric: 'app.halfTransfers', stat: 'count' },
   cure: {
     button: 'Use transactions everywhere',
     setting: 'transactions',

@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
         '{c1} paused for longer than its lock lasts. It woke up, and overwrote {#total newer write|newer writes}.',
     },
   },
-  harm: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count', atLeast: 1 },
+  impact: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count', atLeast: 1 },
   cure: {
     button: 'Check fencing tokens',
     setting: 'a fence',

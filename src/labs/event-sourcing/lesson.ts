@@ -34,7 +34,7 @@ export const lesson: FixLesson = {
     },
   },
   chart: { title: 'Slowest response' },
-  harm: { says: 'ms for the slowest answer', metric: 'responseTimeMs', stat: 'max', toSec: 5 },
+  impact: { says: 'ms for the slowest answer', metric: 'responseTimeMs', stat: 'max', toSec: 5 },
   cure: {
     button: 'Keep snapshots',
     knobs: { 'services.snapshotEvery': 100 },

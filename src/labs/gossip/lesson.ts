@@ -28,7 +28,7 @@ export const lesson: FixLesson = {
     },
   },
   chart: { title: 'False failure reports' },
-  harm: { says: 'members declared m7 dead', metric: 'turnedDead', stat: 'count' },
+  impact: { says: 'members declared m7 dead', metric: 'turnedDead', stat: 'count' },
   cure: {
     button: 'Suspect first',
     knobs: { 'members.suspectsFirst': true },

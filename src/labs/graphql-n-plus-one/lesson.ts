@@ -18,7 +18,7 @@ export const lesson: FixLesson = {
         'Each row of the page has a query of its own, and the slow {db} cannot keep up with them: {#total pages} failed.',
     },
   },
-  harm: { says: 'pages failed', metric: 'errorsPerSec', stat: 'count' },
+  impact: { says: 'pages failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Batch the loads',
     knobs: { 'api.batches': true },
@@ -32,7 +32,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: true,
+    isDamage: true,
     button: 'Trust the order of the rows',
     inputs: ['0s set api.trustsOrder true'],
     figure: { says: 'wrong pages', metric: 'api.wrongAnswers', stat: 'count' },

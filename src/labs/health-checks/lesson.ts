@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
         '{s2} fails every probe, and nobody acts. It still gets every fourth request: {#total requests} failed.',
     },
   },
-  harm: {
+  impact: {
     says: 'requests failed in the last 4 s',
     metric: 'errorsPerSec',
     stat: 'count',

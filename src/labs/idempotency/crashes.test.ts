@@ -65,7 +65,7 @@ function pay(mode: Mode, fault: readonly Input[], recorder?: Recorder): Simulati
  * `twice`: charged twice. `never`: not charged although there is a receipt. `open`: the client never learns the
  * result. Otherwise there is no harm.
  */
-function harmOf(sim: Simulation): string {
+function impactOf(sim: Simulation): string {
   const { orders } = (nodeOf(sim.world, 'ledger')?.state as AccountLedgerState).durable;
   const times = [...orders.values()].reduce((sum, charged) => sum + charged.times, 0);
   if (times > 1) return 'twice';
@@ -83,9 +83,9 @@ function stepsOf(mode: Mode): number[] {
 const SIGNS: Readonly<Record<string, string>> = { '': '.', twice: '2', never: '0', open: '?' };
 
 /** The results of a crash of a node before and after each step: two signs per step. */
-function harmsOf(mode: Mode, node: string): string {
+function impactsOf(mode: Mode, node: string): string {
   const crashAt = (atUs: number): string =>
-    SIGNS[harmOf(pay(mode, [input('crash', node, atUs, atUs + 300 * US_PER_MS)]))];
+    SIGNS[impactOf(pay(mode, [input('crash', node, atUs, atUs + 300 * US_PER_MS)]))];
   return stepsOf(mode)
     .map((atUs) => crashAt(atUs) + crashAt(atUs + 1))
     .join(' ');
@@ -105,8 +105,8 @@ describe('a crash before and after each step of a payment', () => {
     ['ledger', 'clients', '.. .. .. .. .. .. ..'],
     ['ledger', 'pay1', '.. .. .. .. .. .. ..'],
     ['ledger', 'ledger', '.. .. .. .. .. .. ..'],
-  ] as const)('keys: %s, %s crashes: %s', (mode, node, harms) => {
-    expect(harmsOf(mode, node)).toBe(harms);
+  ] as const)('keys: %s, %s crashes: %s', (mode, node, impacts) => {
+    expect(impactsOf(mode, node)).toBe(impacts);
   });
 
   //    ordered, at the service, key locked, checked, at the ledger, charged, reported, key done, answered
@@ -120,8 +120,8 @@ describe('a crash before and after each step of a payment', () => {
     ['disk, locked', 'clients', '.. .. .. .. .. .. .. .. ..'],
     ['disk, locked', 'pay1', '.. .. .? ?? ?? ?? ?? ?. ..'],
     ['disk, locked', 'ledger', '?? ?? ?? ?? ?? ?. .. .. ..'],
-  ] as const)('keys: %s, %s crashes: %s', (mode, node, harms) => {
-    expect(harmsOf(mode, node)).toBe(harms);
+  ] as const)('keys: %s, %s crashes: %s', (mode, node, impacts) => {
+    expect(impactsOf(mode, node)).toBe(impacts);
   });
 });
 
@@ -133,14 +133,14 @@ describe('a payment that loses one message', () => {
     ['disk, done', ['', 'never', '', '']],
     ['disk, locked', ['', 'open', 'open', '']],
     ['ledger', ['', '', '', '']],
-  ] as const)('keys: %s, request, charge, report or answer lost: %j', (mode, harms) => {
+  ] as const)('keys: %s, request, charge, report or answer lost: %j', (mode, impacts) => {
     const ways = ['clients->pay1', 'pay1->ledger', 'ledger->pay1', 'pay1->clients'];
     const steps = stepsOf(mode);
     const lost = ways.map((way) => {
       // It is the only message of its link so far, so the cut loses it wherever it is.
       const cut = input('cut', way, steps[0], steps.at(-1));
-      return harmOf(pay(mode, [cut]));
+      return impactOf(pay(mode, [cut]));
     });
-    expect(lost).toEqual(harms);
+    expect(lost).toEqual(impacts);
   });
 });

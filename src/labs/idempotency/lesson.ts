@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
       atSec: 3,
     },
   },
-  harm: { says: 'double charges', metric: 'ledger.chargedAgain', stat: 'count' },
+  impact: { says: 'double charges', metric: 'ledger.chargedAgain', stat: 'count' },
   cure: {
     button: 'Use idempotency keys',
     setting: 'idempotency keys',

@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
         'After {$leader} crashed, nobody led for a while. The next leader dropped what was long overdue: {#total runs} were missed.',
     },
   },
-  harm: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10.9 },
+  impact: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10.9 },
   cure: {
     button: 'Catch up on all runs',
     knobs: { 'schedulers.catchUp': 'all' },

@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
         'The lease of {$leader} ran out, but it goes on. Two leaders work at once: they overwrote each other {#total time|times}.',
     },
   },
-  harm: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count' },
+  impact: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count' },
   cure: {
     button: 'Step down when the lease ends',
     setting: 'a clock check',

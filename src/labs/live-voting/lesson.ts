@@ -31,7 +31,7 @@ export const lesson: FixLesson = {
         'The log takes every vote, but one partition has only one tally. {#figure votes} wait, while two tallies are idle.',
     },
   },
-  harm: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
+  impact: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
   cure: {
     button: 'Split the log in three',
     knobs: { 'log-controller.partitions': 3 },

@@ -25,7 +25,7 @@ export const lesson: FixLesson = {
         'Round robin does not look at load. {s3} still gets its quarter, and its queue has grown to {#total request|requests}.',
     },
   },
-  harm: { says: 'requests that wait at s3', metric: 's3.queueLength', stat: 'last' },
+  impact: { says: 'requests that wait at s3', metric: 's3.queueLength', stat: 'last' },
   cure: {
     button: 'Send to the least busy',
     knobs: { 'lb.strategy': 'leastConnections' },

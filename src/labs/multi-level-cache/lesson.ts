@@ -42,7 +42,7 @@ export const lesson: FixLesson = {
         'No level answers a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
     },
   },
-  harm: { says: 'reads failed', metric: 'errorsPerSec', stat: 'count' },
+  impact: { says: 'reads failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Switch the levels on',
     setting: 'the caches',
@@ -61,7 +61,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: true,
+    isDamage: true,
     button: 'Change some pages',
     inputs: ['0s set clients.writeRatio 0.1'],
     figure: { says: 'reads of an old page', metric: 'staleReads', stat: 'count' },

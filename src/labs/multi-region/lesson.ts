@@ -18,7 +18,7 @@ export const lesson: FixLesson = {
         '{east} is lost. {dns} notices it late, and users keep the old address: {#total requests} failed.',
     },
   },
-  harm: {
+  impact: {
     says: 'requests failed in the last 2 s',
     metric: 'errorsPerSec',
     stat: 'count',

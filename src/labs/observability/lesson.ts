@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
         '{front} chooses what to trace before it knows what will fail. So {#total errors} have no trace.',
     },
   },
-  harm: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },
+  impact: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },
   cure: {
     button: 'Decide when the trace has ended',
     knobs: { 'front.sampleRatio': 1, 'collector.samplesTail': true },

@@ -63,7 +63,7 @@ function order(mode: Mode, faults: readonly Input[], untilSec: number, recorder?
  * `lost`: an order without a parcel. `invented`: a parcel without an order. `twice`: two parcels. Otherwise there is
  * no harm.
  */
-function harmOf({ world }: Simulation): string {
+function impactOf({ world }: Simulation): string {
   const { changes } = (nodeOf(world, 'database')?.state as OutboxDatabaseState).durable;
   const { times } = (nodeOf(world, 'shipments')?.state as LedgerState).durable;
   const parcels = [...times.values()].reduce((sum, n) => sum + n, 0);
@@ -80,14 +80,14 @@ function momentsOf(mode: Mode): number[] {
 }
 
 /** All possible results of a crash of a node just before and just after each step. */
-function harmsOf(mode: Mode, node: string): string {
-  const harms = momentsOf(mode).flatMap((atUs) =>
+function impactsOf(mode: Mode, node: string): string {
+  const impacts = momentsOf(mode).flatMap((atUs) =>
     [atUs, atUs + 1].map((at) =>
-      harmOf(order(mode, [input('crash', node, at, at + 300 * US_PER_MS)], ENDS_SEC)),
+      impactOf(order(mode, [input('crash', node, at, at + 300 * US_PER_MS)], ENDS_SEC)),
     ),
   );
-  return [...new Set(harms)]
-    .filter((harm) => harm !== '')
+  return [...new Set(impacts)]
+    .filter((impact) => impact !== '')
     .sort()
     .join(' ');
 }
@@ -96,8 +96,10 @@ const NODES = ['orders', 'database', 'relay', 'broker', 'shipping', 'shipments']
 
 describe('a crash between any two steps', { timeout: 60_000 }, () => {
   it.each(['table', 'log'] as const)('outbox and inbox, by the %s: does no harm, whoever crashes', (mode) => {
-    expect(harmOf(order(mode, [], ENDS_SEC))).toBe('');
-    expect(NODES.map((node) => `${node}: ${harmsOf(mode, node)}`)).toEqual(NODES.map((node) => `${node}: `));
+    expect(impactOf(order(mode, [], ENDS_SEC))).toBe('');
+    expect(NODES.map((node) => `${node}: ${impactsOf(mode, node)}`)).toEqual(
+      NODES.map((node) => `${node}: `),
+    );
   });
 
   it.each([
@@ -110,8 +112,8 @@ describe('a crash between any two steps', { timeout: 60_000 }, () => {
     ['ticked off first', 'relay', 'lost'],
     ['no inbox', 'relay', 'twice'],
     ['marked first', 'shipping', 'lost'],
-  ] as const)('%s, %s crashes: %s', (mode, node, harms) => {
-    expect(harmsOf(mode, node)).toBe(harms);
+  ] as const)('%s, %s crashes: %s', (mode, node, impacts) => {
+    expect(impactsOf(mode, node)).toBe(impacts);
   });
 });
 
@@ -125,11 +127,11 @@ describe('an order that loses all messages of one way for three seconds', { time
     ['after', ['database->orders: lost', 'orders->broker: lost']],
     ['before', ['orders->database: invented', 'broker->orders: invented']],
     ['together', ['orders->database: invented', 'orders->broker: lost']],
-  ] as const)('%s: %j', (mode, harms) => {
+  ] as const)('%s: %j', (mode, impacts) => {
     const found = ways.map((way) => {
       const cut = input('cut', way, ORDERED_SEC * US_PER_S - 1, (ORDERED_SEC + 3) * US_PER_S);
-      return `${way}: ${harmOf(order(mode, [cut], ENDS_SEC))}`;
+      return `${way}: ${impactOf(order(mode, [cut], ENDS_SEC))}`;
     });
-    expect(found.filter((harm) => !harm.endsWith(': ')).sort()).toEqual([...harms].sort());
+    expect(found.filter((impact) => !impact.endsWith(': ')).sort()).toEqual([...impacts].sort());
   });
 });

@@ -108,7 +108,7 @@ describe('writing to two places', BUSY, () => {
   const crash = { inputs: ['5s..6s crash orders', '12s spike clients 0x 60s'] };
 
   /** Orders without a parcel, and parcels without an order. */
-  function harmOf(seed: number, knobs: KnobValues): { lost: number; invented: number } {
+  function impactOf(seed: number, knobs: KnobValues): { lost: number; invented: number } {
     const session = runFor(lab, 20, { ...crash, seed, knobs });
     const { changes } = storeOf(session);
     const parcels = parcelsOf(session);
@@ -122,14 +122,14 @@ describe('writing to two places', BUSY, () => {
 
   it('loses with seed 13 and invents with seed 12: same service, same crash', () => {
     const knobs = { 'orders.events': 'together' };
-    expect(harmOf(13, knobs)).toEqual({ lost: 2, invented: 0 });
-    expect(harmOf(12, knobs)).toEqual({ lost: 0, invented: 1 });
-    for (const seed of [12, 13]) expect(harmOf(seed, {})).toEqual({ lost: 0, invented: 0 });
+    expect(impactOf(13, knobs)).toEqual({ lost: 2, invented: 0 });
+    expect(impactOf(12, knobs)).toEqual({ lost: 0, invented: 1 });
+    for (const seed of [12, 13]) expect(impactOf(seed, {})).toEqual({ lost: 0, invented: 0 });
   });
 
   it.each(SEEDS)('after the change it only loses, before it only invents: seed %i', (seed) => {
-    expect(harmOf(seed, { 'orders.events': 'after' }).invented).toBe(0);
-    expect(harmOf(seed, { 'orders.events': 'before' }).lost).toBe(0);
+    expect(impactOf(seed, { 'orders.events': 'after' }).invented).toBe(0);
+    expect(impactOf(seed, { 'orders.events': 'before' }).lost).toBe(0);
   });
 });
 

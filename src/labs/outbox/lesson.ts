@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
       atSec: 5,
     },
   },
-  harm: { says: 'orders saved without an event', metric: 'orders.halfDone', stat: 'count' },
+  impact: { says: 'orders saved without an event', metric: 'orders.halfDone', stat: 'count' },
   cure: {
     button: 'Write the event with the order',
     setting: 'an outbox',

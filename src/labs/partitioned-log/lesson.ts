@@ -37,7 +37,7 @@ export const lesson: FixLesson = {
         '{c2} committed, and crashed before the work. The next one began after the commit: {#total records} were skipped.',
     },
   },
-  harm: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
+  impact: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
   cure: {
     button: 'Commit after the work',
     knobs: { 'consumers.commits': 'after' },
@@ -52,7 +52,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: true,
+    isDamage: true,
     button: 'Crash c2 before it can commit',
     inputs: ['0s..1.5s cut c2->group', '1.5s crash c2'],
     figure: { says: 'records done twice', metric: 'results.repeats', stat: 'count' },

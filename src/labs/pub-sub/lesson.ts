@@ -19,7 +19,7 @@ export const lesson: FixLesson = {
       atSec: 6.5,
     },
   },
-  harm: { says: 'messages missed', metric: 'screen.missed', stat: 'count' },
+  impact: { says: 'messages missed', metric: 'screen.missed', stat: 'count' },
   cure: {
     button: 'Make the subscription durable',
     setting: 'a durable subscription',

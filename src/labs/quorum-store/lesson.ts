@@ -29,7 +29,7 @@ export const lesson: FixLesson = {
       outcome: 'The write went to one side, and the read to the other. {#total reads} got an old price.',
     },
   },
-  harm: { says: 'reads that miss a confirmed write', metric: 'c*.outdatedReads', stat: 'count' },
+  impact: { says: 'reads that miss a confirmed write', metric: 'c*.outdatedReads', stat: 'count' },
   cure: {
     button: 'Read and write a majority',
     setting: 'majorities',
@@ -44,7 +44,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: false,
+    isDamage: false,
     button: 'What does it cost?',
     figure: { says: 'requests refused', metric: 'c*.{failed,unknown}', stat: 'count' },
     words: {

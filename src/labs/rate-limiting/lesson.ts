@@ -33,7 +33,7 @@ export const lesson: FixLesson = {
         '{bot} floods the queue of {api}. Whenever that was full, anybody was refused: {#total requests} of {clients} failed.',
     },
   },
-  harm: {
+  impact: {
     says: 'honest requests failed',
     metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
     stat: 'count',

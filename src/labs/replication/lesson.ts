@@ -26,7 +26,7 @@ export const lesson: FixLesson = {
       atSec: 3.5,
     },
   },
-  harm: { says: 'saved writes lost', metric: 'lostWrites', stat: 'count' },
+  impact: { says: 'saved writes lost', metric: 'lostWrites', stat: 'count' },
   cure: {
     button: 'Wait for one replica',
     setting: 'a copy before “saved”',

@@ -28,7 +28,7 @@ export const lesson: FixLesson = {
         '{api} is well again, but the retries keep it down. It answers callers who have gone: {#total requests} failed.',
     },
   },
-  harm: {
+  impact: {
     says: 'requests failed in the last second',
     metric: FAILED,
     stat: 'count',

@@ -40,7 +40,7 @@ export const lesson: FixLesson = {
     },
   },
   chart: { says: 'orders that got stuck' },
-  harm: { says: 'orders stuck', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
+  impact: { says: 'orders stuck', metric: '*.{abandoned,sagasToPerson}', stat: 'count' },
   cure: {
     button: 'Undo the earlier steps',
     knobs: { 'orchestrator.compensates': true, 'participants.compensates': true },

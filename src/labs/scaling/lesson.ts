@@ -24,7 +24,7 @@ export const lesson: FixLesson = {
         'Nothing crashed, but {#total users} were logged out. {lb} moved them to {s5}, and their logins stayed behind.',
     },
   },
-  harm: { says: 'users logged out', metric: 'clients.sessionsLost', stat: 'count' },
+  impact: { says: 'users logged out', metric: 'clients.sessionsLost', stat: 'count' },
   cure: {
     button: 'Keep sessions in a store',
     knobs: { 'servers.inMemory': false, 'big.inMemory': false },

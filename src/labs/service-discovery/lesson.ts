@@ -18,7 +18,7 @@ export const lesson: FixLesson = {
         '{s2} is dead, but {registry} lists it until its lease ends. So it is still called, and {#total requests} failed.',
     },
   },
-  harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
+  impact: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Shorten the leases',
     knobs: {

@@ -16,7 +16,7 @@ export const lesson: FixLesson = {
       outcome: 'Every third call goes to {bank1}, and nobody tries another server. {#total requests} failed.',
     },
   },
-  harm: {
+  impact: {
     says: 'requests failed',
     metric: 'users.requests.{failed,rejected,timedOut,dropped}',
     stat: 'count',

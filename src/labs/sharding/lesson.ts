@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
         'A rush of new orders, with rising numbers: all lie in the range of {s4}. It cannot keep up, and {#total orders} failed.',
     },
   },
-  harm: { says: 'orders failed', metric: 'app.requests.{failed,rejected,timedOut,dropped}', stat: 'count' },
+  impact: { says: 'orders failed', metric: 'app.requests.{failed,rejected,timedOut,dropped}', stat: 'count' },
   cure: {
     button: 'Shard by hash',
     knobs: { 'planner.scheme': 'hash' },

@@ -17,7 +17,7 @@ export const lesson: FixLesson = {
         '{w4} copies the photo of nova into 100,000 feeds, and other posts are stuck behind it. {#total reads} got an old feed.',
     },
   },
-  harm: { says: 'old feeds read', metric: 'oldLooks', stat: 'count' },
+  impact: { says: 'old feeds read', metric: 'oldLooks', stat: 'count' },
   cure: {
     button: 'Fetch her posts on reading',
     knobs: { 'posts.way': 'hybrid' },

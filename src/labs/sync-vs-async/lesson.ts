@@ -36,7 +36,7 @@ export const lesson: FixLesson = {
       outcome: 'A call works only while the other side is up. Without {stock}, {#total orders} failed.',
     },
   },
-  harm: { says: 'orders failed', metric: '{sync,async}.failures', stat: 'count' },
+  impact: { says: 'orders failed', metric: '{sync,async}.failures', stat: 'count' },
   cure: {
     button: 'Send the orders through a queue',
     knobs: { 'sync.ratePerSec': 0, 'async.ratePerSec': 10 },
@@ -52,7 +52,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: true,
+    isDamage: true,
     button: 'Let stock sell out',
     inputs: ['0s set stock.declineRatio 1'],
     figure: { says: 'orders declined later', metric: '{sync,async}.declinedLater', stat: 'count' },

@@ -16,7 +16,7 @@ export const lesson: FixLesson = {
         'One server of eight is slow, but every second answer needs it. {#total requests} took too long and failed.',
     },
   },
-  harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
+  impact: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Ask a second server',
     knobs: { 'root.hedge': true },

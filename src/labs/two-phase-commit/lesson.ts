@@ -23,7 +23,7 @@ export const lesson: FixLesson = {
         'Only {coordinator} may decide, and it is down, so {#figure locks} stay blocked. Only hotel guests, who book no trip, still get answers.',
     },
   },
-  harm: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
+  impact: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
   cure: {
     button: 'Add a third phase',
     knobs: { 'coordinator.protocol': 'threePhase' },

@@ -42,7 +42,7 @@ export const lesson: FixLesson = {
         '{shop} pasted the text into its query, and ran it as SQL. {#total searches} showed the orders of other people.',
     },
   },
-  harm: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
+  impact: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
   cure: {
     button: 'Bind the values',
     setting: 'bound values',

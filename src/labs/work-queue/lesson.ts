@@ -20,7 +20,7 @@ export const lesson: FixLesson = {
         '{queue} kept no copy of the jobs that went to {c1}. {#total jobs} are lost, and nobody will do them.',
     },
   },
-  harm: { says: 'jobs lost', metric: 'queue.losses', stat: 'count' },
+  impact: { says: 'jobs lost', metric: 'queue.losses', stat: 'count' },
   cure: {
     button: 'Acknowledge after the work',
     knobs: { 'queue.delivery': 'atLeastOnce' },
@@ -35,7 +35,7 @@ export const lesson: FixLesson = {
     },
   },
   price: {
-    isHarm: true,
+    isDamage: true,
     button: 'Lose the acknowledgements',
     inputs: ['0s cut c1->queue'],
     figure: { says: 'jobs done twice', metric: 'ledger.repeatsKeptOut', stat: 'count' },

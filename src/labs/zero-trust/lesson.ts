@@ -21,7 +21,7 @@ export const lesson: FixLesson = {
         'The stolen token is signed and has not expired. The thief passes every check: {#total answers} so far.',
     },
   },
-  harm: {
+  impact: {
     says: 'answers to the thief in the last 3 s',
     metric: 'ann.stolenAnswers',
     stat: 'count',

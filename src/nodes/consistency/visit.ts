@@ -71,7 +71,7 @@ export function followedVisit(seen: Watched): Visit | undefined {
     );
   const isFirstKey = ({ then }: Visit): boolean => then.key === 0;
   const some = [
-    own.filter(({ isHarmed }) => isHarmed),
+    own.filter(({ isHarmed: isImpacted }) => isImpacted),
     waited.filter(isFirstKey),
     moved.filter((one) => one.waitedUs > 0 && isFirstKey(one)),
     waited,

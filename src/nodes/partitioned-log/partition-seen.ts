@@ -53,12 +53,12 @@ export function partitionSeen({ world, nowUs, secondUs }: Watched): SeenPartitio
   const to = Math.min(end, Math.max(high + 2, low - 2 + COLUMNS));
   const offsets = range(Math.max(0, Math.min(low - 2, to - COLUMNS)), to).slice(0, 200);
   const rescued = Math.min(Math.max(one.done, one.committed + 1), (one.next?.done ?? one.done) - 1);
-  const isHarmed = (one.isDown || one.next) && (one.done < one.committed || (one.next && isRepeating(one)));
+  const isImpacted = (one.isDown || one.next) && (one.done < one.committed || (one.next && isRepeating(one)));
   return {
     ...one,
     partitions: all.length,
     offsets,
-    followed: isHarmed ? Math.min(low + 1, high - 1) : rescued,
+    followed: isImpacted ? Math.min(low + 1, high - 1) : rescued,
   };
 }
 

@@ -5,7 +5,7 @@ import { PAYMENT_SERVICE } from './kinds';
 import type { Account, Books } from './payment-service/recharging';
 
 /** In real seconds. */
-const HARM_SEC = 2;
+const IMPACT_SEC = 2;
 
 export function booksOf({ world }: Watched): Books {
   const all = world.nodes.flatMap((node) => diskOf(node, PAYMENT_SERVICE)?.books ?? []);
@@ -13,12 +13,12 @@ export function booksOf({ world }: Watched): Books {
 }
 
 /** Tells whether an account has had a wrong charge in the last seconds. */
-export function isHarmed({ last }: Account, { nowUs, secondUs }: Watched): boolean {
-  return last.some(({ atUs, isWrong }) => isWrong && atUs > nowUs - HARM_SEC * secondUs);
+export function isImpacted({ last }: Account, { nowUs, secondUs }: Watched): boolean {
+  return last.some(({ atUs, isWrong }) => isWrong && atUs > nowUs - IMPACT_SEC * secondUs);
 }
 
 /** The first account that is being harmed, or else the first of all. */
 export function followedIn(books: Books, seen: Watched): number {
-  const harmed = [...books].flatMap(([id, account]) => (isHarmed(account, seen) ? id : []));
-  return harmed.length > 0 ? Math.min(...harmed) : 0;
+  const impacted = [...books].flatMap(([id, account]) => (isImpacted(account, seen) ? id : []));
+  return impacted.length > 0 ? Math.min(...impacted) : 0;
 }

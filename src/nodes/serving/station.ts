@@ -3,7 +3,7 @@
  * data; its node draws the service times, starts the work and sends the replies.
  */
 import { gauge } from '../../kernel/index';
-import type { Context, Face, Harm, Message, Probe, ProbeAnswer, Status, Tone } from '../../kernel/index';
+import type { Context, Face, Impact, Message, Probe, ProbeAnswer, Status, Tone } from '../../kernel/index';
 
 /** A request inside a station. */
 export type Job<M extends Message = Message> = {
@@ -246,8 +246,8 @@ export function queueSlots(
   };
 }
 
-/** The harm of a station that cannot keep up. */
-export const QUEUED: Harm = {
+/** The impact of a station that cannot keep up. */
+export const QUEUED: Impact = {
   metric: 'queueLength',
   one: 'request waits in the queue',
   many: 'requests wait in the queue',

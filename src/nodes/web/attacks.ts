@@ -18,7 +18,7 @@ export const ATTACKS = ['injection', 'script', 'forgery', 'guessing', 'object'] 
 export type Attack = (typeof ATTACKS)[number];
 
 /** Harm that has been done, by attack. */
-export type Harm = Partial<Record<Attack, number>>;
+export type Damage = Partial<Record<Attack, number>>;
 
 /** Counters of the whole run. Every kind that can end a try declares them. */
 export const attackMetrics: Readonly<Record<string, MetricSpec>> = {
@@ -45,7 +45,7 @@ export function countStopped(ctx: Counting, attack: Attack | undefined, layer: L
 }
 
 /** A try has done its harm. */
-export function noteHarm(ctx: Pick<Context, 'stateChanged'>, harm: Harm, attack: Attack): void {
-  harm[attack] = (harm[attack] ?? 0) + 1;
+export function noteDamage(ctx: Pick<Context, 'stateChanged'>, damage: Damage, attack: Attack): void {
+  damage[attack] = (damage[attack] ?? 0) + 1;
   ctx.stateChanged();
 }

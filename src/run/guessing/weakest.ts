@@ -16,7 +16,7 @@ const BEGINNING = 1 / 6;
 const ROOM = 1.2;
 /** No seed is likely to bring such a spread below the line. */
 const CLEAR_SPREAD = 0.5;
-/** Other seeds may add so much to the harm of one, besides the width of the row in the report. */
+/** Other seeds may add so much to the impact of one, besides the width of the row in the report. */
 const CHANCE = { factor: 1.3, share: 0.05 };
 
 interface Row {
@@ -72,7 +72,7 @@ export class Search {
 
   /** In the order of a report: harm that spreads, losses that stop everything, and other harm. */
   async weakest(): Promise<string[]> {
-    return (await this.bySpread()) ?? (await this.byLoss()) ?? this.byHarm();
+    return (await this.bySpread()) ?? (await this.byLoss()) ?? this.byImpact();
   }
 
   /** Runs further seeds of each row while it is still a rival. @returns the rows that are to the end */
@@ -95,7 +95,7 @@ export class Search {
   private async bySpread(): Promise<string[] | null> {
     const isWide = (row: Row): boolean => spreadsWidely(failureOf(row));
     const all = this.rows.filter(({ part }) => part.notNeededBy.length > 0);
-    // A part that refuses holds no workers, so its harm seldom spreads where that of a silent one does not.
+    // A part that refuses holds no workers, so its impact seldom spreads where that of a silent one does not.
     const likely = all.filter(({ fault, old }) => fault.action !== 'kill' || old?.spreads);
     const first = await this.runWhile(likely, isWide, 1);
     // In a system that is overloaded without a failure, one seed tells nothing of the next.
@@ -142,7 +142,7 @@ export class Search {
     return run.asked - run.harmed > good * calm.asked;
   }
 
-  private async byHarm(): Promise<string[]> {
+  private async byImpact(): Promise<string[]> {
     const worst = this.rows.filter(({ old }) => old === this.first);
     const leader = (await this.runWhile(worst, () => true)).map(failureOf).at(0);
     const least = leader?.harms ? leader.harmed[0] - TOO_MUCH : 0;
@@ -152,11 +152,11 @@ export class Search {
     for (;;) {
       const [first] = ranked(rows.map(failureOf), []);
       const rivals = rows.filter((row) => {
-        const { harms, harmed } = failureOf(row);
+        const { harms: impacts, harmed: impacted } = failureOf(row);
         const [low, high] = row.old?.harmed ?? [0, 1];
-        const reach = CHANCE.factor * harmed[1] + CHANCE.share + high - low;
-        const mayHarm = harms || row.old?.harms !== false || row.runs.some(({ added }) => added > 0);
-        return mayHarm && reach >= (first.harms ? first.harmed[0] - TOO_MUCH : 0);
+        const reach = CHANCE.factor * impacted[1] + CHANCE.share + high - low;
+        const mayHaveImpact = impacts || row.old?.harms !== false || row.runs.some(({ added }) => added > 0);
+        return mayHaveImpact && reach >= (first.harms ? first.harmed[0] - TOO_MUCH : 0);
       });
       const unsure = rivals.filter(({ runs }) => runs.length < this.prepared.size.seeds);
       if (unsure.length === 0) return worstOf(rows);

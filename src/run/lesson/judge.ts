@@ -12,7 +12,7 @@ export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
   says: string;
 }
 
-/** A harm is at least this large, and so many times what the calm run has. The cure leaves at most that part of it. */
+/** An impact is at least this large, and so many times what the calm run has. The cure leaves at most that part of it. */
 const CLEARLY = 3;
 /** A price is at least so many times the figure without the cure. */
 const DEARER = 1.2;
@@ -43,7 +43,7 @@ const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, befor
 
 /** Tells whether the figures of two runs are as a lesson step claims. */
 export function bearsOut(lesson: Lesson, { claim }: LessonStep, now: Result, before: Result): boolean {
-  return CLAIMS[claim][0](now, before, ('harm' in lesson ? lesson.harm.atLeast : undefined) ?? CLEARLY);
+  return CLAIMS[claim][0](now, before, ('impact' in lesson ? lesson.impact.atLeast : undefined) ?? CLEARLY);
 }
 
 type Watched = Played & { at: (sec: number) => Played };

@@ -33,7 +33,7 @@ it('mends a shop until no crash of a part harms more than a fifth', { tags: 'slo
   const applied: string[] = [];
   for (;;) {
     const { report, mends } = await mended(shop, { budgetEvents: 1 });
-    if (report.failures.every(({ fault, harmed }) => fault === 'slow' || harmed[1] <= 0.2)) break;
+    if (report.failures.every(({ fault, harmed: impacted }) => fault === 'slow' || impacted[1] <= 0.2)) break;
     applied.push(resultOf(mends.at(0) ?? `No mend after: ${applied.join('; ')}`).says);
     expect(applied.length).toBeLessThan(8);
     shop = mends[0].scenario;

@@ -17,11 +17,11 @@ import type { Mend, Mending } from './types';
 
 /** After so many events, no further failure is taken up. */
 export const MEND_EVENTS = 3_000_000;
-/** An edit helps when it takes away this part of the harm, and at least `TOO_MUCH` of all requests. */
+/** An edit helps when it takes away this part of the impact, and at least `TOO_MUCH` of all requests. */
 const LEAST_GAIN = 0.3;
 /** A later candidate comes first only when it leaves this much less harm. */
 const CLEARLY_LESS = 0.04;
-/** A slow part is mended before a lost one only when it does four times the harm. */
+/** A slow part is mended before a lost one only when it does four times the impact. */
 const SLOW_WEIGHT = 1 / 4;
 /** So many mends are shown for the loss of a part, and for other failures. */
 const SHOWN = { lost: 2, other: 1 };
@@ -78,12 +78,14 @@ export async function makeMends(
   return found;
 }
 
-/** An overload first. Then the loss of each part in its worse form, and slow parts, by their harm. */
+/** An overload first. Then the loss of each part in its worse form, and slow parts, by their impact. */
 function targetsOf({ failures, calm, load }: Report): Target[] {
   const isSlow = ({ fault }: Failure): number => Number(fault === 'slow');
   const weight = (one: Failure): number => mean(one.harmed) * (isSlow(one) ? SLOW_WEIGHT : 1);
   const rows = failures
-    .filter(({ harms, harmed }) => harms && mean(harmed) > mean(calm.harmed) + TOO_MUCH)
+    .filter(
+      ({ harms: impacts, harmed: impacted }) => impacts && mean(impacted) > mean(calm.harmed) + TOO_MUCH,
+    )
     .filter(
       (one, i, all) =>
         all.findIndex((other) => other.part === one.part && isSlow(other) === isSlow(one)) === i,
@@ -100,7 +102,7 @@ function targetsOf({ failures, calm, load }: Report): Target[] {
 }
 
 /** A run that had too many events to count any request shows no gain. */
-function harmOf({ run, tried }: Compared): number {
+function impactOf({ run, tried }: Compared): number {
   return run.toUs > run.fromUs ? Math.max(run.share, tried.backlog?.share ?? 0) : 1;
 }
 
@@ -120,16 +122,16 @@ async function mendOne(bench: Bench, target: Target, known: readonly Mend[]): Pr
   const budget = Math.max(limits?.budget ?? Infinity, costOf(scenario));
   const candidates = allowed.filter((one) => costOf(one.scenario) <= budget);
   if (candidates.length === 0) return `The budget allows no edit for when ${title}.`;
-  const before = row?.harmed ?? rangeOf((await tries.all(null, fault)).map(harmOf));
+  const before = row?.harmed ?? rangeOf((await tries.all(null, fault)).map(impactOf));
   const nth = row ? report.seeds.indexOf(row.run.seed) : 0;
   const tried = await Promise.all(
-    candidates.map(async (one) => ({ ...one, harm: harmOf(await tries.one(one.scenario, fault, nth)) })),
+    candidates.map(async (one) => ({ ...one, impact: impactOf(await tries.one(one.scenario, fault, nth)) })),
   );
-  let left = tried.filter(({ harm }) => helps(before[1], harm));
+  let left = tried.filter(({ impact }) => helps(before[1], impact));
   const mends: Mend[] = [];
   while (left.length > 0 && mends.length < (isLost ? SHOWN.lost : SHOWN.other)) {
-    const least = Math.min(...left.map(({ harm }) => harm));
-    const best = left.filter(({ harm }) => harm <= least + CLEARLY_LESS)[0];
+    const least = Math.min(...left.map(({ impact }) => impact));
+    const best = left.filter(({ impact }) => impact <= least + CLEARLY_LESS)[0];
     const mend =
       known.find(({ says }) => says === best.says) ?? (await proven(bench, target, best, before, nth));
     if (mend) mends.push(mend);
@@ -150,9 +152,9 @@ async function proven(
 ): Promise<Mend | null> {
   const changed = candidate.scenario;
   const [runs, calms] = await Promise.all([tries.all(changed, fault), tries.all(changed, null)]);
-  const after = rangeOf(runs.map(harmOf));
-  const harmsCalm = mean(calms.map(({ added }) => added)) > TOO_MUCH;
-  if (harmsCalm || after[1] >= before[0] || !helps(mean(before), mean(after))) return null;
+  const after = rangeOf(runs.map(impactOf));
+  const baselineImpacts = mean(calms.map(({ added }) => added)) > TOO_MUCH;
+  if (baselineImpacts || after[1] >= before[0] || !helps(mean(before), mean(after))) return null;
   const euros = costOf(changed, scenario.prices) - costOf(scenario, scenario.prices);
   const also = alsoOf(runs[nth]);
   const worse = await worseRows(tries, report, [scenario, changed], title);

@@ -24,12 +24,12 @@ export function moneyWords(euros: number): string {
 export function calmPrice(calms: readonly Compared[]): string[] {
   const both = (read: (one: Compared['calm']) => number): number[] =>
     (['calm', 'tried'] as const).map((which) => mean(calms.map((one) => read(one[which]))));
-  const [[harmed, harmedNow], [ms, msNow]] = [both(shareOf), both(({ meanUs }) => meanUs / US_PER_MS)];
+  const [[impacted, impactedNow], [ms, msNow]] = [both(shareOf), both(({ meanUs }) => meanUs / US_PER_MS)];
   const tenths = (share: number): string => `${(100 * share).toFixed(1)} %`;
   const also = calms.map((one) => alsoOf(one)).find((words) => words !== null);
   return [
-    harmedNow > harmed + NOTICED.harmed &&
-      `Without a failure, ${tenths(harmedNow)} of requests are harmed, not ${tenths(harmed)}.`,
+    impactedNow > impacted + NOTICED.harmed &&
+      `Without a failure, ${tenths(impactedNow)} of requests are harmed, not ${tenths(impacted)}.`,
     msNow > ms * (1 + NOTICED.longer) &&
       `Answers take ${amounts([msNow, msNow])} ms, not ${amounts([ms, ms])}.`,
     also !== undefined && `Without a failure, ${also}.`,
@@ -45,7 +45,9 @@ export async function worseRows(
 ): Promise<string[]> {
   const old = cardsOf(before).map(({ name }) => name);
   const rows = failures
-    .filter(({ title, fault, harmed }) => title !== cured && fault !== 'kill' && harmed[1] < 1 - WORSE)
+    .filter(
+      ({ title, fault, harmed: impacted }) => title !== cured && fault !== 'kill' && impacted[1] < 1 - WORSE,
+    )
     .map(async (row) => {
       const { run } = await tries.one(after, faultOf(row), seeds.indexOf(row.run.seed));
       const change = `${percents(row.harmed)} → ${percents(run.share)}`;
@@ -55,9 +57,9 @@ export async function worseRows(
     .filter(({ name }) => !old.includes(name))
     .map(async ({ name }) => {
       const fault: Fault = { action: 'crash', part: name };
-      const harmed = rangeOf((await tries.all(after, fault)).map(({ run }) => run.share));
-      return harmed[0] > calm.harmed[1] + WORSE
-        ? `A crash of the new part ${name} harms ${percents(harmed)}.`
+      const impacted = rangeOf((await tries.all(after, fault)).map(({ run }) => run.share));
+      return impacted[0] > calm.harmed[1] + WORSE
+        ? `A crash of the new part ${name} harms ${percents(impacted)}.`
         : [];
     });
   return (await Promise.all([...rows, ...added])).flat();

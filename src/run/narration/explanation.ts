@@ -1,4 +1,4 @@
-/** The reason for the harm of an action, as the kind of a node that takes part in it explains it. */
+/** The reason for the impact of an action, as the kind of a node that takes part in it explains it. */
 import { parseLinkTarget } from '../../kernel/input';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { SimNode } from '../../kernel/world';

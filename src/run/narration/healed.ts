@@ -4,10 +4,10 @@ import { absenceWords, comingBack } from './absence';
 import { answersOf, notBack } from './answers';
 import { alsoWords } from './action-words';
 import type { Facts, Sentence } from './facts';
-import { harmOf, hasLoss, lossOf } from './harm';
+import { impactOf, hasLoss, lossOf } from './impact';
 import type { Look } from './look';
 import { inFlightWords, lossWords, requests, soFar, whose } from './losses';
-import { olderHarm } from './older';
+import { impactOfEarlierFault } from './older';
 import { node, say, textOf } from './parts';
 import { countWords } from './quantities';
 import { retryLoad } from './retries';
@@ -19,7 +19,7 @@ import type { NarrationPart } from './narration';
 /** Requests still fail when one did in this last stretch of those that can be judged. */
 const STILL_US = 0.5 * US_PER_S;
 
-/** What the system did about the fault and has not taken back: the reason why the harm goes on. */
+/** What the system did about the fault and has not taken back: the reason why the impact goes on. */
 function stillInForce({ look, answers }: Facts): NarrationPart[] | null {
   return answers.length > 0 ? null : (answersOf(look, look.atUs).at(0)?.parts ?? null);
 }
@@ -83,15 +83,15 @@ export function afterwards(facts: Facts): Sentence | null {
   const isNewest = look.action.alsoOpen.every(({ atUs }) => atUs <= look.atUs);
   if (failing)
     return (
-      (isNewest ? olderHarm(facts) : null) ?? {
+      (isNewest ? impactOfEarlierFault(facts) : null) ?? {
         ...still,
         parts: failing,
-        addition: open ?? retryLoad(look) ?? stillInForce(facts) ?? harmOf(look, true),
+        addition: open ?? retryLoad(look) ?? stillInForce(facts) ?? impactOf(look, true),
       }
     );
   const rest =
     comingBack(look) ??
-    harmOf(look, true) ??
+    impactOf(look, true) ??
     slowness(look) ??
     leftOver(facts) ??
     (open ? null : (diedMeanwhile(look) ?? notBack(look) ?? unproven(facts)));
@@ -114,7 +114,7 @@ function recovered(facts: Facts, loss: NarrationPart[] | null): Sentence {
     const parts = lost ? say`${loss}, and ${lost}` : loss;
     return { rule: 'well', tone: 'warn', parts, addition: say`now ${answered}` };
   }
-  const done = harmOf(look, false);
+  const done = impactOf(look, false);
   const both = lost && done ? say`${lost}, and ${done}` : (lost ?? done);
   const wasBroken = look.world.invariants.some(({ brokenAtUs }) => brokenAtUs >= 0 && brokenAtUs < look.atUs);
   return {

@@ -8,7 +8,7 @@ import { asDrawn } from './as-drawn';
 import { newestAction } from './user-action';
 import { alsoWords, userActionWords, done } from './action-words';
 import { factsOf, type Facts, type Sentence } from './facts';
-import { lossOf } from './harm';
+import { lossOf } from './impact';
 import { afterwards } from './healed';
 import { Look } from './look';
 import { capital, node, say, textOf } from './parts';

@@ -7,7 +7,7 @@ import { endedBy, keptInvariant, newLeader } from './answers';
 import { alsoWords, actionNoun } from './action-words';
 import { explanation } from './explanation';
 import type { Facts, Sentence } from './facts';
-import { harmOf, newestBreak } from './harm';
+import { impactOf, newestBreak } from './impact';
 import { link, node, nodes, say } from './parts';
 import { countWords, shareWords } from './quantities';
 import { refuser } from './refuser';
@@ -76,13 +76,13 @@ export function whose(from: Fate['from']): NarrationPart[] {
   return from.length === 0 ? [] : say` from ${nodes(from.map(({ id }) => id))}`;
 }
 
-/** The system's answer, or its part in the harm. Another open fault comes first: the two may harm only together. */
+/** The system's answer, or its part in the impact. Another open fault comes first: the two may harm only together. */
 function cause(facts: Facts): NarrationPart[] | null {
   const { look, answers } = facts;
   const { alsoOpen } = look.action;
   return alsoOpen.length > 0
     ? alsoWords(alsoOpen)
-    : (explanation(look) ?? notEnough(facts) ?? answers.at(0)?.parts ?? harmOf(look));
+    : (explanation(look) ?? notEnough(facts) ?? answers.at(0)?.parts ?? impactOf(look));
 }
 
 /** A new leader sounds like the end of the trouble. Long after it, clearly more requests fail than before the action. */
@@ -170,7 +170,7 @@ export function ended(facts: Facts): Sentence | null {
   const addition =
     newestBreak(look)?.parts ??
     keptInvariant(look) ??
-    harmOf(look) ??
+    impactOf(look) ??
     why ??
     say`since then all are answered`;
   return by

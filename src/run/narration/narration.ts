@@ -11,7 +11,7 @@ export type NarrationLink =
 export interface NarrationPart {
   text: string;
   link?: NarrationLink;
-  /** A number of a lesson step: of the other run, or of this one, where it may be a harm. */
+  /** A number of a lesson step: of the other run, or of this one, where it may be an impact. */
   mark?: 'before' | 'now' | 'harm' | 'cost';
 }
 

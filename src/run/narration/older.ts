@@ -3,7 +3,7 @@ import { takesDown, type Input } from '../../kernel/input';
 import { alsoWords, actionNoun } from './action-words';
 import { factsOf, type Facts, type Sentence } from './facts';
 import { endsOf, inputsIn } from './group-faults';
-import { harmOf, harmsOf, lossOf, newestBreak } from './harm';
+import { impactOf, impactsOf, lossOf, newestBreak } from './impact';
 import { Look } from './look';
 import { hasEnded, lossWords, outage, soFar, waits } from './losses';
 import { node, say } from './parts';
@@ -11,15 +11,15 @@ import { sourcesOf } from './requests';
 import { slowness } from './slowness';
 import type { NarrationPart } from './narration';
 
-/** Two runs differ a little by chance. An action adds to a harm when it makes it larger by this part. */
+/** Two runs differ a little by chance. An action adds to an impact when it makes it larger by this part. */
 const MORE = 0.1;
 /** What piles up differs more: it must be so many times larger. */
 const MUCH_MORE = 1.25;
 /** An outage has begun before an action when no answer came for so long. */
 const SILENT_US = 500_000;
 
-/** The harm that goes on, with its real cause; null when there is none, or the newest action has a part in it. */
-export function olderHarm(facts: Facts): Sentence | null {
+/** The impact that goes on, with its real cause; null when there is none, or the newest action has a part in it. */
+export function impactOfEarlierFault(facts: Facts): Sentence | null {
   const { look } = facts;
   // Clients that do not run ask no more, so they lose no more.
   const oldest = look.action.alsoOpen.findLast((one) => !stopsSource(look, one));
@@ -29,19 +29,19 @@ export function olderHarm(facts: Facts): Sentence | null {
     factsOf(new Look(look.session, action, look.charts, world), () => null);
   const older = olderIn(look);
   const isAlone = isOnlyCause(older, look);
-  const sentence = harmWords(older, isAlone ? say` because ${alsoWords([oldest])}` : []);
+  const sentence = impactWords(older, isAlone ? say` because ${alsoWords([oldest])}` : []);
   if (!sentence) return null;
   const there = facts.there();
   if (there && (losesMore(look, there) || !isSameNews(older, olderIn(there))))
     return olderOutage(older, facts);
-  const harmsMore = there !== null && addsHarm(look, there);
+  const impactsMore = there !== null && addsImpact(look, there);
   // Failed requests come first, whatever else the action does.
-  if (harmsMore && sentence.rule === 'harm') return null;
-  if (there && isAlone) return { ...sentence, addition: harmsMore ? ownWords(look) : null };
+  if (impactsMore && sentence.rule === 'harm') return null;
+  if (there && isAlone) return { ...sentence, addition: impactsMore ? ownWords(look) : null };
   // Until the run without the action is known, the line blames no single fault.
   const open = alsoWords(look.action.alsoOpen);
   const addition = there ? say`it would be so without this ${actionNoun(look.action)} too: ${open}` : open;
-  return { ...(harmWords(older, []) ?? sentence), addition };
+  return { ...(impactWords(older, []) ?? sentence), addition };
 }
 
 /** An outage that began before the newest action is counted from its beginning, also when that action adds to it. */
@@ -72,7 +72,7 @@ function isSameNews(here: Facts, there: Facts): boolean {
   const hit = there.fate.from.map(({ id }) => id);
   const { from } = here.fate;
   return (
-    harmWords(here, [])?.rule === harmWords(there, [])?.rule &&
+    impactWords(here, [])?.rule === impactWords(there, [])?.rule &&
     (hit.length === 0 || (from.length > 0 && from.every(({ id }) => hit.includes(id))))
   );
 }
@@ -87,7 +87,7 @@ function isOnlyCause(
   return fate.wasCalm && others.every(({ atUs, untilUs }) => (untilUs ?? atUs) < usualFromUs);
 }
 
-function harmWords(older: Facts, because: NarrationPart[]): Sentence | null {
+function impactWords(older: Facts, because: NarrationPart[]): Sentence | null {
   const { look, fate } = older;
   const comma = because.length > 0 ? say`,${because}` : [];
   const down = outage(older, because);
@@ -96,10 +96,10 @@ function harmWords(older: Facts, because: NarrationPart[]): Sentence | null {
   if (waiting) return { ...waiting, parts: say`${waiting.parts}${because}`, addition: null };
   if (fate.since.givenUp > 0 && !hasEnded(older))
     return { rule: 'loses', tone: 'bad', parts: say`${lossWords(older)} ${soFar(older)}${comma}` };
-  const harm = harmOf(look, true, 'so far') ?? slowness(look);
-  if (!harm) return null;
+  const impact = impactOf(look, true, 'so far') ?? slowness(look);
+  if (!impact) return null;
   const loss = lossOf(look);
-  return { rule: 'harm', tone: 'warn', parts: say`${loss ? say`${loss} so far` : harm}${comma}` };
+  return { rule: 'harm', tone: 'warn', parts: say`${loss ? say`${loss} so far` : impact}${comma}` };
 }
 
 /** Requests fare worse than in the run without the action. */
@@ -112,10 +112,10 @@ function losesMore(here: Look, there: Look): boolean {
 }
 
 /** Something else is worse than in the run without the action. */
-function addsHarm(here: Look, there: Look): boolean {
-  const harmsThere = harmsOf(there);
+function addsImpact(here: Look, there: Look): boolean {
+  const impactsThere = impactsOf(there);
   return (
-    [...harmsOf(here)].some(([name, size]) => size > MUCH_MORE * (harmsThere.get(name) ?? 0)) ||
+    [...impactsOf(here)].some(([name, size]) => size > MUCH_MORE * (impactsThere.get(name) ?? 0)) ||
     (slowness(here) !== null && slowness(there) === null) ||
     (newestBreak(here) !== null && newestBreak(there) === null)
   );

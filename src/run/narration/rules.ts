@@ -11,10 +11,10 @@ import { leaderless, newLeader, kindNarrationOf } from './answers';
 import { explanation } from './explanation';
 import type { Facts, Sentence } from './facts';
 import { endsOf } from './group-faults';
-import { harmOf, newestBreak } from './harm';
+import { impactOf, newestBreak } from './impact';
 import type { Look } from './look';
 import { blame, ended, failedBefore, loses, lossWords, outage, waits } from './losses';
-import { olderHarm } from './older';
+import { impactOfEarlierFault } from './older';
 import { link, say, withLinks } from './parts';
 import { countWords, lastedWords, timeWords } from './quantities';
 import { sourcesOf } from './requests';
@@ -29,7 +29,7 @@ type Rule = (facts: Facts) => Sentence | null;
 
 export const RULES: readonly Rule[] = [
   brokenInvariant,
-  olderHarm,
+  impactOfEarlierFault,
   acted,
   crashedSource,
   unaffected,
@@ -44,7 +44,7 @@ export const RULES: readonly Rule[] = [
   answered,
   holdsUp,
   slower,
-  harmed,
+  impacted,
   needless,
   unasked,
   early,
@@ -139,9 +139,9 @@ function waitsForLeader({ look }: Facts): Sentence | null {
 function answered(facts: Facts): Sentence | null {
   const { look, answers } = facts;
   const answer = answers.at(0);
-  // A harm with its reason tells more.
-  if (!answer || (harmOf(look) && explanation(look))) return null;
-  const addition = harmOf(look) ?? slowness(look) ?? unhurt(facts);
+  // An impact with its reason tells more.
+  if (!answer || (impactOf(look) && explanation(look))) return null;
+  const addition = impactOf(look) ?? slowness(look) ?? unhurt(facts);
   return { rule: 'answer', tone: 'warn', parts: answer.parts, addition };
 }
 
@@ -159,16 +159,16 @@ function holdsUp({ look }: Facts): Sentence | null {
   const { action, args } = look.action.input;
   const says =
     action === 'slow' && Number(args[0]) > 1 && look.victim && kindNarrationOf(look, look.victim)?.whileSlow;
-  return says ? { rule: 'harm', tone: 'warn', parts: say`${says}`, addition: harmOf(look) } : null;
+  return says ? { rule: 'harm', tone: 'warn', parts: say`${says}`, addition: impactOf(look) } : null;
 }
 
 function slower({ look }: Facts): Sentence | null {
   const parts = slowness(look);
-  return parts && { rule: 'slower', tone: 'warn', parts, addition: explanation(look) ?? harmOf(look) };
+  return parts && { rule: 'slower', tone: 'warn', parts, addition: explanation(look) ?? impactOf(look) };
 }
 
-function harmed(facts: Facts): Sentence | null {
-  const parts = harmOf(facts.look);
+function impacted(facts: Facts): Sentence | null {
+  const parts = impactOf(facts.look);
   return parts && { rule: 'harm', tone: 'warn', parts, addition: explanation(facts.look) };
 }
 
@@ -185,7 +185,7 @@ function missed(facts: Facts): Sentence | null {
   if (!victim || !look.isVictimGone || hasOthers(look)) return null;
   const says = kindNarrationOf(look, victim)?.missed;
   if (says === undefined) return null;
-  const addition = lostSoFar(facts) ?? harmOf(look) ?? goesOn(facts, victim);
+  const addition = lostSoFar(facts) ?? impactOf(look) ?? goesOn(facts, victim);
   return { rule: 'harm', tone: 'warn', parts: say`${says}`, addition };
 }
 

@@ -9,7 +9,7 @@ export const TOO_MUCH = 0.05;
 /** The limit of a very fast system. */
 export const LEAST_DEFAULT_MS = 10;
 /** Fewer harmed requests than these may be chance. */
-const LEAST_HARMED = 2;
+const LEAST_IMPACTED = 2;
 
 export interface Compared {
   tried: Tried;
@@ -30,25 +30,25 @@ export function rangeOf(values: readonly number[]): Range {
   return [Math.min(...values), Math.max(...values)];
 }
 
-export function shareOf({ asked, harmed }: Tally): number {
-  return asked === 0 ? 0 : harmed / asked;
+export function shareOf({ asked, harmed: impacted }: Tally): number {
+  return asked === 0 ? 0 : impacted / asked;
 }
 
 function addedBy(now: Tally, calm: Tally): number {
   const more = shareOf(now) - shareOf(calm);
-  return more * now.asked < LEAST_HARMED ? 0 : more / (1 - shareOf(calm));
+  return more * now.asked < LEAST_IMPACTED ? 0 : more / (1 - shareOf(calm));
 }
 
 export function compare({ seed, fromUs }: Trial, tried: Tried, calm: Tried): Compared {
-  const { asked, harmed, toUs } = tried;
+  const { asked, harmed: impacted, toUs } = tried;
   // Users who wait send nothing. A few requests less without any harm are chance.
   const isHeldUp =
     toUs - fromUs === calm.toUs - calm.fromUs && (shareOf(tried) > shareOf(calm) || asked < calm.asked / 2);
   const unsent = isHeldUp ? Math.max(0, calm.asked - asked) : 0;
-  const all = { asked: asked + unsent, harmed: harmed + unsent };
+  const all = { asked: asked + unsent, harmed: impacted + unsent };
   const inputs = tried.inputs.map(formatInput);
-  const wrongAtUs = tried.firstHarmUs ?? fromUs;
-  const run = { seed, inputs, fromUs, toUs, wrongAtUs, asked, harmed, unsent, share: shareOf(all) };
+  const wrongAtUs = tried.firstImpactUs ?? fromUs;
+  const run = { seed, inputs, fromUs, toUs, wrongAtUs, asked, harmed: impacted, unsent, share: shareOf(all) };
   return { tried, calm, run, added: addedBy(all, calm) };
 }
 

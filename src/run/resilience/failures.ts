@@ -108,12 +108,12 @@ export const spreadsWidely = ({ spreads }: Failure): boolean => (spreads?.harmed
 /** That all requests need the entrance is no news. So harm that spreads is first, and of equals the most sensitive. */
 export function ranked(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
   const spreads = (one: Failure): number => Number(spreadsWidely(one));
-  const harm = ({ harms, harmed: [low, high] }: Failure): number =>
-    harms ? wholePercent(low) + wholePercent(high) : 0;
+  const impact = ({ harms: impacts, harmed: [low, high] }: Failure): number =>
+    impacts ? wholePercent(low) + wholePercent(high) : 0;
   const bears = (one: Failure): number =>
     slowness.find(({ part }) => part === one.part)?.factor ?? Number.MAX_VALUE;
-  const other = ({ harms, also }: Failure): number => Number(!harms && also !== null);
+  const other = ({ harms: impacts, also }: Failure): number => Number(!impacts && also !== null);
   return failures.sort(
-    (a, b) => spreads(b) - spreads(a) || harm(b) - harm(a) || other(b) - other(a) || bears(a) - bears(b),
+    (a, b) => spreads(b) - spreads(a) || impact(b) - impact(a) || other(b) - other(a) || bears(a) - bears(b),
   );
 }

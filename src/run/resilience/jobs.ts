@@ -117,7 +117,7 @@ export interface Tried extends Tally {
   /** Earlier than planned when the run had too many events, and later when a backlog had to be watched. */
   toUs: number;
   /** When the first harmed request was sent; null without one. */
-  firstHarmUs: number | null;
+  firstImpactUs: number | null;
   sorts: Map<string, Tally>;
   /** The mean time of the good answers. */
   meanUs: number;

@@ -85,12 +85,12 @@ function checkCapacity(scenario: Scenario, report: Report): void {
 
 /** Ranges of three seeds often part by chance, so a row is worse by what the report itself calls harm. */
 function worseIn(after: Report, before: Report): { says: string; inputs: string[] }[] {
-  const rows = after.failures.flatMap(({ part, fault, sparesLeader, title, harmed, run }) => {
+  const rows = after.failures.flatMap(({ part, fault, sparesLeader, title, harmed: impacted, run }) => {
     const old = before.failures.find(
       (one) => one.part === part && one.fault === fault && one.sparesLeader === sparesLeader,
     );
-    return old && harmed[0] > old.harmed[1] + TOO_MUCH
-      ? { says: `${title}: ${old.harmed[1]} → ${harmed[0]}`, inputs: run.inputs }
+    return old && impacted[0] > old.harmed[1] + TOO_MUCH
+      ? { says: `${title}: ${old.harmed[1]} → ${impacted[0]}`, inputs: run.inputs }
       : [];
   });
   const [was, is] = [before.load?.perSec[0] ?? 0, after.load?.tips ? after.load.perSec[1] : Infinity];

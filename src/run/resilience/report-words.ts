@@ -54,7 +54,7 @@ export function calmWords({ calm }: Report): string | null {
   return `Even without a failure, ${percents(calm.harmed)} of requests are harmed. The numbers include them.`;
 }
 
-export function harmWords({ limitMs, failures: [{ run }] }: Report): string {
+export function impactWords({ limitMs, failures: [{ run }] }: Report): string {
   const sec = Math.round((run.toUs - run.fromUs) / US_PER_S);
   return `Harmed: failed, or slower than ${limitMs} ms, in the ${sec} s after the failure. After a silent crash, the workers of each caller wait for their timeout.`;
 }
@@ -111,9 +111,12 @@ export function rateWords({ asked, fromUs, toUs }: Sample): string {
 }
 
 /** How the number of a row comes from its run. */
-export function sampleWords({ fromUs, toUs, asked, harmed, unsent, share }: Sample, limitMs: number): string {
+export function sampleWords(
+  { fromUs, toUs, asked, harmed: impacted, unsent, share }: Sample,
+  limitMs: number,
+): string {
   const when = `From ${fromUs / US_PER_S} to ${toUs / US_PER_S} s`;
-  const count = `${harmed.toLocaleString('en')} of ${counted(asked, 'request')}`;
+  const count = `${impacted.toLocaleString('en')} of ${counted(asked, 'request')}`;
   const more = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
   return `${percents(share)} harmed in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
 }

@@ -65,8 +65,8 @@ describe('a shop whose writes call a bank', () => {
   });
 
   it('names harm that no request shows', () => {
-    const { harms, also } = row(report, 'mailer crashes silently');
-    expect([harms, also]).toEqual([false, expect.stringMatching(/^\d+ messages wait$/)]);
+    const { harms: impacts, also } = row(report, 'mailer crashes silently');
+    expect([impacts, also]).toEqual([false, expect.stringMatching(/^\d+ messages wait$/)]);
   });
 
   it('finds the slowness and the load at which the bank is full, and does not blame its caller', () => {
@@ -117,7 +117,9 @@ describe('other systems', BUSY, () => {
       await ask(systemOf(clients(), api, part('back', 'service', work(4, 2)))),
     );
     expect(says).toMatch(/^The weakest parts are (api and back|back and api): .* harms all requests\.$/);
-    const sizes = failures.filter(({ harms }) => harms).map(({ harmed: [low, high] }) => low + high);
+    const sizes = failures
+      .filter(({ harms: impacts }) => impacts)
+      .map(({ harmed: [low, high] }) => low + high);
     expect(sizes).toEqual(sizes.toSorted((a, b) => b - a));
   });
 
@@ -206,8 +208,8 @@ it.each(testedLabs.map(({ id }) => id))('%s gets a report', { ...BUSY, tags: 'sl
   );
   expect(report.says).toMatch(/^(The weakest part is|The weakest parts are|No single failure)/);
   expect(report.calm.harmed[0]).toBeLessThan(0.5);
-  for (const { harmed, run } of report.failures) {
+  for (const { harmed: impacted, run } of report.failures) {
     expect(run.inputs).toHaveLength(1);
-    expect(harmed[1]).toBeLessThanOrEqual(1);
+    expect(impacted[1]).toBeLessThanOrEqual(1);
   }
 });

@@ -11,7 +11,7 @@ import { perSecOf, raiseLoad } from './tipping';
 import { verdictOf } from './verdict';
 
 export interface ReportOptions extends Effort {
-  /** A later answer is a harm. Twice the calm p99 when left out. */
+  /** A later answer is an impact. Twice the calm p99 when left out. */
   limitMs?: number;
 }
 

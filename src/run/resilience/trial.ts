@@ -1,4 +1,4 @@
-/** One run with one fault, and the harm that it does. */
+/** One run with one fault, and the impact that it does. */
 import { sampleGauges } from '../../kernel/gauges';
 import type { Input } from '../../kernel/input';
 import type { Simulation } from '../../kernel/simulation';
@@ -55,7 +55,7 @@ export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
     toUs,
     strains: gauges?.strains() ?? [],
     backlog: gauges?.backlog() ?? null,
-    others: otherHarms(sim),
+    others: otherImpacts(sim),
     broken: sim.model.invariants
       .filter((_, index) => sim.world.invariants[index].brokenAtUs >= 0)
       .map(({ title }) => title),
@@ -106,7 +106,7 @@ function tally(ledger: Ledger, toUs: number, limitUs: number) {
   const all = { asked: 0, harmed: 0 };
   const sorts = new Map<string, Tally>();
   const good = { count: 0, us: 0 };
-  let firstHarmUs: number | null = null;
+  let firstImpactUs: number | null = null;
   for (const request of ledger.requests) {
     if (request.sentUs >= toUs) break;
     const name = ledger.sortOf(request);
@@ -121,17 +121,17 @@ function tally(ledger: Ledger, toUs: number, limitUs: number) {
     if (request.isGood && request.endedUs - request.sentUs <= limitUs) continue;
     all.harmed++;
     sort.harmed++;
-    firstHarmUs ??= request.sentUs;
+    firstImpactUs ??= request.sentUs;
   }
-  return { ...all, sorts, firstHarmUs, meanUs: good.us / Math.max(1, good.count) };
+  return { ...all, sorts, firstImpactUs, meanUs: good.us / Math.max(1, good.count) };
 }
 
 /** The harms that the kinds declare, summed over the nodes. */
-function otherHarms(sim: Simulation): Map<string, number> {
+function otherImpacts(sim: Simulation): Map<string, number> {
   const words = new Map<string, string>();
   for (const node of sim.world.nodes) {
     sampleGauges(sim, node, sim.world.nowUs);
-    for (const { metric, many } of sim.kindOf(node).narration?.harm ?? []) {
+    for (const { metric, many } of sim.kindOf(node).narration?.impact ?? []) {
       // The harmed requests tell of queues already, and a retry that helps is no harm.
       if (metric === QUEUE || metric === 'retries') continue;
       const own = `${node.id}.${metric}`;

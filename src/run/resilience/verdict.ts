@@ -10,7 +10,8 @@ type Found = Omit<Report, keyof Verdict>;
 export const listed = (names: readonly string[], last: string): string =>
   [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(` ${last} `);
 
-const share = (harmed: Failure['harmed']): string => (harmed[0] === 1 ? 'all' : `${percents(harmed)} of`);
+const share = (impacted: Failure['harmed']): string =>
+  impacted[0] === 1 ? 'all' : `${percents(impacted)} of`;
 
 /** Workers fall behind under the usual load. */
 export const isBehind = (load: Load | null): load is Load & { fallsBehind: true } =>
@@ -21,7 +22,10 @@ export function verdictOf(found: Found, parts: readonly Part[]): Verdict {
   const [first] = failures;
   // The worst row of each part whose loss stops everything.
   const fatal = failures
-    .filter(({ fault, harms, harmed }) => fault !== 'slow' && harms && harmed[0] >= 1 - TOO_MUCH)
+    .filter(
+      ({ fault, harms: impacts, harmed: impacted }) =>
+        fault !== 'slow' && impacts && impacted[0] >= 1 - TOO_MUCH,
+    )
     .filter((one, i, all) => all.findIndex(({ part }) => part === one.part) === i);
   const vital = fatal.flatMap(({ part }) => parts.filter(({ name }) => name === part));
   if (isBehind(load))
@@ -38,7 +42,8 @@ export function verdictOf(found: Found, parts: readonly Part[]): Verdict {
     };
   const others = vital.filter(({ name }) => name !== first.part);
   const rows = fatal.filter(({ part }) => part !== first.part);
-  const isOutdone = first.spreads !== null && failures.some(({ harmed }) => harmed[0] > first.harmed[0]);
+  const isOutdone =
+    first.spreads !== null && failures.some(({ harmed: impacted }) => impacted[0] > first.harmed[0]);
   const adds = [
     ...(isOutdone ? ['Harm that spreads like this is listed first, even above larger numbers.'] : []),
     ...losing(others, rows),
@@ -55,12 +60,12 @@ function nameOf({ name, isZone, members }: Part): string {
 }
 
 function allOf(rows: readonly Failure[]): string {
-  return share(rangeOf(rows.flatMap(({ harmed }) => harmed)));
+  return share(rangeOf(rows.flatMap(({ harmed: impacted }) => impacted)));
 }
 
 function headline(found: Found): Pick<Report, 'says' | 'weakest'> {
   const { failures, slowness, load, calm } = found;
-  const [{ part, title, harms, harmed, spreads, also }] = failures;
+  const [{ part, title, harms: impacts, harmed: impacted, spreads, also }] = failures;
   const named = (weakest: string, when: string, follows: string) => {
     const what = when.startsWith(`${weakest} `)
       ? `it${when.slice(weakest.length)}`
@@ -73,7 +78,7 @@ function headline(found: Found): Pick<Report, 'says' | 'weakest'> {
       title,
       `${percents(spreads.harmed)} of ${spreads.to} are harmed, though they do not need it`,
     );
-  if (harms) return named(part, title, `${share(harmed)} requests are harmed`);
+  if (impacts) return named(part, title, `${share(impacted)} requests are harmed`);
   if (calm.harmed[1] >= 1 - TOO_MUCH)
     return {
       says: 'Nearly all requests are harmed without any failure, so no part stands out.',

@@ -51,7 +51,7 @@ export class Choice {
   /** @returns null while it is too early to say, and when the end of the request was not seen */
   fateOf(one: Followed): Fate | null {
     if (one.wrong) return 'wrong';
-    // Where nothing was answered before the act, no time is usual: a lost message shows the harm.
+    // Where nothing was answered before the act, no time is usual: a lost message shows the impact.
     const isLate =
       this.tookUs(one) > (this.usualOf(one)?.slowUs ?? Infinity) ||
       (!this.hasCalm && one.entries.some(({ kind }) => kind === 'drop'));
@@ -68,7 +68,7 @@ export class Choice {
     return before.length > 0 && before.every((one) => this.fateOf(one) !== fate);
   }
 
-  of({ about, isAnswered, not = [], harm }: ReplayAsk): Followed | undefined {
+  of({ about, isAnswered, not = [], impact }: ReplayAsk): Followed | undefined {
     if (about?.about === 'request') {
       const asked = this.all.find(({ number }) => number === about.request);
       return asked && (asked.end || !this.hasSourceEnded(asked)) ? asked : undefined;
@@ -87,7 +87,7 @@ export class Choice {
     const ranks = this.ranked(fitting);
     // The words that were clicked count failed requests.
     if (about?.about === 'lost' && ranks[1].length > 0) return this.best([ranks[1]]);
-    const victim = victimOf(harm?.metric);
+    const victim = victimOf(impact?.metric);
     return this.best([ranks[1].filter(({ start }) => start.node === victim)]) ?? this.best(ranks);
   }
 
@@ -107,7 +107,7 @@ export class Choice {
     ];
   }
 
-  /** One that leads to an act. Else one whose harm is new: a few requests are slow in any run. */
+  /** One that leads to an act. Else one whose impact is new: a few requests are slow in any run. */
   private best(ranks: readonly Followed[][]): Followed | undefined {
     const isNew = (one: Followed): boolean => {
       const fate = this.fateOf(one);

@@ -51,7 +51,7 @@ function replayOfUser(traced: Traced, ask: ReplayAsk): Replay | null {
   if (one) return storyOf(scan, acts, choice, one);
   if (about?.about === 'request' || isAnswered || not.length > 0) return null;
   const act = acts.at(-1);
-  const captions = act && act.input.atUs >= fromUs ? sequenceOf(scan, act, ask.harm) : null;
+  const captions = act && act.input.atUs >= fromUs ? sequenceOf(scan, act, ask.impact) : null;
   if (act && captions)
     return {
       request: null,

@@ -3,7 +3,7 @@ import type { CallTimer } from '../../kernel/events';
 import { STATUSES, type LostMessage, type Message, type Status } from '../../kernel/message';
 import { requestOffset } from '../../kernel/metrics';
 import type { Simulation } from '../../kernel/simulation';
-import type { Harm } from '../../kernel/narration';
+import type { Impact } from '../../kernel/narration';
 import { createRecorder, entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import type { SimNode, World } from '../../kernel/world';
 import { checkpointAtEvent, checkpointAtTime } from '../history/checkpoints';
@@ -45,11 +45,11 @@ export interface Scan {
   /** In the order in which they began. */
   requests: Map<number, Followed>;
   losses: (LostMessage & { atUs: number; event: number })[];
-  /** Counters of harm that have grown, by their short names. */
+  /** Counters of impact that have grown, by their short names. */
   counts: (Moment & { metric: string; by: number })[];
   broken: TraceEntry[];
   /** Gauges of what waits, at the start and at the end. */
-  piled: { node: string; harm: Harm; before: number; now: number }[];
+  piled: { node: string; impact: Impact; before: number; now: number }[];
 }
 
 /** Entries of one event beyond this number are not read. */
@@ -88,10 +88,10 @@ export function scanRun(traced: Traced, fromUs: number, untilUs: number): Scan {
 
 function pilesOf({ model, world }: Simulation): Omit<Scan['piled'][number], 'before'>[] {
   return model.nodes.flatMap(({ id, kind }) =>
-    (kind.narration?.harm ?? []).flatMap((harm) => {
-      const place = model.catalog.places.get(`${id}.${harm.metric}`);
+    (kind.narration?.impact ?? []).flatMap((impact) => {
+      const place = model.catalog.places.get(`${id}.${impact.metric}`);
       return place?.type === 'gauge'
-        ? { node: id, harm, now: Math.round(world.metrics.gauges[place.index] || 0) }
+        ? { node: id, impact, now: Math.round(world.metrics.gauges[place.index] || 0) }
         : [];
     }),
   );
@@ -133,7 +133,7 @@ class Reader {
   private readonly queues: (number | undefined)[];
   private readonly queued: number[];
   private readonly unpaid: number[];
-  /** The counters of harm that each node can raise. */
+  /** The counters of impact that each node can raise. */
   private readonly harms: { metric: string; index: number }[][];
   private begun: number;
 
@@ -150,9 +150,9 @@ class Reader {
     this.harms = model.nodes.map(({ id, kind }) =>
       Object.keys({ ...kind.metrics, ...kind.runMetrics }).flatMap((metric) => {
         const place = places.get(`${id}.${metric}`) ?? places.get(metric);
-        const isHarm =
-          isWrong(metric) || kind.narration?.harm?.some((harm) => harm.metric === metric) === true;
-        return isHarm && place?.type === 'counter' ? [{ metric, index: place.index }] : [];
+        const isDamage =
+          isWrong(metric) || kind.narration?.impact?.some((impact) => impact.metric === metric) === true;
+        return isDamage && place?.type === 'counter' ? [{ metric, index: place.index }] : [];
       }),
     );
   }

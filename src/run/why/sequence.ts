@@ -1,4 +1,4 @@
-/** Where no request shows the harm: the act of the user and what followed, in the order of time. It claims no cause. */
+/** Where no request shows the impact: the act of the user and what followed, in the order of time. It claims no cause. */
 import { parseLinkTarget, parseParamTarget } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import type { Clip } from '../history/log';
@@ -11,7 +11,7 @@ import type { Caption, ReplayAsk } from './story';
 import { caption, fits, inOrder } from './wording';
 
 /** @returns null when nothing that can be told has followed */
-export function sequenceOf(scan: Scan, act: Clip, harm: ReplayAsk['harm']): Caption[] | null {
+export function sequenceOf(scan: Scan, act: Clip, impact: ReplayAsk['impact']): Caption[] | null {
   const { model } = scan.traced;
   const { atUs, target } = act.input;
   const hit = parseLinkTarget(target)?.to ?? parseParamTarget(target)?.node ?? target;
@@ -23,14 +23,14 @@ export function sequenceOf(scan: Scan, act: Clip, harm: ReplayAsk['harm']): Capt
     'You changed the system.',
   );
   const counted =
-    harm && harm.total > 0
+    impact && impact.total > 0
       ? caption(
           { node: '', atUs: scan.untilUs },
           'harm',
-          `The result: ${countWords(Math.round(harm.total), '', '').trim()} ${harm.says}.`,
+          `The result: ${countWords(Math.round(impact.total), '', '').trim()} ${impact.says}.`,
         )
       : null;
-  const last = brokenOf(scan, atUs) ?? harmOf(scan, atUs) ?? counted;
+  const last = brokenOf(scan, atUs) ?? impactOf(scan, atUs) ?? counted;
   const untilUs = last?.atUs ?? scan.untilUs;
   const news = newsOf(scan, atUs, untilUs);
   // The answers of the system say more than a lost message.
@@ -96,10 +96,10 @@ function brokenOf({ broken }: Scan, sinceUs: number): Caption | null {
   );
 }
 
-/** The harm that a kind has declared: counted since the act and not before it, or else piled up at the end. */
-function harmOf({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: number): Caption | null {
+/** The impact that a kind has declared: counted since the act and not before it, or else piled up at the end. */
+function impactOf({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: number): Caption | null {
   for (const { id, kind } of model.nodes) {
-    for (const { metric, one, many } of kind.narration?.harm ?? []) {
+    for (const { metric, one, many } of kind.narration?.impact ?? []) {
       const all = counts.filter((each) => each.node === id && each.metric === metric);
       const last = all.at(-1);
       if (!last || all[0].atUs < sinceUs) continue;
@@ -113,7 +113,7 @@ function harmOf({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: nu
   }
   const worst = piled.toSorted((a, b) => b.now - b.before - (a.now - a.before)).at(0);
   if (!worst || worst.now < 2 * worst.before + 5) return null;
-  const words = countWords(worst.now, worst.harm.one, worst.harm.many);
+  const words = countWords(worst.now, worst.impact.one, worst.impact.many);
   return caption(
     { node: worst.node, atUs: untilUs },
     'piles up',

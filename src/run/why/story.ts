@@ -13,7 +13,7 @@ export interface ReplayAsk {
   /** Requests that were shown already. */
   not?: readonly number[];
   /** What the chart counts in a lesson step, and its total. */
-  harm?: { metric: string; says: string; total: number };
+  impact?: { metric: string; says: string; total: number };
 }
 
 export interface Caption {
@@ -49,7 +49,7 @@ export interface Bar {
 export type Fate = 'failed' | 'wrong' | 'slow' | 'open' | 'answered';
 
 export interface Replay {
-  /** Null when no request shows the harm. The captions then tell what followed the user's act. */
+  /** Null when no request shows the impact. The captions then tell what followed the user's act. */
   request: { number: number; fate: Fate } | null;
   question: string;
   /** In the order of time. */

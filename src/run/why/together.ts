@@ -1,4 +1,4 @@
-/** Harm that needed several faults: the run is replayed without each of them, and then the harm is gone. */
+/** Harm that needed several faults: the run is replayed without each of them, and then the impact is gone. */
 import type { Model } from '../../kernel/model';
 import { RunStopped } from '../../kernel/stopped';
 import { US_PER_S } from '../../kernel/time';
@@ -58,20 +58,20 @@ function neededFaults(told: Case): Clip[] {
     .slice(-MOST_FAULTS);
   if (faults.length < 2) return [];
   const sinceUs = faults[faults.length - 1].input.atUs;
-  const harmedIn = ({ requests }: Scan): number =>
+  const impactedIn = ({ requests }: Scan): number =>
     [...requests.values()].filter((other) => {
       const atUs = alikeAtUs(told, other, untilUs);
       return other.start.atUs >= fromUs && atUs >= sinceUs && atUs <= untilUs;
     }).length;
-  const harmed = harmedIn(scan);
-  if (harmed < CLEARLY) return [];
+  const impacted = impactedIn(scan);
+  if (impacted < CLEARLY) return [];
   return faults.filter(({ input }) => {
     const inputs = branch.inputs.filter((other) => other !== input);
     const earlier = kept.filter(({ nowUs }) => nowUs < input.atUs);
     const without = { model, sim, recorder, marks, branch: { inputs }, kept: earlier };
     try {
       const other = scanRun(without, fromUs, untilUs);
-      return other.untilUs === untilUs && CLEARLY * harmedIn(other) <= harmed;
+      return other.untilUs === untilUs && CLEARLY * impactedIn(other) <= impacted;
     } catch (error) {
       // Without the fault the run ends earlier, so there is nothing to compare.
       if (error instanceof RunStopped) return false;

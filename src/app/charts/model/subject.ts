@@ -46,8 +46,8 @@ export function subjectOf(
   staged: StagedLessonStep | null,
   left = 0,
 ): Subject {
-  const isProtocol = lesson !== null && !('harm' in lesson);
-  const fix = lesson && 'harm' in lesson ? lesson.cure : null;
+  const isProtocol = lesson !== null && !('impact' in lesson);
+  const fix = lesson && 'impact' in lesson ? lesson.cure : null;
   const lessonStep = lesson && lessonStepsOf(lesson)[staged?.index ?? (isProtocol || fix?.rival ? left : 0)];
   if (!lessonStep) return { figure: null, showsRoles: false, step: null };
   const figure = countedOf(lesson, lessonStep.id, lessonStep.now.figure);

@@ -10,11 +10,11 @@ const TIME: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', st
 const ANSWERS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
 
 /** The lab's own harm, unless that is all failed requests or their time. */
-function harmOf(lesson: Lesson | null): Aim[] {
-  if (!lesson || !('harm' in lesson)) return [];
-  const { metric, stat } = lesson.harm;
+function impactOf(lesson: Lesson | null): Aim[] {
+  if (!lesson || !('impact' in lesson)) return [];
+  const { metric, stat } = lesson.impact;
   // A goal has its own stretch of time.
-  const says = lesson.harm.says.replace(/ in the last ([\d.]+ s|second)$/, '');
+  const says = lesson.impact.says.replace(/ in the last ([\d.]+ s|second)$/, '');
   const source = /^([\w-]+)\.requests\.\{failed/.exec(metric)?.[1];
   if (source !== undefined)
     return [
@@ -26,7 +26,7 @@ function harmOf(lesson: Lesson | null): Aim[] {
 /** All that a goal can be about, without bounds. One run measures them. */
 export function aimsOf(lesson: Lesson | null, invariants: Opened['invariants']): Aim[] {
   const allInvariants = invariants.map(({ id, title }): Aim => ({ says: title, metric: id, stat: 'broken' }));
-  return [FAILED, ANSWERS, TIME, ...harmOf(lesson), ...allInvariants];
+  return [FAILED, ANSWERS, TIME, ...impactOf(lesson), ...allInvariants];
 }
 
 export interface Offer {

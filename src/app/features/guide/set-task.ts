@@ -1,4 +1,4 @@
-/** The short way to a task with a goal: a stop before the trouble, and one at which its harm can be seen. */
+/** The short way to a task with a goal: a stop before the trouble, and one at which its impact can be seen. */
 import { US_PER_S } from '../../../kernel/time';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { playLessonStep } from '../lesson/player';

@@ -135,7 +135,7 @@ describe('a visitor', () => {
   it('is told what is true when the claim fails', async () => {
     const { enter, press, seek, line, store } = await openLesson();
     const { lab, lesson } = await enter('retries');
-    if ('harm' in lesson) store.enterLesson(lab, { ...lesson, cure: { ...lesson.cure, knobs: {} } }, true);
+    if ('impact' in lesson) store.enterLesson(lab, { ...lesson, cure: { ...lesson.cure, knobs: {} } }, true);
     await seek((await press(1)).toldUs);
     expect(line()).toMatch(
       /: (\d+) without a budget, \1 with it\. At this moment the cure does not help much\.$/,

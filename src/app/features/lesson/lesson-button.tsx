@@ -45,9 +45,9 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
     );
   }
   const isLeft = isOffered && !staged && !isCalm;
-  const isCure = 'harm' in lesson && lessonStep.id === 'cure';
+  const isCure = 'impact' in lesson && lessonStep.id === 'cure';
   const Icon =
-    isLeft || isCure || isAgain ? Rewind : 'harm' in lesson && lessonStep.id === 'price' ? Scale : Zap;
+    isLeft || isCure || isAgain ? Rewind : 'impact' in lesson && lessonStep.id === 'price' ? Scale : Zap;
   const title = isAgain ? 'From the start' : isCure ? cureTitle(lesson.cure) : lessonStep.button;
   return (
     <Button

@@ -4,7 +4,7 @@ import type { Range, Report, Sample } from '../../../run/resilience/findings';
 import {
   calmWords,
   failureNote,
-  harmWords,
+  impactWords,
   loadRows,
   percents,
   rateWords,
@@ -34,7 +34,9 @@ export function ReportRows({
   const [isWhole, setWhole] = useState(false);
   const { failures, slowness, load, growth } = report;
   const calm = calmWords(report);
-  const worst = failures.filter(({ harms, also }, i) => i === 0 || harms || also !== null).slice(0, WORST);
+  const worst = failures
+    .filter(({ harms: impacts, also }, i) => i === 0 || impacts || also !== null)
+    .slice(0, WORST);
   const hasMore = worst.length < failures.length || slowness.length > 1;
   const opens = (title: string, run: Sample) => () => {
     onOpen(title, run);
@@ -46,7 +48,7 @@ export function ReportRows({
         <h3 className={styles.heading}>
           Worst single failures <span>requests harmed</span>
         </h3>
-        <p className={styles.rest}>{harmWords(report)}</p>
+        <p className={styles.rest}>{impactWords(report)}</p>
         {limitNote}
         {(isWhole ? failures : worst).map((one) => (
           <Row
@@ -104,19 +106,19 @@ interface RowProps {
   onClick: () => void;
 }
 
-function Row({ title, note = '', harmed, isMild, onClick }: RowProps) {
+function Row({ title, note = '', harmed: impacted, isMild, onClick }: RowProps) {
   return (
     <button type="button" className={styles.row} data-mild={isMild} title="Watch this run" onClick={onClick}>
       <span className={styles.what}>
         {title} {note !== '' && <small>{note}</small>}
       </span>
-      {harmed && (
+      {impacted && (
         <>
           <span className={styles.bar} aria-hidden="true">
-            <i style={{ width: cssPercent(harmed[1]) }} />
-            <i style={{ width: cssPercent(harmed[0]) }} />
+            <i style={{ width: cssPercent(impacted[1]) }} />
+            <i style={{ width: cssPercent(impacted[0]) }} />
           </span>
-          <b>{percents(harmed)}</b>
+          <b>{percents(impacted)}</b>
         </>
       )}
       <Play size={14} aria-hidden="true" />

@@ -76,8 +76,8 @@ describe('a link', () => {
   it('opens the same moment whatever is escaped or broken in it, and whatever stands behind it', async () => {
     const behind = fc.oneof(fc.constantFrom(...BEHIND, '_', '__', 'and so on'), fc.string());
     await fc.assert(
-      fc.asyncProperty(moments, damage, behind, async (moment, harm, rest) => {
-        const link = harm(await linkOf(moment, PAGE)) + rest;
+      fc.asyncProperty(moments, damage, behind, async (moment, impact, rest) => {
+        const link = impact(await linkOf(moment, PAGE)) + rest;
         expect(await opened(link, moment.lab)).toEqual({ ok: true, value: moment });
       }),
       { numRuns: 200 },
@@ -96,8 +96,8 @@ describe('an early link, without a mark at its end', () => {
   it('opens the same moment whatever is escaped or broken in it, and with what programs leave behind it', async () => {
     const behind = fc.constantFrom('', ...BEHIND);
     await fc.assert(
-      fc.asyncProperty(moments, damage, behind, async (moment, harm, rest) => {
-        const link = harm(earlyLink(moment)) + rest;
+      fc.asyncProperty(moments, damage, behind, async (moment, impact, rest) => {
+        const link = impact(earlyLink(moment)) + rest;
         expect(await opened(link, moment.lab)).toEqual({ ok: true, value: moment });
       }),
       { numRuns: 200 },

@@ -13,7 +13,7 @@ import styles from './timeline.module.css';
 function firstRunName(state: LabState): string | undefined {
   const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
   const lessonStep =
-    lesson && 'harm' in lesson && staged && staged.index > 0 && lessonStepsOf(lesson)[staged.index];
+    lesson && 'impact' in lesson && staged && staged.index > 0 && lessonStepsOf(lesson)[staged.index];
   return lessonStep ? namesOf(lesson, lessonStep).before : undefined;
 }
 

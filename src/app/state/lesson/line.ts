@@ -13,9 +13,9 @@ import { formatSince } from '../../../ui/format';
 
 /** The names of the two runs of a lesson step, as they stand behind a number. */
 export function namesOf(lesson: Lesson, lessonStep: LessonStep): { before: string; now: string } {
-  const own = 'harm' in lesson ? lesson.cure.words : undefined;
-  const cure = ('harm' in lesson && lesson.cure.setting) || 'the cure';
-  const isPitfall = 'harm' in lesson && lessonStep.id === 'price' && lesson.price.pitfall !== undefined;
+  const own = 'impact' in lesson ? lesson.cure.words : undefined;
+  const cure = ('impact' in lesson && lesson.cure.setting) || 'the cure';
+  const isPitfall = 'impact' in lesson && lessonStep.id === 'price' && lesson.price.pitfall !== undefined;
   const [before, now] = isPitfall
     ? ['done right', 'done this way']
     : (NAMES[lessonStep.claim] ?? [own?.before ?? `without ${cure}`, own?.now ?? 'with it']);
@@ -94,7 +94,7 @@ function sentenceOf(
   const { held, now, endUs } = staged;
   const head = headOf(lesson, lessonStep, staged);
   if (phase === 'early') return `${head} This begins at ${formatSince(now.atUs)}.`;
-  const isProtocol = !('harm' in lesson);
+  const isProtocol = !('impact' in lesson);
   if (phase === 'during') {
     if (words?.during !== undefined) return words.during;
     const [was, is] = [lessonStep.before, lessonStep.now].map(({ figure }) => countedOf(lesson, id, figure));
@@ -114,7 +114,7 @@ function sentenceOf(
 /** The first sentence: what was done. */
 function headOf(lesson: Lesson, { id, button, now }: LessonStep, staged: StagedLessonStep): string {
   const trouble = troubleOf(lesson, staged);
-  if (!('harm' in lesson) || id === 'break') return `${id === 'break' ? trouble : button}.`;
+  if (!('impact' in lesson) || id === 'break') return `${id === 'break' ? trouble : button}.`;
   const { cure, price } = lesson;
   if (id === 'cure') return `${cure.rival ? `${trouble}. ${button}` : cureTitle(cure)}.`;
   if (button.endsWith('?')) return price.inputs && trouble ? `${trouble}.` : 'The cure has a price.';
@@ -127,13 +127,13 @@ function headOf(lesson: Lesson, { id, button, now }: LessonStep, staged: StagedL
 
 /** The names of the three steps. */
 export function stepTitles(lesson: Lesson): readonly string[] {
-  if (!('harm' in lesson)) return [lesson.holds, lesson.limit, lesson.rule].map(({ title }) => title);
+  if (!('impact' in lesson)) return [lesson.holds, lesson.limit, lesson.rule].map(({ title }) => title);
   const { pitfall, isLimit } = lesson.price;
   return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
 }
 
 /** The words of the second button. */
-export function cureTitle({ button, setting, rival }: Extract<Lesson, { harm: unknown }>['cure']): string {
+export function cureTitle({ button, setting, rival }: Extract<Lesson, { impact: unknown }>['cure']): string {
   if (rival) return button;
   return setting === undefined ? `Same moment: ${small(button)}` : `Same moment, with ${setting}`;
 }
@@ -174,9 +174,9 @@ function filled(
     // A count whose window has not begun has counted nothing.
     const value = Number.isNaN(found) && now.figure.stat === 'count' ? 0 : found;
     const [one = '', many = one] = words.split('|');
-    const isHarm =
+    const isDamage =
       value > 0 && ['harms', 'costs', 'remains'].includes(claim) && /^(total|figure)$/.test(name);
-    const mark = other ? 'before' : !isHarm ? 'now' : isCost(lesson, id) ? 'cost' : 'harm';
+    const mark = other ? 'before' : !isDamage ? 'now' : isCost(lesson, id) ? 'cost' : 'harm';
     return [{ text: `${written(value)} ${value === 1 ? one : many}`.trim(), mark }];
   });
 }

@@ -133,7 +133,7 @@ export function invitationOf(state: LabState): Invitation | undefined {
   if (isOpening && lesson.invitation) return lesson.invitation;
   const isReleased = sameKnobs(state.spec?.knobs ?? {}, {});
   const summary = labEntries.find(({ id }) => id === state.labId)?.summary ?? '';
-  const { button } = 'harm' in lesson ? lesson.break : lesson.holds;
+  const { button } = 'impact' in lesson ? lesson.break : lesson.holds;
   return { is: (isReleased && own?.is) || summary, try: isOpening ? `${button}, and see what follows.` : '' };
 }
 

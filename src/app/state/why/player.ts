@@ -16,7 +16,7 @@ interface Left {
   position: Position;
   wasPlaying: boolean;
   selection: Selection | null;
-  harm: ReplayAsk['harm'];
+  impact: ReplayAsk['impact'];
   isOfReport: boolean;
 }
 
@@ -53,8 +53,8 @@ export async function begin(about: WhyAsk | null, isPaused: boolean): Promise<vo
   isAsking = true;
   const left = usePlayer.getState().left ?? (await leave());
   const { opened } = useLab.getState();
-  const { position, harm, isOfReport } = left;
-  const replay = await controller.ask('replay', { about, untilUs: position.us, harm, isOfReport });
+  const { position, impact, isOfReport } = left;
+  const replay = await controller.ask('replay', { about, untilUs: position.us, impact, isOfReport });
   isAsking = false;
   if (useLab.getState().opened !== opened) return;
   if (!replay) {
@@ -84,11 +84,11 @@ async function leave(): Promise<Left> {
   const { selection, position } = useLab.getState();
   const at = controller.frames.latest?.position ?? position;
   const isOfReport = useOpenedRun.getState().opened?.from === 'report' && isOnScreen(useLab.getState());
-  return { position: at, wasPlaying, selection, harm: harmAt(at.us), isOfReport };
+  return { position: at, wasPlaying, selection, impact: impactAt(at.us), isOfReport };
 }
 
-/** The harm of the lesson step on screen. */
-function harmAt(us: number): ReplayAsk['harm'] {
+/** The impact of the lesson step on screen. */
+function impactAt(us: number): ReplayAsk['impact'] {
   const [staged, { lesson }] = [lessonStepOn(useLab.getState()), useLesson.getState()];
   const lessonStep = staged && lesson && lessonStepsOf(lesson)[staged.index];
   const counted = lessonStep && countedOf(lesson, lessonStep.id, lessonStep.now.figure);
@@ -112,7 +112,7 @@ export async function another(isAnswered: boolean): Promise<void> {
     untilUs: left.position.us,
     isAnswered,
     not: shown,
-    harm: left.harm,
+    impact: left.impact,
     isOfReport: left.isOfReport,
   });
   if (usePlayer.getState().left !== left) return;

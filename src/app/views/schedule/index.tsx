@@ -49,7 +49,7 @@ export function View() {
             <span
               key={bracket.from}
               className={styles.bracket}
-              data-harm={bracket.isHarm || undefined}
+              data-harm={bracket.isDamage || undefined}
               style={{ gridColumn: `${bracket.from + 2} / ${bracket.to + 3}` }}
             >
               {bracket.says}

@@ -73,7 +73,7 @@ export const scheduleStill: ViewStill = (sight, width) => {
     brackets.map(({ says, more }) => `${says}${more}.`).join(' '),
     `${CATCH_UP[board.catchUp].join(': ')}.`,
   ];
-  const ink = brackets.some(({ isHarm }) => isHarm) ? 'bad' : 'warn';
+  const ink = brackets.some(({ isDamage }) => isDamage) ? 'bad' : 'warn';
   const [told, y] = sentenceMarks(fates, { x: 0, y: (rows.length + 1) * PITCH + 4 }, width, { ink });
   const [ruled, bottom] = sentenceMarks(rule, { x: 0, y: y + 4 }, width, {
     size: 13,

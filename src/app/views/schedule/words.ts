@@ -62,10 +62,13 @@ interface Bracket {
   says: string;
   /** The words that follow where the board is wide. */
   more: string;
-  isHarm: boolean;
+  isDamage: boolean;
 }
 
-function bracketOver({ rows }: Schedule['picture'], [fate, what, isHarm]: (typeof TOLD)[number]): Bracket[] {
+function bracketOver(
+  { rows }: Schedule['picture'],
+  [fate, what, isDamage]: (typeof TOLD)[number],
+): Bracket[] {
   const found = rows.flatMap(({ cells }) =>
     cells.flatMap((cell, column) => (cell?.fate === fate ? { column, runs: cell.runs } : [])),
   );
@@ -74,7 +77,7 @@ function bracketOver({ rows }: Schedule['picture'], [fate, what, isHarm]: (typeo
   // A cell of several runs has only the fate of its worst.
   const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
   const more = fate === 'missed' ? ': their work is never done' : '';
-  return [{ from: Math.min(...columns), to: Math.max(...columns), says: `${count} ${what}`, more, isHarm }];
+  return [{ from: Math.min(...columns), to: Math.max(...columns), says: `${count} ${what}`, more, isDamage }];
 }
 
 /** The columns with the worst fate on the board, and how many runs have met it. Late runs stand beside those that wait. */

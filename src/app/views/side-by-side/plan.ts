@@ -58,10 +58,10 @@ export function valueOf({ reads }: Trial, { lines }: SweptRun): number {
 function cellOf({ reads }: Trial, values: readonly number[]): MatrixCell {
   const total = sum(values);
   if (reads.as === 'runs') {
-    const harm = total > 0 ? 'bad' : 'good';
+    const impact = total > 0 ? 'bad' : 'good';
     const some = `${total} of ${values.length}`;
     const text = total === 0 ? 'never' : total === values.length ? 'always' : some;
-    return { text, tone: reads.isHarm ? harm : 'calm' };
+    return { text, tone: reads.isHarm ? impact : 'calm' };
   }
   const written = (value: number): string => value.toFixed(reads.as === 'pause' ? 1 : 0);
   const [least, most] = [written(Math.min(...values)), written(Math.max(...values))];

@@ -201,7 +201,7 @@ export const kind = defineNode({
   narration: {
     explains: ({ count }) =>
       count('requests.rejected') > 0 ? 'the buffers have filled up, back to {me}' : null,
-    harm: [
+    impact: [
       { metric: 'itemsLost', one: 'item was lost', many: 'items were lost', stays: true },
       { metric: 'buffered', one: 'item waits', many: 'items wait' },
     ],

@@ -53,7 +53,7 @@ function lost({ node, params, world }: Watched<StageContext['params']>): Vessel 
     holds: 'items',
     level,
     limit: null,
-    isHarm: true,
+    isDamage: true,
     ...(params.policy === 'unbounded' && { brim: brimOf(params) }),
     note: remark('hurts', 'their clients were told “accepted”', 'they were accepted'),
     items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'gone' })),

@@ -52,10 +52,10 @@ function writesOf(seen: Watched): Write[] {
   }
   const all = [...last.values()];
   if (!cacheOf(seen)) return all.slice(-SHOWN);
-  const isHarmed = ({ end }: Write): boolean => end === 'lost' || end === 'slow';
+  const isImpacted = ({ end }: Write): boolean => end === 'lost' || end === 'slow';
   return [
-    ...all.filter(isHarmed),
-    ...all.filter((one) => !isHarmed(one)).sort((a, b) => a.key - b.key),
+    ...all.filter(isImpacted),
+    ...all.filter((one) => !isImpacted(one)).sort((a, b) => a.key - b.key),
   ].slice(0, SHOWN);
 }
 

@@ -212,7 +212,7 @@ export const kind = defineNode({
   face,
   inspect,
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'writesLost',
         one: 'acknowledged write was lost',

@@ -204,7 +204,7 @@ export const kind = defineNode({
     connected: Object.fromEntries(state.shares.map(({ gateway, open }) => [gateway, open])),
   }),
   narration: {
-    harm: [{ metric: 'offline', one: 'client is offline', many: 'clients are offline' }],
+    impact: [{ metric: 'offline', one: 'client is offline', many: 'clients are offline' }],
     whileGone: () => 'its clients are gone, and will all connect at once when it is back',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

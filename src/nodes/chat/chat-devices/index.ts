@@ -152,7 +152,7 @@ export const kind = defineNode({
     ),
   pictures: [cursors],
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'fetched',
         one: 'missed message was fetched later',

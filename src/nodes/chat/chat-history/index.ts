@@ -77,7 +77,7 @@ export const kind = defineNode({
     Object.fromEntries([...durable].map(([room, { last, epoch }]) => [`room ${room}`, { last, epoch }])),
   narration: {
     whileGone: () => 'no message can be stored, so none is delivered',
-    harm: [
+    impact: [
       {
         metric: 'fenced',
         one: 'write of an old room server was refused',

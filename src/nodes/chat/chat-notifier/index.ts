@@ -98,7 +98,7 @@ export const kind = defineNode({
     goesOn: { says: 'the chat goes on', counters: ['numbered'] },
     explains: ({ state }) =>
       state?.isBlind === true ? '{me} no longer knows who is online, so it notifies everybody' : null,
-    harm: [
+    impact: [
       {
         metric: 'unreadable',
         one: 'delivery of an event could not be read',

@@ -148,7 +148,7 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     whileGone,
-    harm: [
+    impact: [
       {
         metric: 'eventsFailed',
         one: 'event for notifications may be lost',

@@ -383,7 +383,7 @@ export const kind = defineNode({
   steps: participantSteps,
   narration: {
     whileGone: withoutParticipant,
-    harm: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }],
+    impact: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }],
   },
   unaffectedBy: { skew: 'compares no clocks' },
 });

@@ -13,9 +13,9 @@ type Params = { group: string };
 const COLUMNS = 6;
 
 function noteOf({ node, names, shows }: Watched, visit: Visit, had: number, got: number): LogRow['note'] {
-  const { first, then, isHarmed, waitedUs } = visit;
+  const { first, then, isHarmed: isImpacted, waitedUs } = visit;
   const [mine, read] = [valueWords(names, had), got > 0 ? valueWords(names, got) : 'nothing'];
-  if (node.id === then.replica && isHarmed) {
+  if (node.id === then.replica && isImpacted) {
     const words = [`answered ${read}: it did not have ${mine} yet`, `answered ${read}`];
     return { from: got || had, to: got || had, words, stress: 'hurts' };
   }

@@ -21,7 +21,7 @@ function shownOf(seen: Clients) {
 function screen(seen: Clients): Screen {
   const [shown, who] = [shownOf(seen), `one of ${counted(seen.params.sessions, 'user')}`];
   if (!shown) return { is: 'screen', title: 'Your data', of: '', who, items: [] };
-  const { first, then, isHarmed, waitedUs, had, got, noun } = shown;
+  const { first, then, isHarmed: isImpacted, waitedUs, had, got, noun } = shown;
   const isSlow = waitedUs > 0 && seen.shows.includes('wait');
   const wrote = first.kind === 'write';
   const [bad, good] = wrote
@@ -49,12 +49,12 @@ function screen(seen: Clients): Screen {
         small: isSlow ? 'Then you see' : 'You reload',
         text: got,
         end,
-        ...(isHarmed && { state: 'harm' }),
+        ...(isImpacted && { state: 'harm' }),
       },
     ],
     verdict:
-      isHarmed || isSlow
-        ? { text: isHarmed ? bad : 'Right, but slow.', stress: isHarmed ? 'hurts' : 'warns' }
+      isImpacted || isSlow
+        ? { text: isImpacted ? bad : 'Right, but slow.', stress: isImpacted ? 'hurts' : 'warns' }
         : { text: good, stress: 'calm' },
   };
 }
@@ -62,7 +62,7 @@ function screen(seen: Clients): Screen {
 function arrows(seen: Clients): Arrow[] {
   const shown = shownOf(seen);
   if (!shown) return [];
-  const { client, first, then, isHarmed, waitedUs, had, got, noun } = shown;
+  const { client, first, then, isHarmed: isImpacted, waitedUs, had, got, noun } = shown;
   const [reload, note] =
     waitedUs > 0
       ? [`reload: at least ${had}|at least ${had}|reload`, `after ${lasting(waitedUs)}`]
@@ -77,14 +77,14 @@ function arrows(seen: Clients): Arrow[] {
     text: `copy of ${had}`,
     look: 'asks',
     across: 0.6,
-    ...(isHarmed
+    ...(isImpacted
       ? { fate: 'on-its-way', note: 'was still on its way|on its way' }
       : { note: waitedUs > 0 ? `came after ${lasting(waitedUs)}|came late` : 'came in time' }),
   };
   return [
     before,
     { from: client, to: then.replica, text: reload, look: 'asks', order: 2 },
-    { from: then.replica, to: client, text: got, look: isHarmed ? 'wrong' : 'answers', note, order: 3 },
+    { from: then.replica, to: client, text: got, look: isImpacted ? 'wrong' : 'answers', note, order: 3 },
     ...(first.kind === 'write' && first.replica !== then.replica ? [copy] : []),
   ];
 }

@@ -131,7 +131,7 @@ function explains({ state, params, count, it, isGone }: Trouble<GatewayState, Ga
 
 export const narration: KindNarration<GatewayState, GatewayParams> = {
   explains,
-  harm: [
+  impact: [
     {
       metric: 'undecided',
       one: 'request passed without a decision',

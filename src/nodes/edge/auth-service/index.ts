@@ -149,7 +149,7 @@ export const kind = defineNode({
   }),
   pictures: [beliefs],
   narration: {
-    harm: [QUEUED],
+    impact: [QUEUED],
     whileGone: ({ gone, nodes }) =>
       nodes.some(({ params: { auth, tokens } }) => auth === gone.id && tokens === 'verifies')
         ? 'nobody can log in, so users are served only until their tokens expire'

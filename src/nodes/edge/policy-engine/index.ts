@@ -81,6 +81,6 @@ export const kind = defineNode({
     highRisk: [...durable.risky],
     waiting: waitingCount(station),
   }),
-  narration: { harm: [QUEUED] },
+  narration: { impact: [QUEUED] },
   unaffectedBy: { skew: 'keeps no clock' },
 });

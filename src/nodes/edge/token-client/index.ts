@@ -192,7 +192,7 @@ export const kind = defineNode({
       state?.theft?.isRefused === false && count('stolenAnswers') > 0
         ? 'the gateway still accepts the stolen token'
         : null,
-    harm: [
+    impact: [
       {
         metric: 'stolenAnswers',
         one: 'request of the thief was answered',

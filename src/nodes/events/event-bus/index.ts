@@ -217,7 +217,7 @@ export const kind = defineNode({
   noteMeaning: () => 'news',
   narration: {
     whileGone: withoutBus,
-    harm: [
+    impact: [
       { metric: 'lost', one: 'event was lost', many: 'events were lost', stays: true },
       { metric: 'waiting', one: 'event waits for its reader', many: 'events wait for their readers' },
     ],

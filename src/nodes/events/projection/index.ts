@@ -200,7 +200,7 @@ export const kind = defineNode({
       .map(([account, { version, balanceCents }]) => ({ account, version, balanceCents })),
   }),
   pictures: [picture],
-  narration: { harm: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
+  narration: { impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
   unaffectedBy: { skew: 'uses positions, not time' },
   roots: ['poll'],
   steps: {

@@ -207,7 +207,7 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   noteMeaning: () => 'answer',
-  narration: { harm: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
+  narration: { impact: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
   unaffectedBy: {
     skew: 'uses versions, not time',
     drift: 'receives its events from the bus and measures no time',

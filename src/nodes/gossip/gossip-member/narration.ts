@@ -65,7 +65,7 @@ export const narration: KindNarration<MemberState, MemberParams> = {
   whenBack,
   explains,
   afterAction,
-  harm: [
+  impact: [
     { metric: 'dead', one: 'member counts as dead, for example', many: 'members count as dead, for example' },
     { metric: 'suspected', one: 'member is suspected', many: 'members are suspected' },
     { metric: 'refutations', one: 'false accusation was refuted', many: 'false accusations were refuted' },

@@ -151,7 +151,7 @@ export const kind = defineNode({
   pictures: [picture],
   narration: {
     explains,
-    harm: [
+    impact: [
       { metric: 'wrongAnswers', one: 'answer was wrong', many: 'answers were wrong' },
       {
         metric: 'waiting',

@@ -135,7 +135,7 @@ export const kind = defineNode({
         return `{me} gets ${state.refusal}`;
       return count('listedTwice') > 0 ? 'each change of the list shifts the pages behind it' : null;
     },
-    harm: [
+    impact: [
       { metric: 'hiddenFailures', one: 'failure counted as an answer', many: 'failures counted as answers' },
       {
         metric: 'overwrites',

@@ -148,7 +148,7 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
     ),
   }),
   narration: {
-    harm: [
+    impact: [
       { metric: 'updatesLost', one: 'write was overwritten', many: 'writes were overwritten', stays: true },
       {
         metric: 'fencedOff',

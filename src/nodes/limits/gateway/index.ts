@@ -270,7 +270,7 @@ export const kind = defineNode({
           : 'the gateways fail closed: they refuse everybody';
       return !isGone && count('refused') > 0 ? 'gateways refuse only those who are over their limit' : null;
     },
-    harm: [
+    impact: [
       {
         metric: 'undecided',
         one: 'request was decided without the store',

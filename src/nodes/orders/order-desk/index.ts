@@ -132,7 +132,7 @@ export const kind = defineNode({
   }),
   inspect: ({ durable: { open, declined, store } }) => ({ open, declined, inOutbox: store.outbox.size }),
   narration: {
-    harm: [
+    impact: [
       { metric: 'outbox', one: 'order waits in the outbox', many: 'orders wait in the outbox' },
       { metric: 'open', one: 'accepted order is not done', many: 'accepted orders are not done' },
     ],

@@ -36,7 +36,7 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): Inside {
     holds: 'items',
     level,
     limit: null,
-    isHarm: true,
+    isDamage: true,
     items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
   };
   return {

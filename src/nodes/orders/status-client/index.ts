@@ -128,7 +128,7 @@ export const kind = defineNode({
   }),
   inspect: ({ rate, open }) => ({ ratePerSec: rate, endUnknown: open }),
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'wronglyDone',
         one: 'declined order was shown as done',

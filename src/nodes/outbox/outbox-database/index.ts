@@ -218,7 +218,7 @@ export const kind = defineNode({
     outbox: [...durable.outbox.values()].slice(0, 10).map(({ key, number }) => ({ request: key, number })),
   }),
   narration: {
-    harm: [{ metric: 'outbox', one: 'event waits', many: 'events wait' }],
+    impact: [{ metric: 'outbox', one: 'event waits', many: 'events wait' }],
   },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {

@@ -139,7 +139,7 @@ export const kind = defineNode({
     })),
   }),
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'halfDone',
         one: 'order was left half done',

@@ -307,7 +307,7 @@ export const kind = defineNode({
   inspect,
   pictures: [picture],
   narration: {
-    harm: [{ metric: 'lag', one: 'record waits to be read', many: 'records wait to be read' }],
+    impact: [{ metric: 'lag', one: 'record waits to be read', many: 'records wait to be read' }],
     missed: 'nobody notes which records have been read',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -281,7 +281,7 @@ export const kind = defineNode({
   pictures: [picture],
   noteMeaning: () => 'news',
   narration: {
-    harm: [{ metric: 'leaderless', one: 'partition has no leader', many: 'partitions have no leader' }],
+    impact: [{ metric: 'leaderless', one: 'partition has no leader', many: 'partitions have no leader' }],
     neededOnly: 'when a broker fails',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -210,7 +210,7 @@ export const kind = defineNode({
   }),
   pictures: [picture],
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'skipped',
         one: 'record was skipped: committed, but not processed',

@@ -151,7 +151,7 @@ export const kind = defineNode({
   }),
   machines: ({ followed }: AccountLedgerState) => [keyMachine(followed)],
   narration: {
-    harm: [
+    impact: [
       { metric: 'chargedAgain', one: 'charge was made twice', many: 'charges were made twice', stays: true },
     ],
   },

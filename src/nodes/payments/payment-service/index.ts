@@ -290,7 +290,7 @@ export const kind = defineNode({
   }),
   machines: ({ followed }: PaymentServiceState) => (followed.key === '' ? [] : [keyMachine(followed)]),
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'repeats',
         one: 'retry was known by its key and not charged again',

@@ -8,7 +8,7 @@ import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { answerOf, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/insides/sent';
 import { keyWord, type Slot, type Slots } from '../../serving/insides/slots';
 import { counted, euros, lasting } from '../../serving/phrases';
-import { booksOf, followedIn, isHarmed } from '../books-seen';
+import { booksOf, followedIn, isImpacted } from '../books-seen';
 import type { PaymentMessages } from '../messages';
 import type { ServiceContext } from './index';
 import { RECHARGE_CENTS, USE_CENTS, type Account } from './recharging';
@@ -185,7 +185,7 @@ function statementOf(account: Account, seen: Watched): Pick<Screen, 'items' | 'v
     small: 'all wrong',
     state: 'harm',
   };
-  if (isHarmed(account, seen))
+  if (isImpacted(account, seen))
     return { items: earlier > 0 ? [sum, ...items] : items, verdict: { text: `${text}.`, stress: 'hurts' } };
   if (wrong === 0) return { items, verdict: { text: 'No wrong charge.', stress: 'calm' } };
   return {

@@ -52,7 +52,7 @@ const AS_PRIMARY: Readonly<Partial<Record<Behaviour, string>>> = {
 export const narration: KindNarration<ReplicaState> = {
   leads: { mode: 'primary', says: 'is the primary' },
   spare: 'the other replicas still give enough signatures',
-  harm: [
+  impact: [
     {
       metric: 'equivocations',
       one: 'number was given to two requests',

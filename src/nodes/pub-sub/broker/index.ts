@@ -248,7 +248,7 @@ export const kind = defineNode({
     ),
   }),
   narration: {
-    harm: [
+    impact: [
       { metric: 'lost', one: 'copy was lost', many: 'copies were lost', stays: true },
       { metric: 'waiting', one: 'message waits', many: 'messages wait' },
     ],

@@ -210,7 +210,7 @@ export const kind = defineNode({
   narration: {
     spare: 'enough copies are left',
     explains,
-    harm: [
+    impact: [
       {
         metric: 'conflictsWaiting',
         one: 'key has two values that contradict each other',

@@ -16,9 +16,9 @@ function addresses({ members, named, params }: Users): Crowd[] {
   const size = members.flatMap((node) => stateOf(node, REGION_USERS)?.addresses ?? []).length;
   return named(params.regions).map(({ id, up }) => {
     const count = usersAt(members, id);
-    const isHarmed = !up && count > 0;
-    const says = isHarmed ? [`still call ${id}, and fail`, `still call ${id}`, `at ${id}`] : [`call ${id}`];
-    const state = isHarmed ? 'harmed' : 'reached';
+    const isImpacted = !up && count > 0;
+    const says = isImpacted ? [`still call ${id}, and fail`, `still call ${id}`, `at ${id}`] : [`call ${id}`];
+    const state = isImpacted ? 'harmed' : 'reached';
     return { is: 'crowd', noun: 'users', size, form: 'spreads', parts: [{ state, count, says }] };
   });
 }

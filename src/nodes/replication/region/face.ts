@@ -102,7 +102,7 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
 
 export const narration: KindNarration<RegionState, RegionContext['params']> = {
   spare: 'the other region serves the users',
-  harm: [
+  impact: [
     {
       metric: 'lostWrites',
       one: 'acknowledged write was lost',

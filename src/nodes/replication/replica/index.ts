@@ -62,7 +62,7 @@ export const kind = defineNode({
   face,
   narration: {
     spare: 'the other copies do its work',
-    harm: [
+    impact: [
       {
         metric: 'lostWrites',
         one: 'acknowledged write was lost',

@@ -296,7 +296,7 @@ export const kind = defineNode({
   narration: {
     whileGone: withoutOrchestrator,
     whenBack: orchestratorIsBack,
-    harm: [
+    impact: [
       {
         metric: 'abandoned',
         one: 'order was left half done',

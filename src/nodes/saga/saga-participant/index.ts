@@ -208,7 +208,7 @@ export const kind = defineNode({
   steps,
   narration: {
     whileGone: withoutService,
-    harm: [
+    impact: [
       {
         metric: 'abandoned',
         one: 'order was left half done',

@@ -164,7 +164,7 @@ export const kind = defineNode({
     loggedIn: loggedIn.map(({ size }) => size),
   }),
   narration: {
-    harm: [
+    impact: [
       { metric: 'sessionsLost', one: 'user was logged out', many: 'users were logged out', stays: true },
     ],
   },

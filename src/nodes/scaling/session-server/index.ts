@@ -227,7 +227,7 @@ export const kind = defineNode({
     askingTheStore: asking,
     sessionsInMemory: sessions.size,
   }),
-  narration: { harm: [QUEUED] },
+  narration: { impact: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: { events: SERVING },
 });

@@ -180,7 +180,7 @@ export const kind = defineNode({
     ),
   }),
   narration: {
-    harm: [{ metric: 'missed', one: 'run was missed', many: 'runs were missed', stays: true }],
+    impact: [{ metric: 'missed', one: 'run was missed', many: 'runs were missed', stays: true }],
     missed: 'the leader cannot note a launch, so it launches nothing new',
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },

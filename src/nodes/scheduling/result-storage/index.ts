@@ -194,7 +194,7 @@ export const kind = defineNode({
   }),
   narration: {
     servesOld: ({ readAgeMin }) => readAgeMin >= STALE_MIN,
-    harm: [
+    impact: [
       { metric: 'doubles', one: 'run took effect twice', many: 'runs took effect twice', stays: true },
       {
         metric: 'fencedOff',

@@ -151,7 +151,7 @@ export const kind = defineNode({
     ),
   }),
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'launchesFailed',
         one: 'attempt to launch a job failed',

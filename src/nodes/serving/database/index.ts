@@ -192,6 +192,6 @@ export const kind = defineNode({
     }
     return { rows: table.size, waiting: waitingCount(state.station), writes: log.length, newest };
   },
-  narration: { harm: [QUEUED] },
+  narration: { impact: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

@@ -23,8 +23,8 @@ export type Vessel = {
   ringed?: Piece['id'];
   /** The head of the card has its number. */
   isCounted?: boolean;
-  /** Each item in it is a harm. */
-  isHarm?: boolean;
+  /** Each item in it is an impact. */
+  isDamage?: boolean;
   /** What callers get in place of an answer while a breaker is open: `fallback`. */
   returns?: string;
   /** The number of all calls in a window. */

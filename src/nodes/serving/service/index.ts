@@ -30,7 +30,7 @@ import { dataWay } from './plan';
 import { showLimit, takeNext } from './serving';
 import { isConfig, onReportTimer, REPORT, startSidecar, takeConfig } from './sidecar';
 import { admits, HELD } from './sidecar-calls';
-import { inspectSidecar, SIDECAR_HARMS, sidecarHarm } from './sidecar-words';
+import { inspectSidecar, SIDECAR_IMPACTS, sidecarImpact } from './sidecar-words';
 
 function onMessage(ctx: ServiceContext, state: ServiceState, message: Message): void {
   const { sidecar } = state;
@@ -153,13 +153,13 @@ export const kind = defineNode({
     explains: ({ state, params, it, isGone }) =>
       state?.dependencies.includes(it) && state.station.busy >= params.workers
         ? '{me} has no free thread for anybody: its threads wait for {it}'
-        : (staleCopy(state?.lookup ?? null, it, isGone) ?? sidecarHarm(state?.sidecar ?? null)),
+        : (staleCopy(state?.lookup ?? null, it, isGone) ?? sidecarImpact(state?.sidecar ?? null)),
     stalledBy: (state, { workers }) =>
       state.station.busy >= workers && waitingCount(state.station) > 0
         ? state.station.workers.map((_, worker) => awaitedBy(state, worker))
         : [],
     answers: LOOKUP_ANSWERS,
-    harm: [QUEUED, ...SIDECAR_HARMS],
+    impact: [QUEUED, ...SIDECAR_IMPACTS],
   },
   unaffectedBy: ({ controlPlane, exportsTo }): Unaffected =>
     controlPlane === '' && exportsTo === '' ? { skew: 'compares no clocks' } : {},

@@ -23,7 +23,7 @@ export function untracedPile(level: number): Vessel {
     holds: 'items',
     level,
     limit: null,
-    isHarm: true,
+    isDamage: true,
     items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
   };
 }

@@ -1,5 +1,5 @@
 /** What the card, the inspector and the narration say of a sidecar. */
-import { US_PER_S, type Face, type Harm, type Plain } from '../../../kernel/index';
+import { US_PER_S, type Face, type Impact, type Plain } from '../../../kernel/index';
 import { canServe, type Sidecar } from './sidecar';
 
 /** Why requests fail here: a chip, and a sentence. */
@@ -23,11 +23,11 @@ export function sidecarChip(sidecar: Sidecar | null): Face['chip'] {
   return sidecar?.refused ? { text: 'refused a file', tone: 'warn' } : undefined;
 }
 
-export function sidecarHarm(sidecar: Sidecar | null): string | null {
+export function sidecarImpact(sidecar: Sidecar | null): string | null {
   return troubleOf(sidecar)?.[1] ?? null;
 }
 
-export const SIDECAR_HARMS: readonly Harm[] = [
+export const SIDECAR_IMPACTS: readonly Impact[] = [
   {
     metric: 'failedHandshakes',
     one: 'call lacked a valid certificate',

@@ -304,7 +304,7 @@ export const kind = defineNode({
       params.retryBudget && count('retries') > 0
         ? `only ${counted(count('retries'), 'retry was', 'retries were')} sent, because of the budget`
         : null,
-    harm: [
+    impact: [
       { metric: 'staleReads', one: 'read was stale', many: 'reads were stale' },
       { metric: 'retries', one: 'request was sent again', many: 'requests were sent again' },
     ],

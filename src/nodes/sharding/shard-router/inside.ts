@@ -50,11 +50,11 @@ function lookup(seen: Seen<RouterState>): Slots {
           title: shards.length > 1 ? `to ${shards.length} shards` : `all to ${shards[0]}`,
           state: 'held',
         };
-  const harm: Partial<Slot> | false = refused > 0 && {
+  const impact: Partial<Slot> | false = refused > 0 && {
     state: 'stale',
     note: [`it refuses ${refused} of these ${some.length}`, `${refused} refused`],
   };
-  return { is: 'slots', slots: [askedOf(seen, some), rule, { ...found, ...harm }], more: 0, isChain: true };
+  return { is: 'slots', slots: [askedOf(seen, some), rule, { ...found, ...impact }], more: 0, isChain: true };
 }
 
 function arrows(seen: Watched): Arrow[] {

@@ -101,6 +101,6 @@ export const kind = defineNode({
   inspect: ({ progress }) => ({
     completeUpToSec: Object.fromEntries([...progress].map(([writer, us]) => [writer, us / US_PER_S])),
   }),
-  narration: { harm: [QUEUED], whileGone: withoutCopy, servesOld: ({ isOld }) => isOld },
+  narration: { impact: [QUEUED], whileGone: withoutCopy, servesOld: ({ isOld }) => isOld },
   unaffectedBy: { skew: 'compares no clocks' },
 });

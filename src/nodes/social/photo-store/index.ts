@@ -69,7 +69,7 @@ export const kind = defineNode({
   }),
   inspect: ({ durable }) => ({ photos: durable.size }),
   narration: {
-    harm: [
+    impact: [
       { metric: 'tooEarly', one: 'resize job found no original', many: 'resize jobs found no original' },
     ],
   },

@@ -87,7 +87,7 @@ export const kind = defineNode({
   }),
   pictures: [costs, followPlane],
   narration: {
-    harm: [
+    impact: [
       { metric: 'latePosts', one: 'post is late for its feeds', many: 'posts are late for their feeds' },
       QUEUED,
     ],

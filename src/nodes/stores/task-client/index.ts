@@ -203,7 +203,7 @@ export const kind = defineNode({
   inspect: ({ waiting, durable }) => ({ underWay: waiting, halfDoneTransfers: durable.halfDone }),
   pictures: [adviser],
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'halfTransfers',
         one: 'transfer was left half done',

@@ -168,7 +168,7 @@ export const kind = defineNode({
       .map((job) => ({ request: job.message.request, sinceUs: job.startedAtUs })),
   }),
   noteMeaning: () => 'news',
-  narration: { harm: [QUEUED] },
+  narration: { impact: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: { messages: { begun: 'notice of a started request' }, events: SERVING },
 });

@@ -145,7 +145,7 @@ export const kind = defineNode({
   }),
   pictures: [traces, trace],
   narration: {
-    harm: [{ metric: 'slowKept', one: 'request was slow', many: 'requests were slow' }],
+    impact: [{ metric: 'slowKept', one: 'request was slow', many: 'requests were slow' }],
     explains: ({ state, it, isGone, count }) =>
       !isGone && state?.slowest === it && count('slowKept') > 0
         ? 'the newest slow trace spent the most time in {it}'

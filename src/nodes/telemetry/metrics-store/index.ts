@@ -150,7 +150,7 @@ export const kind = defineNode({
   }),
   pictures: [monitoring, table],
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'unwatched',
         one: 'service is missing from the list of targets',

@@ -77,7 +77,7 @@ export const kind = defineNode({
   }),
   inspect: ({ reports }) => [...reports.values()],
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'votesWaiting',
         one: 'vote in the log waits to be shown',

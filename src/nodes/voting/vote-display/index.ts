@@ -61,7 +61,7 @@ export const kind = defineNode({
     votes: Object.fromEntries(shownVotes(state).map((votes, i) => [OPTIONS[i], votes])),
   }),
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'missed',
         one: 'update of the display has failed',

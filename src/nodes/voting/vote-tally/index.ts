@@ -122,7 +122,7 @@ export const kind = defineNode({
   pictures: [picture],
   noteMeaning: () => 'news',
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'countedTwice',
         one: 'vote was counted twice',

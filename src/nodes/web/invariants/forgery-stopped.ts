@@ -4,6 +4,6 @@ import { attackStopped } from './support/stopped';
 export const invariant = attackStopped('forgery', {
   title: 'No payment is forged',
   explain: 'A page of another site cannot make a payment in the name of a user.',
-  broken: (harm) =>
-    `Browsers sent the shop’s cookie from another site, and made ${counted(harm, 'forged payment')}.`,
+  broken: (damage) =>
+    `Browsers sent the shop’s cookie from another site, and made ${counted(damage, 'forged payment')}.`,
 });

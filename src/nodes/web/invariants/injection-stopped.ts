@@ -4,6 +4,6 @@ import { attackStopped } from './support/stopped';
 export const invariant = attackStopped('injection', {
   title: 'No injection gets through',
   explain: 'A search returns only the orders of the user who searches.',
-  broken: (harm) =>
-    `The shop pastes text into SQL, so ${counted(harm, 'search', 'searches')} read others’ orders.`,
+  broken: (damage) =>
+    `The shop pastes text into SQL, so ${counted(damage, 'search', 'searches')} read others’ orders.`,
 });

@@ -4,6 +4,6 @@ import { attackStopped } from './support/stopped';
 export const invariant = attackStopped('object', {
   title: 'Orders stay private',
   explain: 'An order is shown only to its customer, also to those who know its number.',
-  broken: (harm) =>
-    `The shop does not check the owner, so ${counted(harm, 'request')} read another person’s order.`,
+  broken: (damage) =>
+    `The shop does not check the owner, so ${counted(damage, 'request')} read another person’s order.`,
 });

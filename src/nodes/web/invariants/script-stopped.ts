@@ -4,6 +4,6 @@ import { attackStopped } from './support/stopped';
 export const invariant = attackStopped('script', {
   title: 'No foreign script runs',
   explain: 'The browser of a reader runs no script that somebody has put into a comment.',
-  broken: (harm) =>
-    `The shop shows comments as written, so browsers ran ${counted(harm, 'script')} of the attacker.`,
+  broken: (damage) =>
+    `The shop shows comments as written, so browsers ran ${counted(damage, 'script')} of the attacker.`,
 });

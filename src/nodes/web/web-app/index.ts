@@ -67,7 +67,7 @@ function onOutcome(ctx: WebAppContext, state: WebAppState, { data, status }: Cal
 }
 
 function face({ durable }: WebAppState, { csp }: WebAppContext['params']): Face {
-  const harm = Object.values(durable.harm).reduce((sum, count) => sum + count, 0);
+  const damage = Object.values(durable.harm).reduce((sum, count) => sum + count, 0);
   // The switch in the matrix is off for this policy, so the card shows it.
   const weak = csp === 'unsafeInline' ? ({ text: 'unsafe-inline', tone: 'warn' } as const) : undefined;
   return {
@@ -76,7 +76,7 @@ function face({ durable }: WebAppState, { csp }: WebAppContext['params']): Face 
       unit: 'requests/s',
       help: 'requests per second',
     },
-    chip: harm > 0 ? { text: 'was broken into', tone: 'bad' } : weak,
+    chip: damage > 0 ? { text: 'was broken into', tone: 'bad' } : weak,
     meters: [],
   };
 }

@@ -3,7 +3,7 @@ import { jsonResponse, problemResponse, segmentsOf, type HttpResponse } from '..
 import { charge, limiterOf, waitUs } from '../../../patterns/rate-limiting/index';
 import { htmlOf, isValid, ORDERS, searchOrders } from '../../../patterns/web-defences/index';
 import { ACCOUNTS } from '../accounts';
-import { countStopped, noteHarm, type Attack, type Layer } from '../attacks';
+import { countStopped, noteDamage, type Attack, type Layer } from '../attacks';
 import { formOf, userOf, type ShownComment, type WebQuestion } from '../messages';
 import type { WebAppContext, WebAppState } from './state';
 
@@ -23,9 +23,9 @@ function refuse(
   return problemResponse(status, why);
 }
 
-function harm(ctx: WebAppContext, { durable }: WebAppState, attack: Attack): void {
+function damage(ctx: WebAppContext, { durable }: WebAppState, attack: Attack): void {
   ctx.count(`${attack}.through`);
-  noteHarm(ctx, durable.harm, attack);
+  noteDamage(ctx, durable.harm, attack);
 }
 
 /** The checks that need no database. @returns null when the request passes */
@@ -62,7 +62,7 @@ export function responseOf(ctx: WebAppContext, state: WebAppState, request: WebQ
       return logIn(ctx, state, request);
     case 'pay':
       // The shop cannot tell a forged payment from a wanted one: both have the user's cookie.
-      if (request.attack === 'forgery') harm(ctx, state, 'forgery');
+      if (request.attack === 'forgery') damage(ctx, state, 'forgery');
       return OK;
     case 'address':
       return OK;
@@ -85,7 +85,7 @@ function search(ctx: WebAppContext, state: WebAppState, request: WebQuestion, te
   const user = userOf(request) ?? '';
   const orders = searchOrders(user, text, ctx.params.binds);
   if (orders === null) return problemResponse(500, 'The search has failed.');
-  if (orders.some(({ customer }) => customer !== user)) harm(ctx, state, 'injection');
+  if (orders.some(({ customer }) => customer !== user)) damage(ctx, state, 'injection');
   else countStopped(ctx, request.attack, 'binding');
   return jsonResponse(200, { orders });
 }
@@ -97,7 +97,7 @@ function showOrder(ctx: WebAppContext, state: WebAppState, request: WebQuestion)
   if (order.customer !== userOf(request)) {
     // The answer must not tell that the order exists.
     if (ctx.params.checksOwner) return refuse(ctx, request, 'ownership', 404, why);
-    harm(ctx, state, 'object');
+    damage(ctx, state, 'object');
   }
   return jsonResponse(200, order);
 }
@@ -116,7 +116,7 @@ function logIn(ctx: WebAppContext, { logins, durable }: WebAppState, request: We
   }
   if (isGuess) {
     ctx.count('guessing.right');
-    noteHarm(ctx, durable.harm, 'guessing');
+    noteDamage(ctx, durable.harm, 'guessing');
   }
   return OK;
 }

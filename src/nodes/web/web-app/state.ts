@@ -1,6 +1,6 @@
 import type { Context } from '../../../kernel/index';
 import type { Limiters } from '../../../patterns/rate-limiting/index';
-import type { Harm } from '../attacks';
+import type { Damage } from '../attacks';
 import type { webAppParams } from './params';
 
 export type WebAppContext = Context<typeof webAppParams>;
@@ -11,6 +11,6 @@ export type WebAppState = {
   durable: {
     /** The next reader of the front page gets them. */
     newComments: { text: string; postedAtUs: number; isAttack: boolean }[];
-    harm: Harm;
+    harm: Damage;
   };
 };

@@ -9,7 +9,7 @@ import { httpResponseIn } from '../../serving/http';
 import { beginAsking, endAsking, goOn, noUsers, userParams, users } from '../../serving/traits/users';
 import { timeout } from '../../serving/traits/timeout';
 import { ACCOUNTS } from '../accounts';
-import { attackMetrics, countStopped, noteHarm } from '../attacks';
+import { attackMetrics, countStopped, noteDamage } from '../attacks';
 import { CALL, timeoutParam } from '../calling';
 import { WEB_USERS } from '../kinds';
 import { formRequest, type ShownComment, type WebMessages } from '../messages';
@@ -70,7 +70,7 @@ function openShopPage(ctx: UsersContext, state: WebUsersState, response: HttpRes
     ctx.count('script.through');
     ctx.log(`a browser runs the comment ${html}`, { detail: true });
     state.durable.scriptPostedAtUs = postedAtUs;
-    noteHarm(ctx, state.durable.harm, 'script');
+    noteDamage(ctx, state.durable.harm, 'script');
   }
 }
 

@@ -1,12 +1,12 @@
 import type { Users } from '../../serving/traits/users';
-import type { Harm } from '../attacks';
+import type { Damage } from '../attacks';
 
 export type WebUsersState = Users & {
   sent: number;
   /** The attribute with which the shop has last set the cookie. */
   sameSite: string;
   durable: {
-    harm: Harm;
+    harm: Damage;
     /** When the comment was posted whose script ran last. */
     scriptPostedAtUs: number;
     /** Requests that were refused, and the reason that the last one was given. */

@@ -90,7 +90,7 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
     latest: latest === null ? null : { ...latest.entry, times: latest.times },
   }),
   narration: {
-    harm: [
+    impact: [
       {
         metric: 'duplicateEffects',
         one: 'job took effect twice',

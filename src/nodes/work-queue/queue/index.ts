@@ -349,7 +349,7 @@ export const kind = defineNode({
   face,
   inspect: (state: QueueState, { order }, clockUs) => inspectQueue(state, order === 'groups', clockUs),
   narration: {
-    harm: [
+    impact: [
       { metric: 'lost', one: 'job was lost', many: 'jobs were lost', stays: true },
       { metric: 'waiting', one: 'message waits', many: 'messages wait' },
       { metric: 'postponed', one: 'message waits for another try', many: 'messages wait for another try' },

@@ -58,7 +58,7 @@ function kept({ state, params }: Queue): Vessel {
 }
 
 /** A consumer that is down shows the jobs that were lost with it. */
-function harm(seen: Queue): Vessel[] {
+function impact(seen: Queue): Vessel[] {
   const [{ dead }, lost] = [booksOf(seen.state), lostJobs(seen.state)];
   const wrong = (id: number): Piece => ({ id, text: messageName(id), look: 'wrong' });
   const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
@@ -69,7 +69,7 @@ function harm(seen: Queue): Vessel[] {
   return piles
     .filter(({ level }) => level > 0)
     .slice(0, 1)
-    .map((pile) => ({ ...pile, isHarm: true }));
+    .map((pile) => ({ ...pile, isDamage: true }));
 }
 
 export const inside = defineInside<QueueState, QueueContext['params']>({
@@ -83,7 +83,7 @@ export const inside = defineInside<QueueState, QueueContext['params']>({
         : `waits ${lasting(params.visibilityTimeoutMs * US_PER_MS)} for an acknowledgement`,
   }),
   parts: {
-    messages: (seen) => [...[waiting(seen)].filter(({ level }) => level > 0), kept(seen), ...harm(seen)],
+    messages: (seen) => [...[waiting(seen)].filter(({ level }) => level > 0), kept(seen), ...impact(seen)],
     waiting: (seen) => (seen.shows.includes('waiting') ? backlog(seen) : null),
   },
   lends: { subscription, handler, clients },

@@ -32,7 +32,7 @@ function whenBack({ gone, count }: Absence): string | null {
 export const narration: KindNarration = {
   spare: 'a majority of the servers is enough',
   leads: { mode: 'leader', says: 'leads' },
-  harm: [
+  impact: [
     {
       metric: 'gaps',
       one: 'connection broke at a missing message',

@@ -224,10 +224,12 @@ const CLAIMS: readonly Claim[] = [
 ];
 
 /** What the kinds count as harm: a gauge now, or a counter of all nodes of the kind since a fault began. */
-function harmClaims({ session }: Heard): Claim[] {
+function impactClaims({ session }: Heard): Claim[] {
   const { nodes, catalog } = session.model;
-  const harms = nodes.flatMap((node) => (node.kind.narration?.harm ?? []).map((harm) => ({ node, ...harm })));
-  const sizesOf = (heard: Heard, { node, metric }: (typeof harms)[number]): number[] => {
+  const impacts = nodes.flatMap((node) =>
+    (node.kind.narration?.impact ?? []).map((impact) => ({ node, ...impact })),
+  );
+  const sizesOf = (heard: Heard, { node, metric }: (typeof impacts)[number]): number[] => {
     const place = catalog.places.get(`${node.id}.${metric}`);
     if (place?.type === 'gauge') return [session.sim.world.metrics.gauges[place.index]];
     const names = place
@@ -238,15 +240,15 @@ function harmClaims({ session }: Heard): Claim[] {
       ends.map((to) => sum(names.map((name) => viewOf(session).count(name, from, to)))),
     );
   };
-  const phrases = [...new Set(harms.flatMap(({ one, many }) => [one, many]))].sort(
+  const phrases = [...new Set(impacts.flatMap(({ one, many }) => [one, many]))].sort(
     (a, b) => b.length - a.length,
   );
   return phrases.map((phrase) => [
     String.raw`(${NUMBER}) ${phrase}(?: at ([\w-]+))?`,
     (heard, n, id) =>
-      harms
+      impacts
         .filter(({ node, one, many }) => [one, many].includes(phrase) && (!id || id === node.id))
-        .some((harm) => sizesOf(heard, harm).map(Math.round).includes(numberOf(n))),
+        .some((impact) => sizesOf(heard, impact).map(Math.round).includes(numberOf(n))),
   ]);
 }
 
@@ -255,7 +257,7 @@ export function wrongFigures(heard: Heard): string[] {
   const wrong: string[] = [];
   // A status of HTTP is a name.
   let rest = heard.text.replace(/(answers|passes on the) [45]\d\d/, '');
-  for (const [pattern, holds] of [...CLAIMS, ...harmClaims(heard)])
+  for (const [pattern, holds] of [...CLAIMS, ...impactClaims(heard)])
     for (const [piece, ...words] of rest.matchAll(new RegExp(pattern, 'gi'))) {
       if (!holds(heard, ...words)) wrong.push(`wrong: ${piece}`);
       rest = rest.replace(piece, '');

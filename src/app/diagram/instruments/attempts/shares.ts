@@ -36,8 +36,8 @@ function rounded(rows: readonly Row[]): Row[] {
 
 function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): [stream: Mark, rest: Mark] {
   const { share, dots, note } = row;
-  const isHarm = note?.stress === 'hurts';
-  const ink: Ink = isHarm ? 'bad' : share === null ? 'ink3' : 'acc';
+  const isDamage = note?.stress === 'hurts';
+  const ink: Ink = isDamage ? 'bad' : share === null ? 'ink3' : 'acc';
   const thick = share === null ? 2 : 3 + Math.min(0.45, share) * Math.min(60, pitch * 0.8);
   const [bend, wide] = [
     Math.min(76, width / 4),
@@ -53,7 +53,7 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
   const stream =
     share === null
       ? line(legs, { stroke: 'link', dash: [3, 6] })
-      : line(legs, { stroke: isHarm ? 'bad2' : 'acc2', thick });
+      : line(legs, { stroke: isDamage ? 'bad2' : 'acc2', thick });
   const places = dots.flatMap((far) => [bend + (end - bend - 6) * far, y]);
   const [middle, high] = [{ x: width - wide / 2 - 1, y }, Math.min(28, pitch - 2)];
   const noteY = y + Math.max(thick, high) / 2 + 13;
@@ -62,7 +62,10 @@ function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): 
     group(row.name, { x: 0, y: 0 }, [
       { is: 'dots', places, radius: 3.5, fill: ink },
       box(around(middle, wide, high), 8, { fill: 'panel', stroke: ink, thick: 2 }),
-      text(labelOf(row), middle, { ...LABEL, ink: isHarm ? STRESS.hurts : share === null ? 'ink2' : 'ink' }),
+      text(labelOf(row), middle, {
+        ...LABEL,
+        ink: isDamage ? STRESS.hurts : share === null ? 'ink2' : 'ink',
+      }),
       ...(pitch >= 58 && noteY + 8 <= height
         ? noteMarks(note, { x: width, y: noteY }, width - bend + 8, 1, { align: 'end' })
         : []),

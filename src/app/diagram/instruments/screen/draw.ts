@@ -16,11 +16,11 @@ const PAD = 13;
 const PHONE = { width: 240, least: 220, caption: 24, line: 15 };
 const VERDICTS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
-const isHarm = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
+const isDamage = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
 
 /** Those that did harm, and then the newest. */
 function byWeight(items: readonly Item[]): Item[] {
-  return items.toReversed().sort((a, b) => Number(isHarm(b)) - Number(isHarm(a)));
+  return items.toReversed().sort((a, b) => Number(isDamage(b)) - Number(isDamage(a)));
 }
 
 function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): Mark[] {

@@ -96,7 +96,7 @@ export function queueMarks(
 }
 
 /** A low queue as a heap of dots, as small as they must be. What does not fit is only counted. */
-export function heapMarks({ length, oldest }: Queue, room: Box, isHarm: boolean): Mark[] {
+export function heapMarks({ length, oldest }: Queue, room: Box, isDamage: boolean): Mark[] {
   const placesAt = (pitch: number): number =>
     Math.floor(room.width / pitch) * Math.floor(room.height / pitch);
   const pitch = [18, 14, 12, 10].find((one) => placesAt(one) >= length) ?? 8;
@@ -106,7 +106,7 @@ export function heapMarks({ length, oldest }: Queue, room: Box, isHarm: boolean)
       x: room.x + room.width - (Math.floor(i / down) + 0.5) * pitch,
       y: room.y + room.height / 2 + ((i % down) + 0.5 - down / 2) * pitch,
     };
-    return disc(at, pitch * 0.4, { fill: isHarm ? 'bad' : inkOf({ look: 'asks', who: oldest[i]?.who }) });
+    return disc(at, pitch * 0.4, { fill: isDamage ? 'bad' : inkOf({ look: 'asks', who: oldest[i]?.who }) });
   });
   return [box(room, 8, { fill: 'hover', tint: 0.7 }), ...dots];
 }

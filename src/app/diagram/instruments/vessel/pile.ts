@@ -25,14 +25,14 @@ const WIDEST = 330;
 const isFull = ({ level, limit }: Vessel): boolean => limit !== null && level >= limit;
 
 function countOf(data: Vessel): LabelledValue {
-  const { name, level, limit, isHarm, mark } = data;
+  const { name, level, limit, isDamage, mark } = data;
   if (limit !== null)
     return {
       value: level,
       says: `of ${formatNumber(limit)}${isFull(data) ? ': full' : ''}`,
       stress: isFull(data) ? 'warns' : 'calm',
     };
-  const hurts = isHarm ? level > 0 : mark !== undefined && level > mark.level;
+  const hurts = isDamage ? level > 0 : mark !== undefined && level > mark.level;
   return { value: level, says: name, stress: hurts ? 'hurts' : 'calm' };
 }
 

@@ -116,11 +116,11 @@ function overwritten(facts: Facts): Reason | undefined {
 function replaced(one: Passage, write: Passage, which: string, { opOf }: Facts): Reason {
   const valueOf = (it: Passage): string => brief(fieldsOf(it).value, 14);
   const op = opOf(write.event);
-  const harmed = op?.ask.type === 'add' ? ` That write was for ${askedBy(op)}.` : '';
+  const impacted = op?.ask.type === 'add' ? ` That write was for ${askedBy(op)}.` : '';
   return {
     cause: sent(
       one,
-      `. It replaced a write of ${write.message.from}${which}.${harmed}`,
+      `. It replaced a write of ${write.message.from}${which}.${impacted}`,
       `“write ${valueOf(one)}”`,
     ),
     passage: one,

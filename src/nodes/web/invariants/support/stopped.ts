@@ -13,7 +13,7 @@ interface Words {
   title: string;
   explain: string;
   /** The harm and its cause, as one sentence. */
-  broken: (harm: number) => string;
+  broken: (damage: number) => string;
 }
 
 export function attackStopped(attack: Attack, { title, explain, broken }: Words): AnyInvariant {
@@ -24,16 +24,16 @@ export function attackStopped(attack: Attack, { title, explain, broken }: Words)
     on: ['state'],
     init: () => ({ harm: 0, postedAtUs: null }),
     check: (memo, { nodes }) => {
-      let harm = 0;
+      let damage = 0;
       for (const node of nodes) {
         const browsers = diskOf(node, WEB_USERS);
-        harm += (browsers ?? diskOf(node, WEB_APP))?.harm[attack] ?? 0;
+        damage += (browsers ?? diskOf(node, WEB_APP))?.harm[attack] ?? 0;
         if (browsers?.harm.script !== undefined) memo.postedAtUs ??= browsers.scriptPostedAtUs;
       }
-      memo.harm = Math.max(memo.harm, harm);
+      memo.harm = Math.max(memo.harm, damage);
       return memo.harm === 0;
     },
-    says: ({ harm }) => (harm === 0 ? 'No try of this attack has done harm.' : broken(harm)),
+    says: ({ harm: damage }) => (damage === 0 ? 'No try of this attack has done harm.' : broken(damage)),
     ...(attack === 'script' && {
       blames: ({ postedAtUs }: Memo) => (postedAtUs === null ? [] : [{ atUs: postedAtUs }]),
     }),

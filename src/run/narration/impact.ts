@@ -1,6 +1,6 @@
 /** Harm that requests do not show: what piles up, and what is lost, in the words of its kind. */
 import { windowsBetween } from '../../kernel/readings';
-import type { Harm } from '../../kernel/narration';
+import type { Impact } from '../../kernel/narration';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { endsOf } from './group-faults';
@@ -33,36 +33,38 @@ interface Found {
 /**
  * The worst harm since the action that its kind has declared; null when there is none.
  * @param goesOn true for harm that goes on only, false for harm that is over only
- * @param since what follows a sum of harm that goes on
+ * @param since what follows a sum of impact that goes on
  */
-export function harmOf(
+export function impactOf(
   look: Look,
   goesOn?: boolean,
   since = 'since the fault began',
 ): NarrationPart[] | null {
   let worst: Found | null = null;
-  for (const found of allHarm(look, goesOn)) if (found.score > (worst?.score ?? 0)) worst = found;
+  for (const found of allImpact(look, goesOn)) if (found.score > (worst?.score ?? 0)) worst = found;
   if (!worst) return null;
   return goesOn && worst.isTotal ? say`${worst.parts} ${since}` : worst.parts;
 }
 
 /** The lasting losses that the kinds of this run declare. */
-function lastingOf(look: Look): { one: SimNode; harm: Harm }[] {
+function lastingOf(look: Look): { one: SimNode; impact: Impact }[] {
   return look.world.nodes.flatMap((one) =>
-    (look.kindOf(one).narration?.harm ?? []).filter(({ stays }) => stays).map((harm) => ({ one, harm })),
+    (look.kindOf(one).narration?.impact ?? [])
+      .filter(({ stays }) => stays)
+      .map((impact) => ({ one, impact })),
   );
 }
 
 /** The worst lasting loss since the action; null when there is none. */
 export function lossOf(look: Look): NarrationPart[] | null {
-  const found = lastingOf(look).flatMap(({ one, harm }) => measure(look, one, harm) ?? []);
+  const found = lastingOf(look).flatMap(({ one, impact }) => measure(look, one, impact) ?? []);
   return found.sort((a, b) => b.score - a.score).at(0)?.parts ?? null;
 }
 
 /** Something was lost for good at any time of the run. */
 export function hasLoss(look: Look): boolean {
   const { places } = look.session.model.catalog;
-  return lastingOf(look).some(({ one, harm: { metric } }) => {
+  return lastingOf(look).some(({ one, impact: { metric } }) => {
     const name = places.has(`${one.id}.${metric}`) ? `${one.id}.${metric}` : metric;
     const place = places.get(name);
     return (place?.type === 'gauge' ? look.metrics.gauges[place.index] : look.count(name, 0)) > 0;
@@ -70,11 +72,11 @@ export function hasLoss(look: Look): boolean {
 }
 
 /** The size of the worst harm of each node, by the names of node and metric. */
-export function harmsOf(look: Look): Map<string, number> {
-  return new Map(allHarm(look).map(({ name, size }) => [name, size]));
+export function impactsOf(look: Look): Map<string, number> {
+  return new Map(allImpact(look).map(({ name, size }) => [name, size]));
 }
 
-function allHarm(look: Look, goesOn?: boolean): Found[] {
+function allImpact(look: Look, goesOn?: boolean): Found[] {
   const all: Found[] = [];
   const { input, healedUs } = look.action;
   const cutOff = input.action === 'isolate' && !healedUs ? endsOf(input) : [];
@@ -83,8 +85,8 @@ function allHarm(look: Look, goesOn?: boolean): Found[] {
     if (!one.present || cutOff.includes(one.id)) continue;
     // The queue of a twin is not the work of a slow node.
     if (look.action.input.action === 'slow' && one !== look.victim && isTwin(look, one)) continue;
-    for (const harm of look.kindOf(one).narration?.harm ?? []) {
-      const found = measure(look, one, harm);
+    for (const impact of look.kindOf(one).narration?.impact ?? []) {
+      const found = measure(look, one, impact);
       if (!found || (goesOn !== undefined && found.goesOn !== goesOn)) continue;
       all.push(found);
       // The first declaration of a kind is the worst one.
@@ -104,26 +106,26 @@ function isTwin({ victim, world }: Look, { kind, index }: SimNode): boolean {
   return kind === victim?.kind && sendersTo(index) === sendersTo(victim.index);
 }
 
-function measure(look: Look, one: SimNode, harm: Harm): Found | null {
+function measure(look: Look, one: SimNode, impact: Impact): Found | null {
   const { places } = look.session.model.catalog;
-  const own = places.get(`${one.id}.${harm.metric}`);
-  const place = own ?? places.get(harm.metric);
+  const own = places.get(`${one.id}.${impact.metric}`);
+  const place = own ?? places.get(impact.metric);
   // Of a node that is down only its disk is known, and what it has lost.
-  if (!place || (!one.up && place.type !== 'gauge' && !harm.stays)) return null;
+  if (!place || (!one.up && place.type !== 'gauge' && !impact.stays)) return null;
   const isGauge = place.type === 'gauge';
   // All nodes of the kind count together.
   const counters = own
-    ? look.world.nodes.filter(({ kind }) => kind === one.kind).map(({ id }) => `${id}.${harm.metric}`)
-    : [harm.metric];
+    ? look.world.nodes.filter(({ kind }) => kind === one.kind).map(({ id }) => `${id}.${impact.metric}`)
+    : [impact.metric];
   const excess = isGauge
-    ? (harm.stays ? grown : piledUp)(look, place.index)
-    : countedUp(look, counters, harm);
+    ? (impact.stays ? grown : piledUp)(look, place.index)
+    : countedUp(look, counters, impact);
   if (!excess) return null;
   const { now, usual, goesOn } = excess;
-  const words = countWords(now, harm.one, harm.many);
+  const words = countWords(now, impact.one, impact.many);
   const parts = own && isGauge ? say`${words} at ${node(one.id)}` : say`${words}`;
   const score = (now - usual) / Math.sqrt(usual + 1);
-  return { name: `${one.id}.${harm.metric}`, size: now, goesOn, isTotal: !isGauge, score, parts };
+  return { name: `${one.id}.${impact.metric}`, size: now, goesOn, isTotal: !isGauge, score, parts };
 }
 
 interface Excess {
@@ -152,7 +154,7 @@ function piledUp(look: Look, index: number): Excess | null {
   return { now, usual, goesOn: true };
 }
 
-function countedUp(look: Look, metrics: readonly string[], { stays }: Harm): Excess | null {
+function countedUp(look: Look, metrics: readonly string[], { stays }: Impact): Excess | null {
   const { nowUs, action, usualFromUs } = look;
   // A crash loses data at its very instant, so the window that the action divides counts in full.
   const divided = stays && windowsBetween(look.metrics, look.atUs, look.atUs + 1, nowUs).at(0);

@@ -27,7 +27,7 @@ function gauge({ model, sim }: Session, metric: string): number {
   return sim.world.metrics.gauges[model.catalog.places.get(metric)?.index ?? -1];
 }
 
-describe('the harm of a lab', { timeout: 60_000 }, () => {
+describe('the impact of a lab', { timeout: 60_000 }, () => {
   it('is no double charge while the links lose nothing', async () => {
     expect(total(await ran('idempotency', 10, []), 'ledger.chargedAgain')).toBe(0);
     const lossy = await ran('idempotency', 10, [], { 'links.lossRatio': 0.2 });
