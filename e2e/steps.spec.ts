@@ -32,7 +32,7 @@ test(
   },
 );
 
-test('a calm lab is stepped through from its first transaction', async ({ page }) => {
+test('a healthy lab is stepped through from its first transaction', async ({ page }) => {
   await openLab(page, 'two-phase-commit');
   await button(page, 'Step by step').click();
   await expect(lineOf(page)).toContainText('trip 1');

@@ -39,9 +39,9 @@ longTest('a lab plays its three steps', async ({ tab }) => {
 });
 
 longTest('an outage plays on from its calm', async ({ tab }) => {
-  const [calm, trigger] = outage.stops;
+  const [baseline, trigger] = outage.stops;
   await tab.open('/#/outages/slack-2022');
-  await tab.shows(calm.caption);
+  await tab.shows(baseline.caption);
   await tab.click(/^(Let the guide do it|Next)/);
   await tab.shows(trigger.caption);
   await tab.standsAt({ us: trigger.atSec * 1e6 });

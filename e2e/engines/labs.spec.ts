@@ -7,10 +7,10 @@ for (const id of isLong ? testedLabs : []) {
   test(`${id} plays its first step, with the hash of Chromium`, async ({ tab, inChromium }) => {
     await tab.open(`/#/${id}`);
     await tab.isAlive();
-    const calm = await tab.says();
+    const baseline = await tab.says();
     await tab.click(await tab.text('[data-main-button]'));
     const run = await tab.pauses();
-    expect(await tab.says()).not.toBe(calm);
+    expect(await tab.says()).not.toBe(baseline);
     await inChromium.open(await tab.link());
     await inChromium.standsAt(run);
   });

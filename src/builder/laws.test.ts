@@ -57,12 +57,12 @@ const hasSpare = ({ count, members: [{ kind }] }: DrawnCard): boolean =>
 
 /** The spare works, but a part that has fallen behind stays full, because its callers ask again. */
 function isStorm(scenario: Scenario, run: Run): boolean {
-  const calm = runSystem(scenario, run.untilSec);
+  const baseline = runSystem(scenario, run.untilSec);
   const arrived = ({ members }: DrawnCard, { count }: Run): number =>
     members.reduce((sum, { id }) => sum + count(`${id}.requests.arrived`, 13), 0);
   return loadsOf(kinds, scenario)
     .flatMap(({ name }) => cardOf(scenario, name) ?? [])
-    .some((card) => busy(card, run, 13) > 0.95 && arrived(card, run) > 1.3 * arrived(card, calm));
+    .some((card) => busy(card, run, 13) > 0.95 && arrived(card, run) > 1.3 * arrived(card, baseline));
 }
 
 it('a spare takes over', () => {

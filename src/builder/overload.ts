@@ -11,9 +11,9 @@ import { loadsOf, type Load } from './load';
 import { setCount } from './members';
 import { andThen, settle, type Edit } from './settle';
 
-/** From this load on, queues grow long. More servers are meant to bring it down to `CALM`. */
+/** From this load on, queues grow long. More servers are meant to bring it down to `BASELINE`. */
 export const BUSY = 0.85;
-const CALM = 0.7;
+const BASELINE = 0.7;
 const COLD_MS = 3000;
 /** A limiter has no queue, so it refuses bursts well below its limit. */
 const NEAR_LIMIT = 0.6;
@@ -143,7 +143,7 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
       hint: `Each of its servers gets every message of {${topic}}. Let them share the topic.`,
       fixes: forMe(setParam(kinds, scenario, name, 'sharesTopics', true)),
     };
-  const count = Math.ceil((card.count * share) / CALM);
+  const count = Math.ceil((card.count * share) / BASELINE);
   return {
     about: 'overload',
     says,

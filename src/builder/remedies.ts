@@ -42,7 +42,7 @@ type Step = (scenario: Scenario) => Edit;
 type Idea = Omit<Candidate, 'scenario'> & { steps: Step[] };
 
 /** An overloaded card gets enough servers to be this busy. */
-const CALM = 0.7;
+const BASELINE = 0.7;
 
 /** The simplest first. */
 export function candidatesFor(one: Case): Candidate[] {
@@ -127,7 +127,7 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
     (now) =>
       setCount(kinds, now, name, all);
   const counts =
-    needs === null ? [count + 1, count + 2] : [Math.max(count + 1, Math.ceil((count * needs) / CALM))];
+    needs === null ? [count + 1, count + 2] : [Math.max(count + 1, Math.ceil((count * needs) / BASELINE))];
   if (front.kind === 'database') {
     const as = (id: string, all: number): Step[] => [(now) => convert(kinds, now, name, id), sized(all)];
     const replicas = counts.map((all) => ({
@@ -149,7 +149,7 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
   }
   // Each subscriber of a topic gets all its messages, so another one only repeats the work.
   if (repeatedTopic(kinds, scenario, card) !== undefined) {
-    const workers = Math.ceil((Number(valuesAt(one, name).workers) * (needs ?? 0)) / CALM);
+    const workers = Math.ceil((Number(valuesAt(one, name).workers) * (needs ?? 0)) / BASELINE);
     const says = `Let ${name} work on ${workers} messages at a time`;
     const group = {
       says: `Give ${name} ${counts[0]} servers that share the topic`,

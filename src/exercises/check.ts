@@ -75,7 +75,7 @@ class Check {
   }
 
   async result(): Promise<Checking> {
-    await this.tryCalm();
+    await this.tryBaseline();
     if (!this.now.failure) await this.tryKept();
     if (!this.now.failure) await this.trySeeds();
     if (!this.now.failure && this.exercise.isByMajority) await this.tryOutages();
@@ -98,9 +98,9 @@ class Check {
     this.options.onChange?.(this.now);
   }
 
-  private async tryCalm(): Promise<void> {
+  private async tryBaseline(): Promise<void> {
     this.tell({ says: 'Running without faults…' });
-    await this.run([{ seed: 1, inputs: [], isCalm: true }], ({ figures, failure, doubt, trial, end }) => {
+    await this.run([{ seed: 1, inputs: [], isBaseline: true }], ({ figures, failure, doubt, trial, end }) => {
       if (doubt) this.doubt = { says: `Without faults: ${doubt}`, run: { ...trial, ...end } };
       this.tell({ figures, ...(failure && failed(failure)) });
       return true;

@@ -54,7 +54,7 @@ describe.each(exercises)(
       expect([failure?.says, failure?.cause?.says].join(' ')).toMatch(TOLD[id]);
       const { seed = 0, inputs = [] } = failure ?? {};
       const run = await runnerFor(id, temptingSolution(id));
-      expect(run({ seed, inputs, isCalm: true }).failure).toEqual(failure);
+      expect(run({ seed, inputs, isBaseline: true }).failure).toEqual(failure);
     });
   },
 );

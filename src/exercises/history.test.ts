@@ -17,7 +17,7 @@ const wrapped = (id: string, type: string, wrapper: string): string => `const on
 
 async function ran(id: string, source: string, inputs: readonly string[] = []) {
   const run = await runnerFor(id, js(source));
-  return run({ seed: 1, inputs: inputsOf(inputs), isCalm: inputs.length === 0 });
+  return run({ seed: 1, inputs: inputsOf(inputs), isBaseline: inputs.length === 0 });
 }
 
 const LATE = 'await sleep(1200);';

@@ -26,7 +26,7 @@ export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob)
   const [exercise, endUs] = [fitted(known, plan.program), endUsOf(plan.program)];
   const model = buildModel(catalogue, scenarioOf(exercise, plan.program), {}, 1, INVARIANTS);
   const aim = aimOf(exercise, plan.without);
-  return ({ seed, inputs, moves, untilUs = endUs, atMostUs = Infinity, isCalm }) => {
+  return ({ seed, inputs, moves, untilUs = endUs, atMostUs = Infinity, isBaseline }) => {
     const sim = new Simulation(model, { seed, without: ['windows'] });
     if (inputs) sim.setInputs(inputs);
     const trial = { seed, inputs: inputs ?? playMoves(sim, aim, moves ?? drawMoves(aim, seed)) };
@@ -45,7 +45,7 @@ export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob)
       warnings: sim.world.nodes.flatMap((node) => diskOf(node, OWN_NODE)?.warnings ?? []),
     };
     if (memo.isBroken && memo.found) return { ...answer, failure: failureOf(sim, trial, memo.found) };
-    if (!isCalm) return answer;
+    if (!isBaseline) return answer;
     const { nodes } = sim.world;
     const sent = sentBy(nodes) - freeMessages(exercise, nodes);
     const figures = figuresOf(exercise, ops, sent);
@@ -64,8 +64,8 @@ function freeMessages(exercise: Exercise, nodes: readonly SeenNode[]): number {
   return exercise.workload === 'g-counter' ? 2 * sentBy(stores) : 0;
 }
 
-function doubtOf({ doubt, calm }: Memo): string {
-  for (const [node, { asked, answered }] of calm) {
+function doubtOf({ doubt, baseline }: Memo): string {
+  for (const [node, { asked, answered }] of baseline) {
     if (asked >= 10 && answered < asked / 4)
       return `${node} answered only ${answered} of ${asked} requests while nothing failed.`;
   }

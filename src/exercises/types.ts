@@ -105,7 +105,7 @@ export interface CheckJob {
   /** It ends here at the latest. */
   atMostUs?: number;
   /** Its figures are measured, and held against their limits. */
-  isCalm?: boolean;
+  isBaseline?: boolean;
 }
 
 export interface CheckAnswer {

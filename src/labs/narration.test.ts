@@ -81,7 +81,11 @@ function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, u
 }
 
 /** Nodes that a line names although they stand exactly as in the run without the action. */
-function untouched(session: Session, { parts, aboutInput }: Narration, calm: Map<string, unknown>): string[] {
+function untouched(
+  session: Session,
+  { parts, aboutInput }: Narration,
+  baseline: Map<string, unknown>,
+): string[] {
   // These sentences say that a node has not changed.
   if (/has not noticed yet|on with the last copy/.test(textOf(parts))) return [];
   const hit = session.branch.inputs.find(({ id }) => id === aboutInput)?.target.split(/<?->/) ?? [];
@@ -89,7 +93,7 @@ function untouched(session: Session, { parts, aboutInput }: Narration, calm: Map
     link && 'node' in link && !hit.includes(link.node) ? [link.node] : [],
   );
   const states = statesOf(session);
-  return named.filter((id) => isDeepStrictEqual(states.get(id), calm.get(id)));
+  return named.filter((id) => isDeepStrictEqual(states.get(id), baseline.get(id)));
 }
 
 /** Since the action somebody was refused or got no answer, although the line denies it. */
@@ -122,7 +126,7 @@ describe.each(testedLabs.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
   it('says what is so, the same after going back and forth', async () => {
     const { lab, session } = await livedIn(id);
     const times = [0.5, 3, 6, 12];
-    const calm = times.map((sec) => {
+    const baseline = times.map((sec) => {
       session.advance((AT_SEC + sec) * US_PER_S);
       return statesOf(session);
     });
@@ -132,7 +136,7 @@ describe.each(testedLabs.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
       const lines = times.map((sec, i) => {
         const narration = lineAt(session, sec);
         const text = `${fault}, ${sec} s later: ${textOf(narration.parts)}`;
-        expect(untouched(session, narration, calm[i]), text).toEqual([]);
+        expect(untouched(session, narration, baseline[i]), text).toEqual([]);
         expect(falsehoodsOf(session, narration), text).toEqual([]);
         expect(deniesLoss(session, narration), text).toBe(false);
         // After three seconds something has followed, or the line says why not.

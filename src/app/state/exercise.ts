@@ -47,6 +47,6 @@ export const useCode = create<Code>(() => ({
 }));
 
 /** The run without faults, with which every check begins. */
-export const CALM: Trial = { seed: 1, inputs: [] };
+export const BASELINE: Trial = { seed: 1, inputs: [] };
 
-export const isCalm = ({ seed, inputs }: Trial): boolean => seed === CALM.seed && inputs.length === 0;
+export const isBaseline = ({ seed, inputs }: Trial): boolean => seed === BASELINE.seed && inputs.length === 0;

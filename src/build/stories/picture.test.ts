@@ -21,8 +21,8 @@ describe.each(['wide', 'phone'] as const)('a %s picture shows what its caption s
   }, 60_000);
 
   it('has the arrow to a card that is no neighbour on a phone', async () => {
-    const [calm, , moved] = await wordsOf('outages/github-2018', room);
-    expect(calm).not.toContain('across the country');
+    const [baseline, , moved] = await wordsOf('outages/github-2018', room);
+    expect(baseline).not.toContain('across the country');
     expect(moved).toMatch(/\d+ ms.* across the country/);
   }, 60_000);
 

@@ -59,7 +59,7 @@ export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null)
     pasts.set(key, past);
     return past;
   };
-  const calm = pastWith(lesson?.opening ?? {});
+  const baseline = pastWith(lesson?.opening ?? {});
   const invitation = lesson ? lesson.invitation : lab.invitation;
   yield {
     title: 'Before the trouble',
@@ -67,9 +67,9 @@ export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null)
     says: lesson
       ? 'This is the system before step 1. Every step starts from this time.'
       : 'Nothing is broken yet.',
-    href: await linkTo(id, calm, lesson ? { beat: 0 } : {}),
+    href: await linkTo(id, baseline, lesson ? { beat: 0 } : {}),
     lab: { ...lab, opening },
-    session: calm,
+    session: baseline,
     of: { lesson, staged: null },
   };
   if (!lesson) return;

@@ -9,7 +9,7 @@ import { loadsOf, type Load } from '../load';
 import { setCount } from '../members';
 
 /** Up to this load few requests wait. */
-const CALM = 0.6;
+const BASELINE = 0.6;
 const RATES = [60, 40, 30, 20, 15, 10, 5, 3, 2, 1, 0.5, 0.2, 0.1];
 /** Below this rate a run shows little. So servers are added first, where the flowchart gives no count. */
 const LIVELY = 10;
@@ -35,12 +35,12 @@ function atRate(kinds: Kinds, scenario: Scenario, rate: number): Scenario {
 function overloads(kinds: Kinds, scenario: Scenario): Load[] {
   const caches = scenario.nodes.filter(({ kind }) => kind.startsWith('cache'));
   const cold = changed(scenario, caches, (node) => withParams(node, { on: false }));
-  return loadsOf(kinds, cold).filter(({ share }) => share > CALM);
+  return loadsOf(kinds, cold).filter(({ share }) => share > BASELINE);
 }
 
 function withServers(kinds: Kinds, scenario: Scenario, free: readonly string[]): Scenario {
   return overloads(kinds, scenario).reduce((now, { name, share }) => {
-    const count = Math.min(MOST_SERVERS, Math.ceil(share / CALM));
+    const count = Math.min(MOST_SERVERS, Math.ceil(share / BASELINE));
     const edit = free.includes(name) ? setCount(kinds, now, name, count) : undefined;
     return edit?.ok ? edit.value : now;
   }, scenario);

@@ -36,10 +36,10 @@ function sums({ sim }: Session): number[] {
   return DATABASES.map((database) => balances(database).reduce((sum, one) => sum + one, 0));
 }
 
-const calm = runFor(lab, 20);
+const baseline = runFor(lab, 20);
 
 describe('what a task costs', BUSY, () => {
-  const costs = (task: Task, field: 'trips' | 'rows' | 'shards', session = calm): number[] =>
+  const costs = (task: Task, field: 'trips' | 'rows' | 'shards', session = baseline): number[] =>
     measured(session).map((one) => one.costs[task][field]);
 
   it('is measured for each task and family', () => {
@@ -128,7 +128,7 @@ describe('money', BUSY, () => {
 });
 
 describe('the adviser', BUSY, () => {
-  const candidates = measured(calm);
+  const candidates = measured(baseline);
   const adviceOn = (answers: Answers, among = candidates): Advice => {
     const advice = advise(among, answers);
     if (!advice) throw new Error('There is no advice.');
@@ -157,7 +157,7 @@ describe('the adviser', BUSY, () => {
       return advice?.criteria[placeOf('friends')].marks[place] ?? NaN;
     };
     expect(markOf(runFor(lab, 6, { knobs: { 'key-value.multiGet': true } }))).toBeGreaterThan(
-      5 * markOf(calm),
+      5 * markOf(baseline),
     );
   });
 

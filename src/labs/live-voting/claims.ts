@@ -29,7 +29,7 @@ export const claims: Claims = {
     };
   },
   rush: (run) => {
-    const [calm, busy] = [
+    const [baseline, busy] = [
       run.quantile('responseTimeMs', 0.99, 1, 5),
       run.quantile('responseTimeMs', 0.99, 6, 15),
     ];
@@ -39,11 +39,11 @@ export const claims: Claims = {
     while (sec < run.untilSec && at(run, 'votesWaiting', sec) > 20) sec++;
     return {
       held:
-        busy - calm <= COPY_ROUND_MS &&
+        busy - baseline <= COPY_ROUND_MS &&
         run.count('errorsPerSec') === 0 &&
         Math.abs(lag - 9000) < 100 &&
         Math.abs(sec - 115) <= 1,
-      says: `The p99 of voters was ${calm.toFixed(0)} ms before the rush and ${busy.toFixed(0)} ms in it. ${lag} votes waited, and the tally caught up ${sec - 15} s after the rush.`,
+      says: `The p99 of voters was ${baseline.toFixed(0)} ms before the rush and ${busy.toFixed(0)} ms in it. ${lag} votes waited, and the tally caught up ${sec - 15} s after the rush.`,
     };
   },
   'by-option': (run, other) => {

@@ -159,12 +159,12 @@ it('a write that timed out with one vote is chosen by a later leader', () => {
 });
 
 it('the first break aims at the leader, and the line names the vote that binds the next one', () => {
-  const calm = runFor(lab, 10);
-  expect(nodeIn(calm.sim, 's4').mode).toBe('leader');
+  const baseline = runFor(lab, 10);
+  expect(nodeIn(baseline.sim, 's4').mode).toBe('leader');
   const atMs = firstMs(
-    calm,
+    baseline,
     13_000,
-    () => stateOf(nodeIn(calm.sim, 's4'), PAXOS_SERVER)?.proposals.size === 1,
+    () => stateOf(nodeIn(baseline.sim, 's4'), PAXOS_SERVER)?.proposals.size === 1,
   );
   const narration = narrate(
     runFor(lab, Number(atMs) / 1000 + 1, { inputs: [`${Number(atMs) + 1}ms crash s4`] }),

@@ -6,7 +6,14 @@ import { PAXOS_SERVER } from '../../nodes/paxos/kinds';
 import { valueText } from '../../nodes/paxos/words';
 import { isHigher, isSame, quorumOf, type Ballot, type PaxosMessage } from '../../patterns/paxos/index';
 import { scheduledRuns } from '../testing/random-faults';
-import { calmSteps, expectTrueSteps, namesIn, stepsAfter, type Around, type Law } from '../testing/sentences';
+import {
+  baselineSteps,
+  expectTrueSteps,
+  namesIn,
+  stepsAfter,
+  type Around,
+  type Law,
+} from '../testing/sentences';
 import { lab } from './lab';
 
 function copyOf(node: SeenNode) {
@@ -312,7 +319,7 @@ it.each([1, 2, 3, 4, 5])(
 );
 
 it('a calm leader needs only the second phase, and says why', () => {
-  expect(calmSteps(lab, 10, /is chosen for slot/).join('\n')).toMatch(
+  expect(baselineSteps(lab, 10, /is chosen for slot/).join('\n')).toMatch(
     /^s4 has finished phase 1 for all slots[^]*accepts[^]*2 of the 3 votes[^]*is chosen for slot \d+\.$/,
   );
 });

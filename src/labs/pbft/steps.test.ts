@@ -13,7 +13,14 @@ import {
   type Request,
 } from '../../patterns/pbft/index';
 import { scheduledRuns } from '../testing/random-faults';
-import { calmSteps, expectTrueSteps, namesIn, stepsAfter, type Around, type Law } from '../testing/sentences';
+import {
+  baselineSteps,
+  expectTrueSteps,
+  namesIn,
+  stepsAfter,
+  type Around,
+  type Law,
+} from '../testing/sentences';
 import { THREE } from './experiments';
 import { lab } from './lab';
 
@@ -418,6 +425,6 @@ it.each([1, 2, 3])('from a lie to the answer are at most 25 presses: seed %i', (
 });
 
 it('one request takes at most 25 presses', () => {
-  const texts = calmSteps(lab, 25, /believes it/);
+  const texts = baselineSteps(lab, 25, /believes it/);
   expect(texts.join('\n')).toMatch(/gives .* number[^]*signs[^]*is prepared[^]*executes[^]*believes it/);
 });

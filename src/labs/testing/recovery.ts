@@ -159,18 +159,21 @@ function watch(model: Model, faults: readonly string[]): (untilSec: number) => D
 }
 
 /** After a spike the requests come at other times. Where there are few, their number differs by over 5 % by chance. */
-function isAskedLessByChance(calm: Done, healed: Done): boolean {
-  const isChance = calm.asked - healed.asked <= 3 * Math.sqrt(2 * calm.asked);
-  return isChance && healed.answers / healed.asked >= (LEAST_ANSWERS * calm.answers) / calm.asked;
+function isAskedLessByChance(baseline: Done, healed: Done): boolean {
+  const isChance = baseline.asked - healed.asked <= 3 * Math.sqrt(2 * baseline.asked);
+  return isChance && healed.answers / healed.asked >= (LEAST_ANSWERS * baseline.answers) / baseline.asked;
 }
 
-function compare({ groups }: Model, calm: Done, healed: Done, isLongest: boolean): Shortfall[] {
+function compare({ groups }: Model, baseline: Done, healed: Done, isLongest: boolean): Shortfall[] {
   const found: Shortfall[] = [];
-  if (healed.answers < LEAST_ANSWERS * calm.answers && !(isLongest && isAskedLessByChance(calm, healed)))
-    found.push({ of: 'answers', says: `${healed.answers} answers for ${calm.answers}` });
+  if (
+    healed.answers < LEAST_ANSWERS * baseline.answers &&
+    !(isLongest && isAskedLessByChance(baseline, healed))
+  )
+    found.push({ of: 'answers', says: `${healed.answers} answers for ${baseline.answers}` });
   for (const [name, members] of groups) {
     // Another member may lead now, so members are compared by their rank.
-    const [usual, now] = [calm, healed].map(({ work }) => sharesOf(members.map((index) => work[index])));
+    const [usual, now] = [baseline, healed].map(({ work }) => sharesOf(members.map((index) => work[index])));
     const isShort = (share: number, rank: number): boolean =>
       share >= SMALL_SHARE / members.length && now[rank] < LEAST_SHARE * share;
     if (members.length > 1 && usual.some(isShort))
@@ -194,11 +197,11 @@ export function judgeOf({ scenario }: Pick<System, 'scenario'>): (trial: Trial) 
   return ({ knobs, faults }) => {
     const model = modelOf(scenario, knobs);
     if (model === null) return null;
-    const calm = Object.keys(knobs).length === 0 ? (untouched ??= watch(model, [])) : watch(model, []);
+    const baseline = Object.keys(knobs).length === 0 ? (untouched ??= watch(model, [])) : watch(model, []);
     const healed = watch(model, faults);
     let found: Shortfall[] = [];
     for (const untilSec of UNTIL_SECS) {
-      const usual = calm(untilSec);
+      const usual = baseline(untilSec);
       const now = usual && healed(untilSec);
       if (usual === null || now === null) return null;
       found = compare(model, usual, now, untilSec === UNTIL_SECS.at(-1));

@@ -133,12 +133,12 @@ function wordless({ model }: Simulation, node: number, kind: string, subject: un
   return letter && letter.fields.length <= 4 ? [] : [`no short letter for ${message.type}`];
 }
 
-const CALM_US = 3_000_000;
+const BASELINE_US = 3_000_000;
 
-/** Presses *Next step* from the start of a calm run's fourth second, up to a sentence. */
-export function calmSteps(lab: Lab, most: number, last: RegExp): string[] {
+/** Presses *Next step* from the start of a baseline run's fourth second, up to a sentence. */
+export function baselineSteps(lab: Lab, most: number, last: RegExp): string[] {
   const session = sessionOf(lab, { seed: 1 });
-  session.advance(CALM_US);
+  session.advance(BASELINE_US);
   return pressNext(session, most, (step) => last.test(saysOf(step))).map(saysOf);
 }
 
@@ -155,13 +155,13 @@ export function stepsAfter(
   most: number,
   last: RegExp,
 ): string[] {
-  const calm = new Simulation(buildModel(builtIn, lab.scenario, {}, seed, []));
-  calm.advance(CALM_US);
-  const target = calm.world.nodes.find(({ mode }) => mode === role)?.id ?? '';
-  const text = `${CALM_US / US_PER_MS}ms ${does.includes('*') ? does.replace('*', target) : `${does} ${target}`}`;
+  const baseline = new Simulation(buildModel(builtIn, lab.scenario, {}, seed, []));
+  baseline.advance(BASELINE_US);
+  const target = baseline.world.nodes.find(({ mode }) => mode === role)?.id ?? '';
+  const text = `${BASELINE_US / US_PER_MS}ms ${does.includes('*') ? does.replace('*', target) : `${does} ${target}`}`;
   const session = sessionOf(lab, { seed, inputs: [text] });
-  session.advance(CALM_US + 1);
-  const first = stepThrough(session, CALM_US);
+  session.advance(BASELINE_US + 1);
+  const first = stepThrough(session, BASELINE_US);
   return [
     ...(first ? [first] : []),
     ...pressNext(session, most - 1, (step) => last.test(saysOf(step)), first),

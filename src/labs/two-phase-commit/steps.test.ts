@@ -224,7 +224,7 @@ describe('the steps of two-phase commit', { timeout: 120_000 }, () => {
     expectTrueClaims({ lab, seeds: isLong ? 1500 : 120, seconds: 6, scheduleOf, note, claims });
   });
 
-  it('follow one trip through both phases in a calm run', () => {
+  it('follow one trip through both phases in a baseline run', () => {
     const steps = pressNext(runFor(lab, 5), 25, ({ follows }) => follows === null);
     expect(new Set(steps.map(({ of }) => of)).size).toBe(1);
     expect(steps.map(saysOf).join(' ')).toMatch(

@@ -6,7 +6,14 @@ import { keyName } from '../../nodes/serving/commands';
 import { ZAB_SERVER } from '../../nodes/zab/kinds';
 import { lastZxid, zxidText } from '../../patterns/zab/index';
 import { scheduledRuns } from '../testing/random-faults';
-import { calmSteps, expectTrueSteps, namesIn, stepsAfter, type Around, type Law } from '../testing/sentences';
+import {
+  baselineSteps,
+  expectTrueSteps,
+  namesIn,
+  stepsAfter,
+  type Around,
+  type Law,
+} from '../testing/sentences';
 import { lab } from './lab';
 
 function copyOf(node: SeenNode) {
@@ -356,7 +363,7 @@ it.each([1, 2, 3, 4, 5])(
 );
 
 it('one change takes at most 10 presses', () => {
-  expect(calmSteps(lab, 10, /commits/).join('\n')).toMatch(
+  expect(baselineSteps(lab, 10, /commits/).join('\n')).toMatch(
     /^s5 turns[^]*logs[^]*2 of the 3 copies[^]*s5 commits/,
   );
 });

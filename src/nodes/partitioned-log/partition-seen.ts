@@ -46,9 +46,9 @@ export function partitionSeen({ world, nowUs, secondUs }: Watched): SeenPartitio
   });
   const weightOf = ({ isDown, next, done, committed }: (typeof all)[number]): number =>
     isDown || next ? 1 + Number(isDown) + Math.abs(done - committed) : 0;
-  const calm = all.at(Math.floor(all.length / 2));
-  if (!calm) return undefined;
-  const { end, ...one } = all.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a), calm);
+  const baseline = all.at(Math.floor(all.length / 2));
+  if (!baseline) return undefined;
+  const { end, ...one } = all.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a), baseline);
   const [low, high] = [Math.min(one.done, one.committed), Math.max(one.done, one.committed)];
   const to = Math.min(end, Math.max(high + 2, low - 2 + COLUMNS));
   const offsets = range(Math.max(0, Math.min(low - 2, to - COLUMNS)), to).slice(0, 200);

@@ -76,13 +76,13 @@ function inOrder({ failures }: Report, parts: readonly string[]): string[] {
 
 /** The events of a report follow from the requests of its runs. Those under more load have more. */
 async function budgetOf(
-  { runs, seeds, calm, load, slowRise, failures: [{ run }] }: Report,
+  { runs, seeds, calm: baseline, load, slowRise, failures: [{ run }] }: Report,
   ask: Ask,
 ): Promise<number> {
   const { eventsPerSec, fillingUs } = await ask({ does: 'survey', fromUs: run.fromUs, toUs: run.toUs });
   const loaded = (load?.run.asked ?? 0) + (slowRise?.run.asked ?? 0);
   const us = runs * (run.toUs - run.fromUs) + run.toUs + seeds.length * (2 * run.fromUs + fillingUs);
-  const sec = us / US_PER_S + (LOAD_RUNS * seeds.length * loaded) / calm.perSec[1];
+  const sec = us / US_PER_S + (LOAD_RUNS * seeds.length * loaded) / baseline.perSec[1];
   return BUDGET_TIMES * eventsPerSec * sec;
 }
 
@@ -102,18 +102,18 @@ async function vary(bench: Bench, variant: Variant): Promise<Variation | undefin
   };
   bench.events += Math.round(eventsUntil(size.toUs + 2 * size.fromUs + survey.fillingUs));
   const calms: Promise<Tried>[] = [];
-  const calmOf = (nth: number): Promise<Tried> =>
+  const baselineOf = (nth: number): Promise<Tried> =>
     (calms[nth] ??= ask({ does: 'trial', ...trials[nth] }).then(counted));
   const run: Run = async (fault, nth, change) => {
     const trial = { ...trials[nth], ...change, fault };
-    const [calm, tried] = await Promise.all([calmOf(nth), ask({ does: 'trial', ...trial })]);
-    return compare(trial, counted(tried), calm);
+    const [baseline, tried] = await Promise.all([baselineOf(nth), ask({ does: 'trial', ...trial })]);
+    return compare(trial, counted(tried), baseline);
   };
-  const calm = await calmOf(0);
-  if (calm.asked === 0) return undefined;
+  const baseline = await baselineOf(0);
+  if (baseline.asked === 0) return undefined;
   const [weakest, load] = await Promise.all([
     new Search(bench.report, prepared, run).weakest(),
-    loadOf(bench.report, variant, prepared, calmOf, run),
+    loadOf(bench.report, variant, prepared, baselineOf, run),
   ]);
   const middle = load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : null;
   return {
@@ -128,17 +128,17 @@ async function loadOf(
   { load }: Report,
   { room }: Variant,
   { survey, trials }: Prepared,
-  calmOf: (nth: number) => Promise<Tried>,
+  baselineOf: (nth: number) => Promise<Tried>,
   run: Run,
 ): Promise<Load | null> {
-  const calm = await calmOf(0);
-  if (!load?.tips && !calm.backlog && !isOver(calm)) return null;
+  const baseline = await baselineOf(0);
+  if (!load?.tips && !baseline.backlog && !isOver(baseline)) return null;
   const times = load?.tips ? (room * (load.times[0] + load.times[1])) / 2 : 1;
-  const near = await loadNear(survey, calm, run, times);
-  const mayBeBehind = calm.backlog !== null || (near?.fallsBehind && near.times[0] < NEARLY_BEHIND);
-  if (!mayBeBehind && (near || !isOver(calm))) return near;
+  const near = await loadNear(survey, baseline, run, times);
+  const mayBeBehind = baseline.backlog !== null || (near?.fallsBehind && near.times[0] < NEARLY_BEHIND);
+  if (!mayBeBehind && (near || !isOver(baseline))) return near;
   // The search of a report decides at the very limit, and with all seeds whether workers are the weakest part.
   const sudden: Survey = { ...survey, scalingUs: null };
-  const calms = mayBeBehind ? await Promise.all(trials.map((_, nth) => calmOf(nth))) : [calm];
+  const calms = mayBeBehind ? await Promise.all(trials.map((_, nth) => baselineOf(nth))) : [baseline];
   return (await raiseLoad(sudden, calms, run)).load;
 }

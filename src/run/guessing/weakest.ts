@@ -100,7 +100,7 @@ export class Search {
     const first = await this.runWhile(likely, isWide, 1);
     // In a system that is overloaded without a failure, one seed tells nothing of the next.
     const isClear = (row: Row): boolean =>
-      !isOver(row.runs[0].calm) &&
+      !isOver(row.runs[0].baseline) &&
       (failureOf(row).spreads?.harmed[0] ?? 0) >= CLEAR_SPREAD &&
       row.old !== undefined &&
       spreadsWidely(row.old);
@@ -138,8 +138,8 @@ export class Search {
   private async isMild(row: Row, share: number): Promise<boolean> {
     const good = ROOM * (1 - share);
     if (row.runs.length > 0 || good > BEGINNING * (1 - (row.old?.harmed[0] ?? 0))) return false;
-    const { run, calm } = await this.beginningOf(row);
-    return run.asked - run.harmed > good * calm.asked;
+    const { run, baseline } = await this.beginningOf(row);
+    return run.asked - run.harmed > good * baseline.asked;
   }
 
   private async byImpact(): Promise<string[]> {

@@ -12,7 +12,7 @@ export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
   says: string;
 }
 
-/** An impact is at least this large, and so many times what the calm run has. The cure leaves at most that part of it. */
+/** An impact is at least this large, and so many times what the baseline run has. The cure leaves at most that part of it. */
 const CLEARLY = 3;
 /** A price is at least so many times the figure without the cure. */
 const DEARER = 1.2;
@@ -28,7 +28,11 @@ type Claim = (now: Result, before: Result, least: number) => boolean;
 
 /** Each claim, and the words behind the figures of its two runs. */
 const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, before: string, now: string]>> = {
-  harms: [(now, calm, least) => now.value >= Math.max(least, CLEARLY * calm.value), 'when calm', 'now'],
+  harms: [
+    (now, baseline, least) => now.value >= Math.max(least, CLEARLY * baseline.value),
+    'when calm',
+    'now',
+  ],
   cures: [(now, before) => before.value > 0 && CLEARLY * now.value <= before.value, 'before', 'now'],
   costs: [(now, before) => now.value > 0 && now.value >= DEARER * before.value, 'before', 'now'],
   remains: [(now) => now.value > 0, 'without the cure', 'with it'],

@@ -11,7 +11,7 @@ import { faultOf } from '../resilience/failures';
 import type { Failure, Range, Report } from '../resilience/findings';
 import type { Ask, Effort, Trial } from '../resilience/jobs';
 import { listed } from '../resilience/verdict';
-import { calmPrice, mean, moneyWords, worseRows } from './price';
+import { baselinePrice, mean, moneyWords, worseRows } from './price';
 import { Tries } from './tries';
 import type { Mend, Mending } from './types';
 
@@ -79,12 +79,12 @@ export async function makeMends(
 }
 
 /** An overload first. Then the loss of each part in its worse form, and slow parts, by their impact. */
-function targetsOf({ failures, calm, load }: Report): Target[] {
+function targetsOf({ failures, calm: baseline, load }: Report): Target[] {
   const isSlow = ({ fault }: Failure): number => Number(fault === 'slow');
   const weight = (one: Failure): number => mean(one.harmed) * (isSlow(one) ? SLOW_WEIGHT : 1);
   const rows = failures
     .filter(
-      ({ harms: impacts, harmed: impacted }) => impacts && mean(impacted) > mean(calm.harmed) + TOO_MUCH,
+      ({ harms: impacts, harmed: impacted }) => impacts && mean(impacted) > mean(baseline.harmed) + TOO_MUCH,
     )
     .filter(
       (one, i, all) =>
@@ -151,9 +151,9 @@ async function proven(
   nth: number,
 ): Promise<Mend | null> {
   const changed = candidate.scenario;
-  const [runs, calms] = await Promise.all([tries.all(changed, fault), tries.all(changed, null)]);
+  const [runs, baselines] = await Promise.all([tries.all(changed, fault), tries.all(changed, null)]);
   const after = rangeOf(runs.map(impactOf));
-  const baselineImpacts = mean(calms.map(({ added }) => added)) > TOO_MUCH;
+  const baselineImpacts = mean(baselines.map(({ added }) => added)) > TOO_MUCH;
   if (baselineImpacts || after[1] >= before[0] || !helps(mean(before), mean(after))) return null;
   const euros = costOf(changed, scenario.prices) - costOf(scenario, scenario.prices);
   const also = alsoOf(runs[nth]);
@@ -161,7 +161,7 @@ async function proven(
   const causes = worse.length > 0 ? growthWords(kinds, changed) : [];
   const costs = [
     moneyWords(euros),
-    ...calmPrice(calms),
+    ...baselinePrice(baselines),
     ...worse,
     ...causes.filter((words) => !report.growth.includes(words)),
     candidate.catch ?? [],

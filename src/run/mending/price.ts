@@ -20,13 +20,13 @@ export function moneyWords(euros: number): string {
   return euros === 0 ? 'Free.' : `${euros > 0 ? '+' : '−'}${Math.abs(euros).toLocaleString('en')} € a month.`;
 }
 
-/** @param calms of the changed system */
-export function calmPrice(calms: readonly Compared[]): string[] {
-  const both = (read: (one: Compared['calm']) => number): number[] =>
-    (['calm', 'tried'] as const).map((which) => mean(calms.map((one) => read(one[which]))));
+/** @param baselines of the changed system */
+export function baselinePrice(baselines: readonly Compared[]): string[] {
+  const both = (read: (one: Compared['baseline']) => number): number[] =>
+    (['baseline', 'tried'] as const).map((which) => mean(baselines.map((one) => read(one[which]))));
   const [[impacted, impactedNow], [ms, msNow]] = [both(shareOf), both(({ meanUs }) => meanUs / US_PER_MS)];
   const tenths = (share: number): string => `${(100 * share).toFixed(1)} %`;
-  const also = calms.map((one) => alsoOf(one)).find((words) => words !== null);
+  const also = baselines.map((one) => alsoOf(one)).find((words) => words !== null);
   return [
     impactedNow > impacted + NOTICED.harmed &&
       `Without a failure, ${tenths(impactedNow)} of requests are harmed, not ${tenths(impacted)}.`,
@@ -39,7 +39,7 @@ export function calmPrice(calms: readonly Compared[]): string[] {
 /** Each other row that can get worse is run with its worst seed, and each new part is crashed. */
 export async function worseRows(
   tries: Tries,
-  { failures, seeds, calm }: Report,
+  { failures, seeds, calm: baseline }: Report,
   [before, after]: readonly Scenario[],
   cured: string,
 ): Promise<string[]> {
@@ -58,7 +58,7 @@ export async function worseRows(
     .map(async ({ name }) => {
       const fault: Fault = { action: 'crash', part: name };
       const impacted = rangeOf((await tries.all(after, fault)).map(({ run }) => run.share));
-      return impacted[0] > calm.harmed[1] + WORSE
+      return impacted[0] > baseline.harmed[1] + WORSE
         ? `A crash of the new part ${name} harms ${percents(impacted)}.`
         : [];
     });

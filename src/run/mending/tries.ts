@@ -13,7 +13,7 @@ export class Tries {
   /** The events of all runs so far. */
   events = 0;
   /** Of the system as it is, for each seed. */
-  calms: Tried[] = [];
+  baselines: Tried[] = [];
   private readonly ask: Ask;
   private readonly trials: Trial[];
 
@@ -33,15 +33,15 @@ export class Tries {
   }
 
   async begin(leastEvents: number): Promise<void> {
-    this.calms = await Promise.all(this.trials.map((trial) => this.make(trial)));
-    const mostEvents = Math.max(leastEvents, ...this.calms.map(({ events }) => MORE_EVENTS * events));
+    this.baselines = await Promise.all(this.trials.map((trial) => this.make(trial)));
+    const mostEvents = Math.max(leastEvents, ...this.baselines.map(({ events }) => MORE_EVENTS * events));
     for (const trial of this.trials) trial.mostEvents = mostEvents;
   }
 
   /** @param changed null for the system as it is */
   async one(changed: Scenario | null, fault: Trial['fault'], nth: number): Promise<Compared> {
     const trial = { ...this.trials[nth], fault, ...(changed && { changed }) };
-    return compare(trial, await this.make(trial), this.calms[nth]);
+    return compare(trial, await this.make(trial), this.baselines[nth]);
   }
 
   all(changed: Scenario | null, fault: Trial['fault']): Promise<Compared[]> {

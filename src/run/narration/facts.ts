@@ -30,7 +30,7 @@ export interface Facts {
 export function factsOf(look: Look, without: () => Readonly<World> | null): Facts {
   const fate = fateOfRequests(look);
   const isMixed =
-    fate.since.without > 0 && (!fate.wasCalm || failsAnyway(fate) || look.action.alsoOpen.length > 0);
+    fate.since.without > 0 && (!fate.wasHealthy || failsAnyway(fate) || look.action.alsoOpen.length > 0);
   let known: Look | null | undefined;
   const there = (): Look | null => {
     if (known !== undefined) return known;
@@ -45,7 +45,7 @@ export function factsOf(look: Look, without: () => Readonly<World> | null): Fact
     byAction: other && lostByAction(look, fate, other.metrics),
     answers: answersOf(look, look.action.healedUs ?? look.atUs),
     // It explains the losses of all clients, when there were none before.
-    through: fate.from.length === 0 && fate.wasCalm ? throughOf(look) : null,
+    through: fate.from.length === 0 && fate.wasHealthy ? throughOf(look) : null,
   };
 }
 

@@ -63,9 +63,9 @@ function diedMeanwhile({ world, atUs }: Look): NarrationPart[] | null {
 }
 
 /** The counters do not show yet that requests are answered as before. */
-function unproven({ look, fate: { since, silent, wasCalm } }: Facts): NarrationPart[] | null {
+function unproven({ look, fate: { since, silent, wasHealthy } }: Facts): NarrationPart[] | null {
   if (silent && look.usualCount('requests.completed', US_PER_S) > 0) return say`no answer comes`;
-  const isFailing = wasCalm && since.lastUs > Math.max(look.action.healedUs ?? 0, look.dueUs - STILL_US);
+  const isFailing = wasHealthy && since.lastUs > Math.max(look.action.healedUs ?? 0, look.dueUs - STILL_US);
   return isFailing ? say`some requests failed a moment ago` : null;
 }
 

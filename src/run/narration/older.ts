@@ -46,7 +46,7 @@ export function impactOfEarlierFault(facts: Facts): Sentence | null {
 
 /** An outage that began before the newest action is counted from its beginning, also when that action adds to it. */
 function olderOutage(older: Facts, { look, fate }: Facts): Sentence | null {
-  const down = older.look.atUs < look.atUs && !fate.wasCalm ? outage(older) : null;
+  const down = older.look.atUs < look.atUs && !fate.wasHealthy ? outage(older) : null;
   const hit = older.fate.from.length > 0 ? older.fate.from : sourcesOf(look);
   const isUnbroken = hit.every(
     ({ id }) => look.count(`${id}.requests.completed`, look.atUs - SILENT_US) === 0,
@@ -84,7 +84,7 @@ function isOnlyCause(
 ): boolean {
   const own = [action.input, newest.input].flatMap(inputsIn);
   const others = session.branch.inputs.filter((one) => !one.muted && !own.includes(one) && one.atUs <= nowUs);
-  return fate.wasCalm && others.every(({ atUs, untilUs }) => (untilUs ?? atUs) < usualFromUs);
+  return fate.wasHealthy && others.every(({ atUs, untilUs }) => (untilUs ?? atUs) < usualFromUs);
 }
 
 function impactWords(older: Facts, because: NarrationPart[]): Sentence | null {

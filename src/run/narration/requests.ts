@@ -55,7 +55,7 @@ export interface Fate {
   /** The newest ones that can be judged; null while there are too few. */
   share: number | null;
   /** Nearly all requests got a good answer before the action. */
-  wasCalm: boolean;
+  wasHealthy: boolean;
   /** The share that failed before the action. */
   usualShare: number;
   /** Good answers come in again, whatever becomes of those that were asked before. */
@@ -127,19 +127,19 @@ function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[
   const underWayUs = startOf(columns, atUs - patienceUs);
   const usual = stretch(look, columns, look.usualFromUs, underWayUs);
   const longAgo = stretch(look, columns, atUs - patienceUs, nowUs - STUCK_AFTER * patienceUs);
-  const wasCalm = usual.without <= 0.03 * usual.due;
+  const wasHealthy = usual.without <= 0.03 * usual.due;
   const answers = (fromUs: number, toUs = nowUs): number =>
     sources.reduce((sum, { id }) => sum + look.count(`${id}.requests.completed`, fromUs, toUs), 0);
   const usualPerSec = (answers(look.usualFromUs, atUs) * US_PER_S) / Math.max(1, atUs - look.usualFromUs);
   // The action can fail requests that were in flight, unless requests were lost before it anyway.
-  const since = stretch(look, columns, wasCalm ? underWayUs : atUs, Infinity);
+  const since = stretch(look, columns, wasHealthy ? underWayUs : atUs, Infinity);
   if (since.givenUp > 0) since.givenUp = errorsSince(look, look.metrics, sources, atUs);
   return {
     from,
     since,
     isStuck: longAgo.without > longAgo.givenUp,
     share: lately.due < FEWEST_JUDGED ? null : lately.without / lately.due,
-    wasCalm,
+    wasHealthy,
     usualShare: usual.givenUp / Math.max(1, usual.due),
     coming: answers(nowUs - US_PER_S) > 0.5 * usualPerSec,
     silent: isSilent(look, sources),
@@ -160,9 +160,9 @@ function isSilent(look: Look, sources: readonly SimNode[]): boolean {
   return nowUs - Math.max(lastUs, atUs) > Math.max(500 * US_PER_MS, 3 * longestUs);
 }
 
-/** The rare failures of a calm system have added up to a notable part of all since the action. */
-export function failsAnyway({ wasCalm, usualShare, since }: Fate): boolean {
-  return wasCalm && usualShare * since.due >= Math.max(NOTABLE.count, NOTABLE.share * since.givenUp);
+/** The rare failures of a healthy system have added up to a notable part of all since the action. */
+export function failsAnyway({ wasHealthy, usualShare, since }: Fate): boolean {
+  return wasHealthy && usualShare * since.due >= Math.max(NOTABLE.count, NOTABLE.share * since.givenUp);
 }
 
 /** Of the clients that the charts count, if they are hit. Otherwise of those that are hit while others are not. */

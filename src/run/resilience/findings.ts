@@ -16,7 +16,7 @@ export interface Sample {
   wrongAtUs: number;
   asked: number;
   harmed: number;
-  /** Requests of the calm run that waiting users did not get to send. They count as harmed. */
+  /** Requests of the baseline run that waiting users did not get to send. They count as harmed. */
   unsent: number;
   share: number;
 }
@@ -29,7 +29,7 @@ export interface Failure {
   /** `db crashes` */
   title: string;
   harmed: Range;
-  /** It harms clearly more requests than the calm runs have. */
+  /** It harms clearly more requests than the baseline runs have. */
   harms: boolean;
   /** Harm to requests that do not need the part. */
   spreads: { to: string; harmed: Range } | null;
@@ -55,7 +55,7 @@ export interface Load {
   /** The number of seeds in the ranges. */
   seeds: number;
   perSec: Range;
-  /** The load over that of the calm run. */
+  /** The load over that of the baseline run. */
   times: Range;
   /** The parts that are full there. */
   full: string[];

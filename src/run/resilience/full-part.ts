@@ -32,9 +32,9 @@ const neverDrains = ({ queued, queuedAtEnd }: Strain): boolean =>
   queued > ALWAYS || (queued > 0 && queuedAtEnd > 0.5);
 
 /** A part that few requests need, such as the primary for writes, can be full while nearly all are answered. */
-export const fullNodes = ({ tried, calm }: Compared): Strain[] =>
+export const fullNodes = ({ tried, baseline }: Compared): Strain[] =>
   tried.strains.filter((one, index) => {
-    const usual = calm.strains[index];
+    const usual = baseline.strains[index];
     return one.refused - usual.refused > TOO_MUCH || (neverDrains(one) && !neverDrains(usual));
   });
 
@@ -73,18 +73,18 @@ function behindPartOf(
 
 /** Callers of a full part fill up too, so it is the deepest one that shows the clearest sign. */
 function pressedPartOf(
-  { tried: { strains }, calm, run }: Compared,
+  { tried: { strains }, baseline, run }: Compared,
   parts: readonly Part[],
 ): Part | undefined {
   const depthOf = (one: Strain): number => partAt(parts, one.node)?.depth ?? 0;
-  const longer = (one: Strain, index: number): number => one.stayUs - calm.strains[index].stayUs;
+  const longer = (one: Strain, index: number): number => one.stayUs - baseline.strains[index].stayUs;
   const most = (read: (one: Strain, index: number) => number): number =>
     Math.max(...strains.map((one, index) => (depthOf(one) > 0 ? read(one, index) : 0)));
   const [mostQueued, mostLonger] = [most(({ queued }) => queued), most(longer)];
   const refuses = Math.min(TOO_MUCH, run.share) / 2;
   const signs: ((one: Strain, index: number) => boolean)[] = [
     ({ queued }) => queued >= Math.max(0.5, 0.85 * mostQueued),
-    ({ refused }, index) => refused - calm.strains[index].refused > refuses,
+    ({ refused }, index) => refused - baseline.strains[index].refused > refuses,
     (one, index) => longer(one, index) > Math.max(one.stayUs / 4, mostLonger / 2),
     ({ refused }) => refused > refuses,
   ];

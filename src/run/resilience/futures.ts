@@ -80,11 +80,12 @@ function* findOutage(ground: Ground, nowUs: number): Sliced<Trouble | string> {
   const sim = yield* ground.before(fromUs, false);
   const { events } = sim.world;
   const bad = yield* served(sim, fromUs, toUs);
-  const calmSim = ground.start(false);
-  calmSim.setInputs([]);
-  const usual = yield* served(calmSim, fromUs, toUs);
-  const calm = yield* served(calmSim, endUs - JUDGED_US, endUs);
-  if (calm.answered === 0) return 'No request is answered even without a fault, so there is nothing to save.';
+  const baselineSim = ground.start(false);
+  baselineSim.setInputs([]);
+  const usual = yield* served(baselineSim, fromUs, toUs);
+  const baseline = yield* served(baselineSim, endUs - JUDGED_US, endUs);
+  if (baseline.answered === 0)
+    return 'No request is answered even without a fault, so there is nothing to save.';
   if (bad.failing <= usual.failing && bad.answered >= 0.9 * usual.answered)
     return 'No more requests fail than without a fault, so there is nothing to save.';
   // A small outage is not over just because it is small. Where requests fail anyway, their share varies.
@@ -93,7 +94,10 @@ function* findOutage(ground: Ground, nowUs: number): Sliced<Trouble | string> {
     fromUs,
     toUs,
     endUs,
-    goal: { mostFailing: Math.max(calm.failing, usual.failing) + spare, leastAnswered: calm.answered / 2 },
+    goal: {
+      mostFailing: Math.max(baseline.failing, usual.failing) + spare,
+      leastAnswered: baseline.answered / 2,
+    },
     rescues: rescuesOf(sim, inputs, fromUs, toUs),
     eventsPerSec: ((sim.world.events - events) * US_PER_S) / (toUs - fromUs),
   };

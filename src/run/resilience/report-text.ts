@@ -1,13 +1,20 @@
 /** A report as plain text, for the command line and the clipboard. */
 import type { Report } from './findings';
-import { calmWords, failureNote, loadRows, methodWords, percents, SLOWNESS_HEADING } from './report-words';
+import {
+  baselineWords,
+  failureNote,
+  loadRows,
+  methodWords,
+  percents,
+  SLOWNESS_HEADING,
+} from './report-words';
 
 export function reportText(report: Report): string {
   const { says, adds, failures, slowness, limitMs } = report;
   const row = (number: string, title: string, note = ''): string =>
     `${number.padStart(10)}  ${title}. ${note}`.trimEnd();
   const blocks = [
-    [says, adds, calmWords(report) ?? []].flat(),
+    [says, adds, baselineWords(report) ?? []].flat(),
     [
       `Single failures, and the requests without a good answer within ${limitMs} ms`,
       ...failures.map((one) => row(percents(one.harmed), one.title, failureNote(one))),

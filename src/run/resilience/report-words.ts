@@ -49,9 +49,9 @@ export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?
 }
 
 /** The warning for a system that fails by itself; else null. */
-export function calmWords({ calm }: Report): string | null {
-  if (calm.harmed[1] < TOO_MUCH / 2) return null;
-  return `Even without a failure, ${percents(calm.harmed)} of requests are harmed. The numbers include them.`;
+export function baselineWords({ calm: baseline }: Report): string | null {
+  if (baseline.harmed[1] < TOO_MUCH / 2) return null;
+  return `Even without a failure, ${percents(baseline.harmed)} of requests are harmed. The numbers include them.`;
 }
 
 export function impactWords({ limitMs, failures: [{ run }] }: Report): string {

@@ -8,7 +8,7 @@ import { askOf, planOf, resultOf } from '../testing/breaking';
 import type { Failure, Report } from './findings';
 import type { Ask } from './jobs';
 import { makeReport, type ReportOptions } from './report';
-import { calmWords, faultTitle, NO_REPORT, percents } from './report-words';
+import { baselineWords, faultTitle, NO_REPORT, percents } from './report-words';
 import { sizeOf } from './sizing';
 
 const BUSY = { timeout: 300_000 };
@@ -135,7 +135,7 @@ describe('other systems', BUSY, () => {
   it('does not blame a part for what fails anyway', async () => {
     const api = part('api', 'service', { ...work(1, 100), queueCapacity: 1 });
     const report = resultOf(await ask(systemOf(clients(), api, part('idle', 'service'))));
-    expect(calmWords(report)).toMatch(/^Even without a failure, [45]\d/);
+    expect(baselineWords(report)).toMatch(/^Even without a failure, [45]\d/);
     expect(row(report, 'idle crashes silently').harms).toBe(false);
   });
 

@@ -21,7 +21,7 @@ export const LIMIT_MS = { least: 1, most: 60_000 };
 const LOAD_RUNS = 7;
 const LOAD_WORK = 3;
 
-/** What follows from the survey: the limit, the size of the work, and the calm run of each seed. */
+/** What follows from the survey: the limit, the size of the work, and the baseline run of each seed. */
 export interface Prepared {
   survey: Survey;
   p99Ms: number;
@@ -71,7 +71,7 @@ export async function makeReport(
   const { fromUs, toUs, cuts } = size;
   const seeds = trials.map(({ seed }) => seed);
   const calms = await Promise.all(trials.map((trial) => ask({ does: 'trial', ...trial })));
-  if (calms.some((calm) => calm.asked === 0))
+  if (calms.some((baseline) => baseline.asked === 0))
     return calms[0].toUs < trials[0].toUs ? NO_REPORT.tooHeavy : NO_REPORT.noRequests;
 
   const work = workOf(size, survey);
@@ -96,13 +96,23 @@ export async function makeReport(
     );
   if (isCut) cuts.push('A higher load would take too long to run.');
   cuts.push(...sparedWords(plan.scenario));
-  const calm = {
+  const baseline = {
     perSec: rangeOf(calms.map(perSecOf)),
     harmed: rangeOf(calms.map(shareOf)),
     p99Ms,
   };
   const { growth } = survey;
-  const found = { limitMs, seeds, runs: made.runs, calm, failures, slowness, ...loads, growth, cuts };
+  const found = {
+    limitMs,
+    seeds,
+    runs: made.runs,
+    calm: baseline,
+    failures,
+    slowness,
+    ...loads,
+    growth,
+    cuts,
+  };
   return { ...verdictOf(found, size.parts), ...found };
 }
 

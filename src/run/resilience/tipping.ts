@@ -26,13 +26,13 @@ interface Edge {
 }
 
 /** The system is overloaded as it is. */
-export const isOver = (calm: Tried): boolean => shareOf(calm) > TOO_MUCH && isPressed(calm);
+export const isOver = (baseline: Tried): boolean => shareOf(baseline) > TOO_MUCH && isPressed(baseline);
 
 /** The runs of one seed under other loads. @param waitUs the time that autoscalers get before */
-function spikeOf({ p99Us, fillingUs }: Survey, calm: Tried, nth: number, run: Run, waitUs = 0): Spike {
+function spikeOf({ p99Us, fillingUs }: Survey, baseline: Tried, nth: number, run: Run, waitUs = 0): Spike {
   const holdUs = Math.min(HOLD.mostSec, Math.floor((HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
-  const fromUs = calm.fromUs + Math.max(waitUs, !waitUs && isOver(calm) ? 0 : fillingUs);
-  const change = { fromUs, toUs: fromUs + Math.max(holdUs, calm.toUs - calm.fromUs) };
+  const fromUs = baseline.fromUs + Math.max(waitUs, !waitUs && isOver(baseline) ? 0 : fillingUs);
+  const change = { fromUs, toUs: fromUs + Math.max(holdUs, baseline.toUs - baseline.fromUs) };
   return (factor) => run({ action: 'spike', factor }, nth, waitUs ? { ...change, isScaled: true } : change);
 }
 
@@ -44,12 +44,12 @@ export async function raiseLoad(
   const { parts, hasClients, scalingUs } = survey;
   const edgesAfter = (waitUs: number | null): Promise<Edge[]> =>
     Promise.all(
-      (hasClients && waitUs !== null ? calms : []).map(async (calm, nth) => {
-        const spike = spikeOf(survey, calm, nth, run, waitUs ?? 0);
-        const below = !waitUs && isOver(calm) ? await edgeBelow(spike) : null;
+      (hasClients && waitUs !== null ? calms : []).map(async (baseline, nth) => {
+        const spike = spikeOf(survey, baseline, nth, run, waitUs ?? 0);
+        const below = !waitUs && isOver(baseline) ? await edgeBelow(spike) : null;
         return (
           below ??
-          (shareOf(calm) < 1 - TOO_MUCH ? edgeAbove(spike) : { held: null, tipped: null, isCut: false })
+          (shareOf(baseline) < 1 - TOO_MUCH ? edgeAbove(spike) : { held: null, tipped: null, isCut: false })
         );
       }),
     );
@@ -91,14 +91,14 @@ async function edgeAbove(run: Spike): Promise<Edge> {
  */
 export async function loadNear(
   survey: Survey,
-  calm: Tried,
+  baseline: Tried,
   run: Run,
   expected: number,
 ): Promise<Load | null> {
-  const [spike, isLess] = [spikeOf(survey, calm, 0, run), isOver(calm)];
+  const [spike, isLess] = [spikeOf(survey, baseline, 0, run), isOver(baseline)];
   const edge: Edge = { held: null, tipped: null, isCut: false };
-  if (!isLess && shareOf(calm) >= 1 - TOO_MUCH) return null;
-  // The calm run is one end already.
+  if (!isLess && shareOf(baseline) >= 1 - TOO_MUCH) return null;
+  // The baseline run is one end already.
   let [low, high] = isLess ? [0, 1] : [1, Infinity];
   let factor = Math.min(high, Math.max(low * NEAR, expected * Math.sqrt(NEAR)));
   for (let stride = NEAR; high > 1.001 * NEAR * low || !edge.tipped; stride *= stride) {
@@ -115,8 +115,8 @@ export async function loadNear(
   }
   const load = loadOf([edge], survey.parts);
   if (!load) return null;
-  const perSec = Math.min(load.perSec[0], Math.sqrt(load.perSec[0] * perSecOf(edge.held?.tried ?? calm)));
-  return { ...load, perSec: [perSec, perSec], times: rangeOf([perSec / perSecOf(calm)]) };
+  const perSec = Math.min(load.perSec[0], Math.sqrt(load.perSec[0] * perSecOf(edge.held?.tried ?? baseline)));
+  return { ...load, perSec: [perSec, perSec], times: rangeOf([perSec / perSecOf(baseline)]) };
 }
 
 /** For a system that is overloaded as it is. Null when requests fail under any load. */
@@ -137,9 +137,9 @@ export function perSecOf({ asked, fromUs, toUs }: Tried): number {
 }
 
 /** The share that a part refuses because of the load. One of several equal members may refuse more by chance. */
-function refusedBy({ nodes, hasPrimary }: Part, { tried, calm }: Compared): number {
+function refusedBy({ nodes, hasPrimary }: Part, { tried, baseline }: Compared): number {
   const shares = tried.strains.flatMap(({ node, refused, stayUs }, index) =>
-    nodes.includes(node) && (refused > 0 || stayUs > 0) ? refused - calm.strains[index].refused : [],
+    nodes.includes(node) && (refused > 0 || stayUs > 0) ? refused - baseline.strains[index].refused : [],
   );
   return hasPrimary ? Math.max(0, ...shares) : shares.reduce((sum, one) => sum + one / shares.length, 0);
 }
@@ -172,15 +172,15 @@ function loadOf(edges: readonly Edge[], parts: readonly Part[]): Load | null {
     tips,
     seeds: runs.length,
     perSec: rangeOf(runs.map(limitOf)),
-    times: rangeOf(runs.map((one) => limitOf(one) / perSecOf(one.calm))),
+    times: rangeOf(runs.map((one) => limitOf(one) / perSecOf(one.baseline))),
     full: [...new Set(full.map(({ name }) => name))],
     fallsBehind:
       full.length > 0 && runs.every(({ tried, added }) => tried.backlog !== null && added <= TOO_MUCH),
     why: full.find(({ why }) => why !== null)?.why ?? null,
     heldSec: Math.floor(Math.min(...heldUs) / US_PER_S),
-    isClosedLoop: runs.every((one) => perSecOf(one.tried) < 0.6 * one.factor * perSecOf(one.calm)),
+    isClosedLoop: runs.every((one) => perSecOf(one.tried) < 0.6 * one.factor * perSecOf(one.baseline)),
     // Other harms are counted from the start, and this run may be longer than the calm one.
-    also: alsoOf(runs[0], runs[0].factor * Math.max(1, runs[0].tried.toUs / runs[0].calm.toUs)),
+    also: alsoOf(runs[0], runs[0].factor * Math.max(1, runs[0].tried.toUs / runs[0].baseline.toUs)),
     run: runs[0].run,
   };
 }

@@ -18,7 +18,7 @@ export const isBehind = (load: Load | null): load is Load & { fallsBehind: true 
   load !== null && load.fallsBehind && load.times[1] < 1;
 
 export function verdictOf(found: Found, parts: readonly Part[]): Verdict {
-  const { failures, load, calm } = found;
+  const { failures, load, calm: baseline } = found;
   const [first] = failures;
   // The worst row of each part whose loss stops everything.
   const fatal = failures
@@ -30,7 +30,7 @@ export function verdictOf(found: Found, parts: readonly Part[]): Verdict {
   const vital = fatal.flatMap(({ part }) => parts.filter(({ name }) => name === part));
   if (isBehind(load))
     return {
-      says: `The weakest part is ${load.full[0]}: it falls behind without any failure. It keeps up with ${amounts(load.perSec)} requests a second, and clients send ${amounts(calm.perSec)}.`,
+      says: `The weakest part is ${load.full[0]}: it falls behind without any failure. It keeps up with ${amounts(load.perSec)} requests a second, and clients send ${amounts(baseline.perSec)}.`,
       weakest: load.full[0],
       adds: losing(vital, fatal),
     };
@@ -64,7 +64,7 @@ function allOf(rows: readonly Failure[]): string {
 }
 
 function headline(found: Found): Pick<Report, 'says' | 'weakest'> {
-  const { failures, slowness, load, calm } = found;
+  const { failures, slowness, load, calm: baseline } = found;
   const [{ part, title, harms: impacts, harmed: impacted, spreads, also }] = failures;
   const named = (weakest: string, when: string, follows: string) => {
     const what = when.startsWith(`${weakest} `)
@@ -79,7 +79,7 @@ function headline(found: Found): Pick<Report, 'says' | 'weakest'> {
       `${percents(spreads.harmed)} of ${spreads.to} are harmed, though they do not need it`,
     );
   if (impacts) return named(part, title, `${share(impacted)} requests are harmed`);
-  if (calm.harmed[1] >= 1 - TOO_MUCH)
+  if (baseline.harmed[1] >= 1 - TOO_MUCH)
     return {
       says: 'Nearly all requests are harmed without any failure, so no part stands out.',
       weakest: null,

@@ -24,7 +24,7 @@ export class Choice {
   private readonly usual = new Map<string, Usual | null>();
   /** The first act in the stretch that was read, or its start. */
   private readonly actUs: number;
-  private readonly hasCalm: boolean;
+  private readonly hasBaseline: boolean;
 
   constructor(scan: Scan, acts: readonly Clip[]) {
     this.scan = scan;
@@ -32,15 +32,17 @@ export class Choice {
     // Records that travel in the batch of another have no way of their own.
     this.all = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
     this.actUs = acts.find(({ input }) => input.atUs >= scan.fromUs)?.input.atUs ?? scan.fromUs;
-    this.hasCalm = this.actUs === scan.fromUs || this.all.some(({ end }) => end && end.atUs < this.actUs);
+    this.hasBaseline = this.actUs === scan.fromUs || this.all.some(({ end }) => end && end.atUs < this.actUs);
   }
 
   /** How long the source of a request waited for its answers before the acts, or else all along. */
   usualOf({ start: { node } }: Followed): Usual | null {
     if (!this.usual.has(node)) {
       const good = this.all.filter(({ start, end }) => start.node === node && end?.status === 'completed');
-      const calm = good.filter(({ end }) => (end?.atUs ?? 0) < this.actUs);
-      const times = (calm.length > 0 ? calm : good).map((one) => this.tookUs(one)).sort((a, b) => a - b);
+      const baseline = good.filter(({ end }) => (end?.atUs ?? 0) < this.actUs);
+      const times = (baseline.length > 0 ? baseline : good)
+        .map((one) => this.tookUs(one))
+        .sort((a, b) => a - b);
       const [medianUs, highUs] = [0.5, SLOW.share].map((share) => times[Math.floor(times.length * share)]);
       const slowUs = Math.max(SLOW.medians * medianUs, highUs, SLOW.leastUs);
       this.usual.set(node, times.length > 0 ? { medianUs, slowUs } : null);
@@ -54,7 +56,7 @@ export class Choice {
     // Where nothing was answered before the act, no time is usual: a lost message shows the impact.
     const isLate =
       this.tookUs(one) > (this.usualOf(one)?.slowUs ?? Infinity) ||
-      (!this.hasCalm && one.entries.some(({ kind }) => kind === 'drop'));
+      (!this.hasBaseline && one.entries.some(({ kind }) => kind === 'drop'));
     if (one.end) return one.end.status !== 'completed' ? 'failed' : isLate ? 'slow' : 'answered';
     const isAnswered = one.entries.some((entry) => {
       const { to, status } = messageOf(entry) ?? {};

@@ -18,7 +18,7 @@ import { WRONGS } from './wrongs';
 /** The stretch that is read again: so long at most, with about so many events, and from so long before the acts. */
 const LONGEST_US = 30 * US_PER_S;
 const EVENTS = 120_000;
-const CALM_US = 3 * US_PER_S;
+const BASELINE_US = 3 * US_PER_S;
 
 const QUESTIONS: Readonly<Record<Exclude<Fate, 'wrong'>, string>> = {
   failed: 'Why did this request fail?',
@@ -44,7 +44,7 @@ function replayOfUser(traced: Traced, ask: ReplayAsk): Replay | null {
   );
   const acts = actsUntil(traced, untilUs);
   const firstUs = acts.find(({ input }) => input.atUs >= earliestUs)?.input.atUs ?? 0;
-  const fromUs = about?.about === 'request' ? earliestUs : Math.max(earliestUs, firstUs - CALM_US);
+  const fromUs = about?.about === 'request' ? earliestUs : Math.max(earliestUs, firstUs - BASELINE_US);
   const scan = scanRun(traced, fromUs, untilUs);
   const choice = new Choice(scan, acts);
   const one = choice.of(ask);

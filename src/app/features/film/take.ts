@@ -25,19 +25,19 @@ export const useTaken = create<{ shot: Shot | null; line: Narration['parts']; ro
 /** The space-time view asks for its data after a pause of its own, which is shorter than this. */
 const SLOW_VIEW_MS = 160;
 /** Recharts draws new data up to two frames of the screen after it has got them. */
-const CALM_ROUNDS = 3;
+const QUIET_ROUNDS = 3;
 /** A part that has not come after so many frames of the screen is missing. */
 const MOST_ROUNDS = 3_000;
 
 const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 
-/** Waits until the picture has asked for all that it needs, and has drawn it. @param calm rounds without news */
-async function settled(set: HTMLElement, calm: number): Promise<void> {
+/** Waits until the picture has asked for all that it needs, and has drawn it. @param quietRounds rounds without news */
+async function settled(set: HTMLElement, quietRounds: number): Promise<void> {
   let quiet = 0;
   const observer = new MutationObserver(() => (quiet = 0));
   observer.observe(set, { subtree: true, childList: true, attributes: true, characterData: true });
   try {
-    for (let round = 0; quiet < calm; round++) {
+    for (let round = 0; quiet < quietRounds; round++) {
       if (round > MOST_ROUNDS) throw new Error('The picture does not come to rest.');
       const asked = controller.asked;
       quiet++;
@@ -76,7 +76,7 @@ export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
     useTaken.setState({ shot, row, line: failure ? [{ text: failure }] : shot.lineAt(us, still.narration) });
     if (isFirst) await settled(set, 12);
     if (shown.open.includes('space-time')) await pause(SLOW_VIEW_MS);
-    await settled(set, CALM_ROUNDS);
+    await settled(set, QUIET_ROUNDS);
     await drawPart(set, pen);
   };
 }

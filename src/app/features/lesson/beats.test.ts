@@ -127,7 +127,7 @@ describe('a visitor', () => {
     const steps = [index()];
     for (const step of [undo, undo, redo, redo]) {
       await done(step());
-      steps.push(store.isCalm(state()) ? -1 : index());
+      steps.push(store.isHealthy(state()) ? -1 : index());
     }
     expect(steps).toEqual([1, 0, -1, 0, 1]);
   });

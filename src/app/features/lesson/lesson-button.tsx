@@ -15,14 +15,14 @@ import { useLessonStepPlace } from '../../state/lesson/store';
 /** The main button: the next lesson step, the way back to the lesson steps, or the next lab. It keeps the focus through all. A pointer on it outlines its target. */
 export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const [isPointed, setPointed] = useState(false);
-  const { lesson, staged, isCalm, next, isBusy, isOffered } = useLessonStepPlace();
+  const { lesson, staged, isHealthy, next, isBusy, isOffered } = useLessonStepPlace();
   const following = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
   const isAgain = staysInLab && lesson !== null && next >= lessonStepsOf(lesson).length;
   const index = isAgain ? 0 : next;
   const lessonStep = lesson ? lessonStepsOf(lesson)[index] : undefined;
   useAimAt(
     useLab(({ faces }) =>
-      isPointed && isCalm && lessonStep ? targetOf(lessonStep, Object.values(faces)) : null,
+      isPointed && isHealthy && lessonStep ? targetOf(lessonStep, Object.values(faces)) : null,
     ),
   );
   if (!lesson) return null;
@@ -44,7 +44,7 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
       </Button>
     );
   }
-  const isLeft = isOffered && !staged && !isCalm;
+  const isLeft = isOffered && !staged && !isHealthy;
   const isCure = 'impact' in lesson && lessonStep.id === 'cure';
   const Icon =
     isLeft || isCure || isAgain ? Rewind : 'impact' in lesson && lessonStep.id === 'price' ? Scale : Zap;

@@ -11,7 +11,7 @@ import { select, useLab, type RunPlace } from '../../state/run/store';
 import {
   lessonStepOn,
   lessonFor,
-  isCalm,
+  isHealthy,
   isRunOf,
   noteLessonStep,
   useLesson,
@@ -44,7 +44,7 @@ export async function playLessonStep(index: number): Promise<void> {
     if (!staged || !isWanted()) return;
     select(null);
     const words = `“${lessonStepsOf(lesson)[index]?.button ?? ''}”`;
-    const isHere = index === 0 && isCalm(useLab.getState()) && startOf(staged) === place.position.us;
+    const isHere = index === 0 && isHealthy(useLab.getState()) && startOf(staged) === place.position.us;
     if (isHere) await giveInputs(words, staged, place);
     else {
       await runBack(place.position.us, startOf(staged), isWanted);
@@ -77,7 +77,7 @@ export async function openLessonStep(index: number, plays: boolean): Promise<boo
 function pressAt({ spec, position, lab }: RunPlace): StagedLessonStep['press'] {
   const state = useLab.getState();
   const atSec = position.us / US_PER_S;
-  if (isCalm(state) && atSec <= LATEST_SEC) return { seed: spec.seed, atSec };
+  if (isHealthy(state) && atSec <= LATEST_SEC) return { seed: spec.seed, atSec };
   const known = lessonStepOn(state) ?? useLesson.getState().last;
   return known?.press ?? ownPress(lab);
 }
@@ -86,7 +86,7 @@ function startOf({ press }: StagedLessonStep): number {
   return Math.round(press.atSec * US_PER_S);
 }
 
-/** The calm run gets the trouble, and goes on. */
+/** The baseline run gets the trouble, and goes on. */
 async function giveInputs(words: string, staged: StagedLessonStep, { spec }: RunPlace): Promise<void> {
   const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startOf(staged) });
   const answer = await controller.ask('setLog', { log });

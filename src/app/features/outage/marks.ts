@@ -24,11 +24,11 @@ export function marksOf(
   inputs: readonly Pick<Clip['input'], 'id' | 'atUs'>[],
   isOwnAct: boolean,
 ): Map<string, string> {
-  const [calm = 0, trigger = 0, gone = 0, call = 0] = stops.map(stopUs);
+  const [baseline = 0, trigger = 0, gone = 0, call = 0] = stops.map(stopUs);
   const between = (fromUs: number, toUs: number) =>
     inputs.filter(({ atUs }) => atUs >= fromUs && atUs < toUs).toSorted((a, b) => a.atUs - b.atUs);
   const steps = isOwnAct ? [] : stops.flatMap(stepsOf);
-  const first = between(calm, trigger).at(0);
+  const first = between(baseline, trigger).at(0);
   const named = [
     [first, 'Trigger'],
     [between(first ? first.atUs + 1 : trigger, gone).at(-1), stops.at(1)?.mark ?? 'Trigger ends'],

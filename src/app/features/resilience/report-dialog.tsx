@@ -99,8 +99,14 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
 }
 
 /** Says why the limit is not the default of the system as it is now. */
-function KeptLimit({ report: { limitMs, calm }, onLimit }: { report: Report; onLimit: Props['onLimit'] }) {
-  const ms = defaultLimitMs(calm.p99Ms);
+function KeptLimit({
+  report: { limitMs, calm: baseline },
+  onLimit,
+}: {
+  report: Report;
+  onLimit: Props['onLimit'];
+}) {
+  const ms = defaultLimitMs(baseline.p99Ms);
   if (ms === limitMs) return null;
   return (
     <p className={styles.kept}>

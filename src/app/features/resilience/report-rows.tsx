@@ -2,7 +2,7 @@ import { Play } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import type { Range, Report, Sample } from '../../../run/resilience/findings';
 import {
-  calmWords,
+  baselineWords,
   failureNote,
   impactWords,
   loadRows,
@@ -33,7 +33,7 @@ export function ReportRows({
 }) {
   const [isWhole, setWhole] = useState(false);
   const { failures, slowness, load, growth } = report;
-  const calm = calmWords(report);
+  const baseline = baselineWords(report);
   const worst = failures
     .filter(({ harms: impacts, also }, i) => i === 0 || impacts || also !== null)
     .slice(0, WORST);
@@ -43,7 +43,7 @@ export function ReportRows({
   };
   return (
     <>
-      {calm !== null && <p className={styles.warning}>{calm}</p>}
+      {baseline !== null && <p className={styles.warning}>{baseline}</p>}
       <section>
         <h3 className={styles.heading}>
           Worst single failures <span>requests harmed</span>

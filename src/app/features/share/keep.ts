@@ -4,7 +4,7 @@ import { createLog } from '../../../run/history/log';
 import type { Moment, WrittenMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { OWN_LAB } from '../../../scenario/types';
-import { lessonStepOn, isCalm } from '../../state/lesson/store';
+import { lessonStepOn, isHealthy } from '../../state/lesson/store';
 import { isLed, useGuide } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { placeOf } from '../../state/run/place';
@@ -115,7 +115,7 @@ function takeRun(state: LabState, latest: Frame | null): Taken | null {
   // The run of a guide can be had again from the guide.
   if (isLed(useGuide.getState()) && useGuide.getState().run === runOf(state.spec)) return null;
   // So can the opening of a lab and its lesson steps.
-  if ((isCalm(state) || lessonStepOn(state)) && isPlain(here, home.lab.scenario.seed)) return null;
+  if ((isHealthy(state) || lessonStepOn(state)) && isPlain(here, home.lab.scenario.seed)) return null;
   const moment = writeMoment(here);
   const work = workIn(moment);
   const run = followed.get(runOf(state.spec)) ?? follow(state.spec, here);

@@ -122,7 +122,7 @@ function Time() {
 
 function Breaking() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
-  const { isOffered, staged, isCalm, isBusy } = useLessonStepPlace();
+  const { isOffered, staged, isHealthy, isBusy } = useLessonStepPlace();
   const isHealed = useLab((state) => healRefusal(state) !== null);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
@@ -134,7 +134,7 @@ function Breaking() {
     );
   if (hasGuide) return null;
   // The frame does not name the lesson steps, so it offers no way back to them after another act.
-  if (isOffered && (staged || isCalm || isBusy))
+  if (isOffered && (staged || isHealthy || isBusy))
     return (
       <span className={styles.break}>
         <LessonButton staysInLab />

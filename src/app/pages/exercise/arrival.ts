@@ -17,7 +17,7 @@ import { useWhy } from '../../state/why/store';
 import { keptCode, starterFor } from './drafts';
 import { guardDraft } from './editing';
 import { stopCheck } from './run-check';
-import { CALM, useCode } from '../../state/exercise';
+import { BASELINE, useCode } from '../../state/exercise';
 import { followFindings, leaveRun, watch } from './watching';
 
 /** A frame of another page does not get the visitor's draft. */
@@ -44,7 +44,7 @@ async function arrive(exercise: Exercise): Promise<void> {
     check: null,
     tab: linked?.moment ? 'run' : 'code',
   }));
-  const { seed, log } = linked?.moment ?? { ...CALM, log: null };
+  const { seed, log } = linked?.moment ?? { ...BASELINE, log: null };
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   await watch({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
   // The desk and the verdict say what the link holds. Its banner is needed only for a warning.

@@ -10,7 +10,7 @@ import { select, useLab } from '../../state/run/store';
 import { checkInWorkers } from './checking';
 import { isSameCode, keepFailure, keptFailures } from './drafts';
 import { edit } from './editing';
-import { CALM, isCalm, useCode, type Check } from '../../state/exercise';
+import { BASELINE, isBaseline, useCode, type Check } from '../../state/exercise';
 import { isUntouched, watch } from './watching';
 
 let running: AbortController | null = null;
@@ -47,7 +47,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
     const { failure, phase } = now;
     // The run opens at once, and once more when it is shrunk.
     if (!failure || failure === told || (told && phase === 'shrinking')) return;
-    if (!linked && !isCalm(failure)) keepFailure(id, failure);
+    if (!linked && !isBaseline(failure)) keepFailure(id, failure);
     if (!told || isUntouched(told)) void watch({ program, trial: failure, failure });
     told = failure;
   };
@@ -68,7 +68,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
       tick([exerciseTick(id)]);
     const isLooking = useCode.getState().watched !== watched;
     if (verdict !== 'failed' && !more && !isLooking)
-      await watch({ program, trial: CALM, failure: null }, 'ended');
+      await watch({ program, trial: BASELINE, failure: null }, 'ended');
   } catch (error) {
     if (signal.aborted) return;
     const problem = error instanceof Error ? error.message : String(error);
@@ -80,7 +80,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
 /** Nothing is stored of code from a link, so its kept failure is the one on screen. */
 function linkedFailures() {
   const failure = useCode.getState().watched?.failure;
-  return failure && !isCalm(failure) ? [failure] : [];
+  return failure && !isBaseline(failure) ? [failure] : [];
 }
 
 /** Opens the run of a seed in the strip. */
@@ -101,5 +101,5 @@ export function runCalmly(): void {
   stopCheck();
   forgetHung(labOf(exercise, program).scenario);
   useCode.setState({ tab: 'run', check: null });
-  void watch({ program, trial: CALM, failure: null }, 'playing');
+  void watch({ program, trial: BASELINE, failure: null }, 'playing');
 }

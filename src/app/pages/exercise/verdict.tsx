@@ -18,7 +18,7 @@ import { isSameCode } from './drafts';
 import { HandIn } from './hand-in';
 import { runCheck, stopCheck, watchSeed } from './run-check';
 import { SeedStrip } from './seed-strip';
-import { isCalm, useCode, type Check, type Finding } from '../../state/exercise';
+import { isBaseline, useCode, type Check, type Finding } from '../../state/exercise';
 import { explain, goToCause, goToFailure, watch } from './watching';
 import { captionOf, faultsOf, leadOf, partsOf, runsMade, standingOf, unbroken, withoutAside } from './words';
 
@@ -74,7 +74,7 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
         <SpeakingLine />
       </section>
     );
-  const hasStrip = now && (runsMade(now) > 0 || (check.isRunning && !(failure && isCalm(failure))));
+  const hasStrip = now && (runsMade(now) > 0 || (check.isRunning && !(failure && isBaseline(failure))));
   return (
     <section ref={takeFocus} tabIndex={-1} className="code-verdict" aria-label="Verdict">
       {older}
@@ -105,7 +105,7 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
         {hasStrip && <Tally now={now} caption={captionOf(check, own)} />}
       </div>
       {now?.failure?.kind === 'limit' && <Figures now={now} />}
-      {hasStrip && <SeedStrip now={now} shown={own && !isCalm(own.trial) ? own.trial.seed : null} />}
+      {hasStrip && <SeedStrip now={now} shown={own && !isBaseline(own.trial) ? own.trial.seed : null} />}
       {now?.verdict === 'passed' && !failure && triedText(now.tried) && <small>{triedText(now.tried)}</small>}
       {now?.warnings.map(({ line, topic, text }) => (
         <small key={`${line} ${topic}`} className="code-warning">

@@ -4,7 +4,7 @@ import type { Checking, Trial } from '../../../exercises/types';
 import { FAULT_SETS } from '../../../nodes/own-code/rules';
 import type { NarrationPart } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
-import { isCalm, type Check, type Finding, type Watched } from '../../state/exercise';
+import { isBaseline, type Check, type Finding, type Watched } from '../../state/exercise';
 
 export const runsMade = (now: Checking | null): number =>
   now?.seeds.filter((is) => is !== 'waits').length ?? 0;
@@ -26,7 +26,7 @@ export function standingOf(check: Check | null, { seeds, nodes, faults }: Exerci
 
 export function leadOf(failure: Finding): string {
   if (failure.atUs === 0) return 'Your code does not start:';
-  return isCalm(failure) ? 'It fails without a fault:' : `Seed ${failure.seed} breaks it:`;
+  return isBaseline(failure) ? 'It fails without a fault:' : `Seed ${failure.seed} breaks it:`;
 }
 
 /** A number stays in one row with its unit, with the word *line*, or with the type of its message. */
@@ -60,7 +60,7 @@ export function captionOf({ now, isRunning }: Check, watched: Watched | null): s
   if (failure && isRunning && now.phase === 'shrinking')
     return `Shrinking: ${faultsOf(failure)} of ${now.drawnFaults} left…`;
   if (failure && now.gone > 0) return 'The last failing run passes now.';
-  if (watched && !watched.failure && !isCalm(watched.trial))
+  if (watched && !watched.failure && !isBaseline(watched.trial))
     return `On screen: seed ${watched.trial.seed}, with ${faultsOf(watched.trial)}.`;
   if (now?.verdict === 'passed' && now.trials.some((trial) => trial?.inputs.length))
     return 'Click a seed to watch it with its faults.';

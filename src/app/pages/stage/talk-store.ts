@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { Lesson } from '../../../scenario/lesson';
 import type { Guide } from '../../../scenario/guide';
-import { lessonStepOn, isCalm } from '../../state/lesson/store';
+import { lessonStepOn, isHealthy } from '../../state/lesson/store';
 import { useGuide, type GuideState } from '../../state/guide';
 import { useLab, type LabState } from '../../state/run/store';
 import type { TalkStop } from './stops';
@@ -48,7 +48,7 @@ export type Phase = GuideState['phase'];
 function phaseOf(stop: TalkStop | undefined, ofGuide: Phase, state: LabState): Phase {
   if (!stop) return 'standing';
   if (stop.part === 'guide') return ofGuide;
-  if (stop.part === 'opening') return isCalm(state) ? 'standing' : 'astray';
+  if (stop.part === 'opening') return isHealthy(state) ? 'standing' : 'astray';
   const staged = lessonStepOn(state);
   if (staged?.index !== stop.index || state.position.us > staged.toldUs) return 'astray';
   return state.position.us < staged.toldUs ? 'playing' : 'standing';

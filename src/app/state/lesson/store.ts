@@ -91,7 +91,7 @@ export function lessonStepOn(state: LabState): StagedLessonStep | null {
 export function lessonStepNumber(): number | null {
   const state = useLab.getState();
   if (!useLesson.getState().isOffered || !lessonFor(state)) return null;
-  return isCalm(state) ? 0 : ((lessonStepOn(state) ?? useLesson.getState().last)?.index ?? -1) + 1;
+  return isHealthy(state) ? 0 : ((lessonStepOn(state) ?? useLesson.getState().last)?.index ?? -1) + 1;
 }
 
 /** The time of the press of that beat; null when none was played. */
@@ -101,7 +101,7 @@ export function pressTime(): number | null {
 }
 
 /** Tells whether the run has the opening knobs, and nothing has been done to it. */
-export function isCalm(state: LabState): boolean {
+export function isHealthy(state: LabState): boolean {
   const { spec, log, trial } = state;
   const lesson = lessonFor(state);
   if (!lesson || !spec || !log || trial || lessonStepOn(state)) return false;
@@ -118,9 +118,9 @@ export function lessonStepNarration(state: LabState): Narration | null {
 export function useLessonStepPlace() {
   const { isOffered, last, seen, isBusy } = useLesson();
   const lesson = useLab((state) => (state.trial ? null : lessonFor(state)));
-  const [staged, calm] = [useLab(lessonStepOn), useLab(isCalm)];
-  const next = staged ? staged.index + 1 : calm ? 0 : (last?.index ?? 0);
-  return { lesson, staged, isCalm: calm, next, seen, isBusy, isOffered: isOffered && lesson !== null };
+  const [staged, baseline] = [useLab(lessonStepOn), useLab(isHealthy)];
+  const next = staged ? staged.index + 1 : baseline ? 0 : (last?.index ?? 0);
+  return { lesson, staged, isHealthy: baseline, next, seen, isBusy, isOffered: isOffered && lesson !== null };
 }
 
 /** What the line says before anything is done. The lab's own invitation is true of its released knobs only. */

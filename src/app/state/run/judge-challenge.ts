@@ -38,7 +38,7 @@ export interface Judging {
 
 const WAITING: Judging = { verdict: null, isDone: false, failure: null };
 /** Quick edits start no runs. */
-const CALM_MS = 150;
+const BASELINE_MS = 150;
 
 /** The verdict over so many seeds, while it grows. It begins anew when an argument changes. */
 export function useVerdict(challenge: Challenge | null, design: Scenario | null, seeds: number): Judging {
@@ -59,7 +59,7 @@ export function useVerdict(challenge: Challenge | null, design: Scenario | null,
         (error: unknown) =>
           show({ isDone: true, failure: error instanceof Error ? error.message : String(error) }),
       );
-    }, CALM_MS);
+    }, BASELINE_MS);
     return () => {
       isWanted = false;
       clearTimeout(timer);

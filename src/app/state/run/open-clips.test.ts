@@ -28,10 +28,10 @@ describe('what can be healed', () => {
   it('are faults that last, and neither traffic nor knobs', () => {
     expect(healRefusal(after('1s isolate s1'))).toBeNull();
     expect(healRefusal(after('1s..3s slow s1 5'))).toBeNull();
-    const calm = after('1s spike clients 10', '1s set s1.workers 2', '1s..1.5s slow s1 5', '3s crash s1');
-    expect(openClips(calm).map(({ words }) => words)).toEqual(['clients spike ×10']);
-    expect(openFaults(calm)).toEqual([]);
-    expect(healRefusal(calm)).toBe(NOTHING);
+    const baseline = after('1s spike clients 10', '1s set s1.workers 2', '1s..1.5s slow s1 5', '3s crash s1');
+    expect(openClips(baseline).map(({ words }) => words)).toEqual(['clients spike ×10']);
+    expect(openFaults(baseline)).toEqual([]);
+    expect(healRefusal(baseline)).toBe(NOTHING);
   });
 
   it('is a node that is down for whatever reason, until it is healed at this very moment', () => {

@@ -7,7 +7,7 @@ import { chooseMessage } from '../../diagram/canvas/letter/choose';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { useLongPress } from '../../diagram/canvas/use-long-press';
 import { useSize } from '../../../ui/use-size';
-import { lessonStepOn, isCalm } from '../../state/lesson/store';
+import { lessonStepOn, isHealthy } from '../../state/lesson/store';
 import { isThere } from '../../state/run/nodes';
 import { openClips } from '../../state/run/open-clips';
 import { NONE, select, useLab } from '../../state/run/store';
@@ -85,7 +85,7 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   );
   // Under other faults the middle of a link belongs to their labels.
   const isTold = useLab(
-    (state) => paused && state.step === null && (lessonStepOn(state) !== null || isCalm(state)),
+    (state) => paused && state.step === null && (lessonStepOn(state) !== null || isHealthy(state)),
   );
   const overtaken = useClashes().find(({ skipped }) => isReordered && skipped);
   const { layout, picture } = usePicture(

@@ -78,7 +78,7 @@ export const invariant = defineRawInvariant<Memo>({
     isBroken: false,
     doubt: '',
     judged: 0,
-    calm: new Map(),
+    baseline: new Map(),
     claims: new Map(),
     faultUs: -1,
     excuse: '',

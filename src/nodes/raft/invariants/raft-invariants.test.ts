@@ -91,9 +91,9 @@ describe('under random faults', () => {
     () => {
       for (let seed = 1; seed <= 60; seed++) {
         const { parts, inputs } = scheduleOf(seed, 2_000);
-        const calm = inputs.filter(({ action }) => action !== 'skew');
+        const baseline = inputs.filter(({ action }) => action !== 'skew');
         const server = { ...parts.server, reads: 'lease', checkQuorum: true };
-        const run = watchCluster(invariant('raft-reads-are-fresh'), { ...parts, server }, calm, UNTIL_MS);
+        const run = watchCluster(invariant('raft-reads-are-fresh'), { ...parts, server }, baseline, UNTIL_MS);
         expect([seed, run.says]).toEqual([seed, expect.stringMatching(/All were up to date/)]);
       }
     },

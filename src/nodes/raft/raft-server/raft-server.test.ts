@@ -12,7 +12,7 @@ import type { Message } from '../../../kernel/message';
 import { kind, type RaftNodeState } from './index';
 import { clusterModel, runCluster, serverIds, type ClusterParts, type ClusterRun } from './testing/cluster';
 
-const CALM: ClusterParts = { client: { sessions: 0 } };
+const BASELINE: ClusterParts = { client: { sessions: 0 } };
 
 function commitIndices(run: ClusterRun, count = 5): number[] {
   return serverIds(count).map((id) => run.server(id).commitIndex);
@@ -55,7 +55,11 @@ describe('a cluster', () => {
 
 describe('the disk', () => {
   it('holds back whatever depends on it', () => {
-    const run = runCluster({ ...CALM, server: { diskMs: 20 } }, [at(10, 'do', 's1', 'forceTimeout')], 200);
+    const run = runCluster(
+      { ...BASELINE, server: { diskMs: 20 } },
+      [at(10, 'do', 's1', 'forceTimeout')],
+      200,
+    );
     const sends = entriesOf(run.sim, 'send').map(({ atUs, subject }) => ({
       ms: atUs / MS,
       ...(subject as Message),
@@ -73,7 +77,7 @@ describe('the disk', () => {
       at(10, 'do', 's1', 'forceTimeout'),
       ...[1, 2, 3, 4].map((n) => at(200 + n, 'do', `c${n}`, 'write')),
     ];
-    const run = runCluster({ ...CALM, clients: 4, each: { s1: { diskMs: 30 } } }, inputs, 400);
+    const run = runCluster({ ...BASELINE, clients: 4, each: { s1: { diskMs: 30 } } }, inputs, 400);
     const writes = entriesOf(run.sim, 'work').filter(({ atUs }) => atUs > 200 * MS);
     expect(writes).toHaveLength(2);
     expect(run.server('s1').commitIndex).toBe(5);
@@ -85,12 +89,12 @@ describe('the disk', () => {
       at(100, 'do', 'c1', 'write'),
       during(200, 220, 'crash', 's2'),
     ];
-    const kept = runCluster(CALM, inputs, 221).server('s2');
+    const kept = runCluster(BASELINE, inputs, 221).server('s2');
     expect(kept).toMatchObject({
       role: 'follower',
       durable: { term: 1, votedFor: 's1', log: { length: 2 } },
     });
-    const lost = runCluster({ ...CALM, server: { losesDisk: true } }, inputs, 221).server('s2');
+    const lost = runCluster({ ...BASELINE, server: { losesDisk: true } }, inputs, 221).server('s2');
     expect(lost).toMatchObject({ role: 'follower', durable: { term: 0, votedFor: '', log: { length: 0 } } });
     expect(lost.config.members).toEqual(serverIds(5));
   });
@@ -99,14 +103,14 @@ describe('the disk', () => {
 describe('faults', () => {
   it('GT R-5e: a rejoining server has raised its term by its timeouts, and the leader steps down', () => {
     const cutMs = 3_000;
-    const [leader] = runCluster(CALM, [], 1_000).leaders();
+    const [leader] = runCluster(BASELINE, [], 1_000).leaders();
     const away = serverIds(5).find((id) => id !== leader) ?? '';
     const inputs = [during(1_000, 1_000 + cutMs, 'isolate', away)];
     for (const [preVote, least, most] of [
       [false, Math.floor(cutMs / 300), Math.floor(cutMs / 150)],
       [true, 0, 0],
     ] as const) {
-      const run = runCluster({ ...CALM, server: { preVote } }, inputs, 999);
+      const run = runCluster({ ...BASELINE, server: { preVote } }, inputs, 999);
       const [before] = run.leaders();
       run.until(1_000 + cutMs - 1);
       const { term } = run.server(before).durable;
@@ -123,7 +127,7 @@ describe('faults', () => {
 
   it('GT R-5f: a leader that cannot receive leads on without committing, or steps down with check quorum', () => {
     for (const checkQuorum of [false, true]) {
-      const parts: ClusterParts = { ...CALM, server: { checkQuorum } };
+      const parts: ClusterParts = { ...BASELINE, server: { checkQuorum } };
       const [leader] = runCluster(parts, [], 1_000).leaders();
       const inputs = serverIds(5)
         .filter((id) => id !== leader)
@@ -154,10 +158,10 @@ describe('faults', () => {
 
 describe('actions', () => {
   it('force a timeout; align all timers, and the votes split', () => {
-    const forced = runCluster(CALM, [at(10, 'do', 's3', 'forceTimeout')], 100);
+    const forced = runCluster(BASELINE, [at(10, 'do', 's3', 'forceTimeout')], 100);
     expect(forced.leaders()).toEqual(['s3']);
     const aligned = serverIds(4).map((id) => at(10, 'do', id, 'alignTimer'));
-    const split = runCluster({ ...CALM, servers: 4 }, aligned, 170);
+    const split = runCluster({ ...BASELINE, servers: 4 }, aligned, 170);
     expect(serverIds(4).map((id) => split.server(id).role)).toEqual(Array(4).fill('candidate'));
     split.until(3_000);
     expect(split.leaders()).toHaveLength(1);
@@ -167,13 +171,13 @@ describe('actions', () => {
 
   it('spread all timers, and the first to stand wins', () => {
     const spread = serverIds(5).map((id) => at(10, 'do', id, 'spreadTimer'));
-    const run = runCluster(CALM, spread, 400);
+    const run = runCluster(BASELINE, spread, 400);
     expect(run.leaders()).toEqual(['s1']);
     expect(run.server('s1').durable.term).toBe(1);
   });
 
   it('hand over, take in and remove', () => {
-    const run = runCluster({ ...CALM, servers: 3, absent: 1 }, [
+    const run = runCluster({ ...BASELINE, servers: 3, absent: 1 }, [
       at(10, 'do', 's1', 'forceTimeout'),
       at(100, 'do', 's2', 'lead'),
       at(300, 'join', 's4'),
@@ -195,7 +199,7 @@ describe('actions', () => {
 
   it('say why they cannot be done', () => {
     const run = runCluster(
-      { ...CALM, servers: 3, absent: 1 },
+      { ...BASELINE, servers: 3, absent: 1 },
       [
         at(5, 'do', 's2', 'compact'),
         at(10, 'do', 's1', 'forceTimeout'),
@@ -222,15 +226,15 @@ describe('actions', () => {
       at(100, 'do', 'c1', 'write'),
       at(200, 'do', 's1', 'compact'),
     ];
-    const { durable } = runCluster(CALM, inputs, 210).server('s1');
+    const { durable } = runCluster(BASELINE, inputs, 210).server('s1');
     expect([durable.snapshot.index, durable.log.length]).toEqual([2, 0]);
   });
 });
 
 describe('what a server shows', () => {
-  const state = (id: string, untilMs: number, parts: ClusterParts = CALM): RaftNodeState =>
+  const state = (id: string, untilMs: number, parts: ClusterParts = BASELINE): RaftNodeState =>
     runCluster(parts, [at(10, 'do', 's1', 'forceTimeout'), at(100, 'do', 'c1', 'write')], untilMs).server(id);
-  const { params } = clusterModel(CALM).nodes[0];
+  const { params } = clusterModel(BASELINE).nodes[0];
 
   it('role, term and how far its log is committed', () => {
     const leader = kind.face(state('s1', 200), params, new Map());

@@ -7,8 +7,8 @@ import { log, member } from './face';
 import { kind } from './index';
 import { clusterModel, runCluster, serverIds, type ClusterParts, type ClusterRun } from './testing/cluster';
 
-const CALM: ClusterParts = { client: { sessions: 0 } };
-const [{ params }] = clusterModel(CALM).nodes;
+const BASELINE: ClusterParts = { client: { sessions: 0 } };
+const [{ params }] = clusterModel(BASELINE).nodes;
 const FORCED = [at(10, 'do', 's1', 'forceTimeout'), at(100, 'do', 'c1', 'write')];
 
 /** The time at which the dial of a server ends, and its duration, in ms. */
@@ -21,7 +21,7 @@ function dialOf(run: ClusterRun, id: string): [number, number] | null {
 
 describe('the dial', () => {
   it('is the election timer of a follower, and the next heartbeat of a leader', () => {
-    const run = runCluster(CALM, FORCED, 60);
+    const run = runCluster(BASELINE, FORCED, 60);
     const [due, span] = dialOf(run, 's2') ?? [];
     expect(due).toBe(run.server('s2').electionAtUs / MS);
     expect(span).toBeGreaterThanOrEqual(150);
@@ -30,14 +30,14 @@ describe('the dial', () => {
   });
 
   it('does not run on a server that is no member', () => {
-    const run = runCluster({ ...CALM, servers: 3, absent: 1 }, [at(10, 'join', 's4')], 50);
+    const run = runCluster({ ...BASELINE, servers: 3, absent: 1 }, [at(10, 'join', 's4')], 50);
     expect(dialOf(run, 's4')).toBeNull();
   });
 });
 
 describe('the log', () => {
   it('is shown in stretches, with the leader’s view of the others', () => {
-    const run = runCluster(CALM, FORCED, 300);
+    const run = runCluster(BASELINE, FORCED, 300);
     const leader = log.draw(run.server('s1'), params, { from: 1, count: 10 });
     expect(leader).toMatchObject({
       snapshotIndex: 0,
@@ -57,7 +57,7 @@ describe('the log', () => {
 
   it('begins after the snapshot, and of a server that is down is what its disk has', () => {
     const inputs = [...FORCED, at(250, 'do', 's2', 'compact'), during(300, 400, 'crash', 's2')];
-    const run = runCluster(CALM, [...inputs, at(301, 'do', 'c1', 'write')], 350);
+    const run = runCluster(BASELINE, [...inputs, at(301, 'do', 'c1', 'write')], 350);
     const shown = log.draw(run.server('s2'), params, { from: 1, count: 10 });
     expect(shown).toMatchObject({ snapshotIndex: 2, lastIndex: 2, commitIndex: 2, epoch: 1, entries: [] });
   });
@@ -66,7 +66,7 @@ describe('the log', () => {
 it('notes mean news, answers, refusals or signs of life', () => {
   // Two servers start elections at the same time. Each votes for itself, so some votes are refused.
   const inputs = [at(10, 'do', 's1', 'forceTimeout'), at(10, 'do', 's2', 'forceTimeout')];
-  const run = runCluster(CALM, [...inputs, at(400, 'do', 'c1', 'write')], 900);
+  const run = runCluster(BASELINE, [...inputs, at(400, 'do', 'c1', 'write')], 900);
   const meanings = new Map<string, Set<string>>();
   for (const { subject } of entriesOf(run.sim, 'send')) {
     const note = subject as Message;
@@ -82,7 +82,7 @@ it('notes mean news, answers, refusals or signs of life', () => {
 
 it('a candidate knows who has granted it a vote and who has refused', () => {
   const inputs = serverIds(2).map((id) => at(10, 'do', id, 'forceTimeout'));
-  const run = runCluster({ ...CALM, servers: 2 }, inputs, 18);
+  const run = runCluster({ ...BASELINE, servers: 2 }, inputs, 18);
   const inside = (id: string) => kind.inspect(run.server(id), params, 0);
   expect(inside('s1')).toMatchObject({ votes: ['s1'], refusals: [] });
   run.until(30);
@@ -98,7 +98,7 @@ it('a candidate knows who has granted it a vote and who has refused', () => {
 });
 
 it('every change of role tells its term', () => {
-  const run = runCluster(CALM, FORCED, 100);
+  const run = runCluster(BASELINE, FORCED, 100);
   const changes = entriesOf(run.sim, 'mode').map(({ subject }) => {
     const { change } = subject as { change: { to: string; epoch?: number } };
     return [change.to, change.epoch];

@@ -40,8 +40,8 @@ export function createCores({ params, nowUs }: ServiceContext): Cores {
 }
 
 /** A worker begins own work, or waits for a core. Work that begins while there is no limit holds none. */
-export function compute(ctx: ServiceContext, state: Working, worker: number, calmUs: number): void {
-  const us = calmUs * slowdownOf(ctx.params, state.station);
+export function compute(ctx: ServiceContext, state: Working, worker: number, baselineUs: number): void {
+  const us = baselineUs * slowdownOf(ctx.params, state.station);
   const { pool, wantedUs } = state.cores;
   if (pool.size === Infinity || us === 0) state.works[worker] = ctx.work('serve', us, worker);
   else {

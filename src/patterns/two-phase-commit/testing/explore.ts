@@ -97,8 +97,8 @@ class Walk {
     const steps: string[] = [];
     while (steps.length < length && place.ends !== 3) {
       const chances = this.chances(place);
-      const calm = chances.filter(({ step }) => !step.endsWith('crashes'));
-      const from = calm.length === 0 || pick(8) === 0 ? chances : calm;
+      const baseline = chances.filter(({ step }) => !step.endsWith('crashes'));
+      const from = baseline.length === 0 || pick(8) === 0 ? chances : baseline;
       const { who, step, act } = from[pick(from.length)];
       place = copyPlace(place);
       const effects = act(place);

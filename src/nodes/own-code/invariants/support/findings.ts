@@ -59,17 +59,17 @@ export function wrongAnswer(memo: Memo, clients: SeenNode, world: SeenWorld): Fo
   memo.judged = ops.length;
   const [op] = ops.splice(-1);
   const isFaulty = hasFault(world);
-  const isCalmAt = (us: number): boolean =>
+  const isHealthyAt = (us: number): boolean =>
     !isFaulty && (memo.faultUs < 0 || us >= memo.faultUs + RECOVERY_US);
-  if (isCalmAt(op.askedUs) && op.askedUs >= RECOVERY_US) {
-    const { asked = 0, answered = 0 } = memo.calm.get(op.node) ?? {};
-    memo.calm.set(op.node, { asked: asked + 1, answered: answered + Number(isServed(op)) });
+  if (isHealthyAt(op.askedUs) && op.askedUs >= RECOVERY_US) {
+    const { asked = 0, answered = 0 } = memo.baseline.get(op.node) ?? {};
+    memo.baseline.set(op.node, { asked: asked + 1, answered: answered + Number(isServed(op)) });
   }
   const known: Known = {
     ops,
     open: [...state.open.values()].map((one) => one.op),
     ids: state.ids,
-    isSettled: op.finalTry > 0 && isCalmAt(op.askedUs - (op.finalTry - 1) * TIMEOUT_US),
+    isSettled: op.finalTry > 0 && isHealthyAt(op.askedUs - (op.finalTry - 1) * TIMEOUT_US),
     stored: (node, key) => {
       const store = world.nodes.find(({ id }) => id === node);
       return store && diskOf(store, OWN_NODE)?.disk.get(key);

@@ -64,7 +64,7 @@ export type Memo = {
   /** The operations that have been judged. */
   judged: number;
   /** By node: those that were asked well apart from any fault, and the answered ones among them. */
-  calm: Map<string, { asked: number; answered: number }>;
+  baseline: Map<string, { asked: number; answered: number }>;
   /** The first claim about each thing. */
   claims: Map<string, Happened & { readonly value: string; readonly line: number }>;
   /** When a fault last began or ended; −1 before the first. */

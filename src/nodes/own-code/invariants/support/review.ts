@@ -99,11 +99,11 @@ function queriesOf({ passages, spells }: Memo): Omit<History, 'ops' | 'lasts' | 
 function neverServed(ops: readonly Op[], { spells }: Memo): string {
   const groups = new Map<string, Op[]>();
   for (const op of ops) {
-    const isCalm = spells.every(
+    const isHealthy = spells.every(
       ({ atUs, endedUs }) => op.endedUs < atUs || op.askedUs >= endedUs + RECOVERY_US,
     );
     const key = `${op.node} ${op.ask.type}`;
-    if (isCalm && op.askedUs >= RECOVERY_US && !groups.get(key)?.push(op)) groups.set(key, [op]);
+    if (isHealthy && op.askedUs >= RECOVERY_US && !groups.get(key)?.push(op)) groups.set(key, [op]);
   }
   const group = [...groups.values()].find((all) => all.length >= ENOUGH && !all.some(isServed));
   return group
