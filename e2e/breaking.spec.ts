@@ -55,21 +55,21 @@ test('a drawing gets the report of the command line, and a row opens its run', a
   await expect(page.getByRole('dialog')).toContainText('Even without a failure');
 });
 
-test('a mend is watched, applied and undone @slow', async ({ page }) => {
+test('a fix is watched, applied and undone @slow', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const mend = page.getByRole('group', { name: 'Put a queue and a worker between api and bank' });
+  const fix = page.getByRole('group', { name: 'Put a queue and a worker between api and bank' });
   await page.goto('/#/build');
   await expect(page.getByText('Start from an example')).toBeVisible();
   await drop(page, SYSTEM.replace('"id":"bank"', '"id":"bank","part":"partner"'));
   await button('Break it for me').click();
-  await expect(mend).toContainText(/When bank .* → .*\+55 € a month/, { timeout: 60_000 });
+  await expect(fix).toContainText(/When bank .* → .*\+55 € a month/, { timeout: 60_000 });
   expect(await barriers(page, '[role=dialog]')).toEqual([]);
-  await mend.getByRole('button', { name: 'Watch' }).click();
+  await fix.getByRole('button', { name: 'Watch' }).click();
   await expect(page.getByText(/are harmed in this run, and \d+ % without the mend/)).toBeVisible();
   await expect(node(page, 'jobs')).toBeVisible();
   await button('Back to the report').click();
   const limitMs = await page.getByRole('dialog').getByRole('spinbutton').inputValue();
-  await mend.getByRole('button', { name: 'Apply' }).click();
+  await fix.getByRole('button', { name: 'Apply' }).click();
   await expect(button('One more of worker')).toBeVisible();
   const line = page.getByRole('region', { name: 'What the drawing needs' });
   await expect(line).toContainText(/Applied: Put a queue .*→.* harmed/);

@@ -13,7 +13,7 @@ async function copied(page: Page, name: string): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-test('a design fails, is watched, mended, passed and handed in', async ({ page }) => {
+test('a design fails, is watched, fixed, passed and handed in', async ({ page }) => {
   await page.goto('/#/challenges');
   await page.getByRole('link', { name: 'A hundred a second' }).click();
   await page.locator('[data-part="service"]').click();

@@ -44,7 +44,7 @@ for (const [width, height] of [
     await expect(node(page, 'lb')).toContainText('3 of 4 in use');
     expect(await barriers(page)).toEqual([]);
 
-    // The bar at the thing offers the cure, and only when it is asked for.
+    // The bar at the thing offers the fix, and only when it is asked for.
     await expect(page.getByRole('toolbar', { name: 's2' })).toBeHidden();
     await node(page, 's2').click();
     await page.getByRole('toolbar', { name: 's2' }).getByRole('button', { name: 'Restart' }).click();

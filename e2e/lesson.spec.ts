@@ -1,4 +1,4 @@
-/** The three lesson steps on the main button: break, cure and price, and those of a protocol. */
+/** The three lesson steps on the main button: break, fix and price, and those of a protocol. */
 import type { Page } from '@playwright/test';
 import {
   barriers,
@@ -22,7 +22,7 @@ const button = (page: Page, name: string) => line(page).getByRole('button', { na
 const step = (page: Page) => line(page).locator('[aria-current="step"]');
 
 test(
-  'Retries: break, cure and price lead to the next lab, and a link shows the cure',
+  'Retries: break, fix and price lead to the next lab, and a link shows the fix',
   MAIN,
   async ({ page }) => {
     await openLab(page, 'retries');

@@ -38,7 +38,7 @@ test('a pass shows the warning about a value that JSON changes @slow', async ({ 
   expect(await barriers(page)).toEqual([]);
 });
 
-test('the starter fails, is watched, shared, mended and passed', async ({ page }) => {
+test('the starter fails, is watched, shared, fixed and passed', async ({ page }) => {
   await page.goto('/#/code');
   await page.getByRole('link', { name: 'Unique ids' }).click();
   await button(page, 'Check').click();

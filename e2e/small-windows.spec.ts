@@ -42,7 +42,7 @@ test.describe(() => {
   });
 });
 
-test('the focus goes from a break to its cure, and on to the next lab @slow', async ({ page }) => {
+test('the focus goes from a break to its fix, and on to the next lab @slow', async ({ page }) => {
   await openAt(page, 'load-balancing', 10);
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(button(line(page), 'Crash s2')).toBeFocused();

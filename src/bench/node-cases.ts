@@ -2,7 +2,7 @@ import { cases } from './cases';
 import { jumpIn, rightRaft, slowestTempting } from './exercise-case';
 import { holdSimjs, mm1Simjs } from './peer-simjs';
 import { processorMs } from './processor';
-import { mendsSec, reportSec } from './report-case';
+import { fixesSec, reportSec } from './report-case';
 import { slowestVerdict } from './verdict-case';
 
 /** All cases: simjs runs in Node alone. */
@@ -15,7 +15,7 @@ export const nodeCases: typeof cases = {
   'exercise-raft': rightRaft,
   'seek-raft': () => jumpIn('raft'),
   'seek-thrift': () => jumpIn('thrift'),
-  mends: mendsSec,
+  mends: fixesSec,
   'mm1-simjs': mm1Simjs,
   report: reportSec,
   'simjs-processor': () => holdSimjs(processorMs),

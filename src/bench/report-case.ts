@@ -1,10 +1,10 @@
-/** *Break it for me* and *Mend it for me* on a shop of ten parts. */
+/** *Break it for me* and *Fix it for me* on a shop of ten parts. */
 import { sharedAmong } from '../run/resilience/jobs';
 import { makeReport } from '../run/resilience/report';
 import { runnerOf } from '../run/resilience/runner';
 import { BUDGET_EVENTS } from '../run/resilience/sizing';
-import { MEND_KINDS } from '../run/mending/kinds';
-import { makeMends, MEND_EVENTS } from '../run/mending/mend';
+import { FIX_KINDS } from '../run/fixes/kinds';
+import { findFixes, FIX_EVENTS } from '../run/fixes/find-fixes';
 import { builtIn, loadParts } from '../scenario/parts';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { check, sized } from './measure';
@@ -39,7 +39,7 @@ const scenario: Scenario = { version: 1, title: 'Shop', seed: 1, pace: 1, nodes,
 const budget = (events: number) => ({ budgetEvents: Math.max(20_000, sized(events)) });
 
 async function reported() {
-  await Promise.all([loadParts(scenario, []), loadParts(MEND_KINDS, [])]);
+  await Promise.all([loadParts(scenario, []), loadParts(FIX_KINDS, [])]);
   const plan = { scenario, knobs: {}, seed: 1, invariants: [], inputs: [] };
   const startMs = processorMs();
   const run = runnerOf(builtIn, plan);
@@ -55,10 +55,10 @@ export async function reportSec(): Promise<number> {
 }
 
 /** Seconds of processor time after the findings. */
-export async function mendsSec(): Promise<number> {
+export async function fixesSec(): Promise<number> {
   const { report, ask } = await reported();
   const startMs = processorMs();
-  const { mends, unmended } = await makeMends(builtIn, report, ask, budget(MEND_EVENTS));
-  check(mends.length + unmended.length > 0, 'No mend was tried.');
+  const { mends: fixes, unmended } = await findFixes(builtIn, report, ask, budget(FIX_EVENTS));
+  check(fixes.length + unmended.length > 0, 'No mend was tried.');
   return (processorMs() - startMs) / 1000;
 }

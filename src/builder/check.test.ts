@@ -72,7 +72,7 @@ describe('the line', () => {
       '{api} would be overloaded',
       setParam(kinds, draw('clients service clients>api'), 'clients', 'ratePerSec', 200),
     ],
-  ])('names and mends: %s', (words, edit) => {
+  ])('names and fixes: %s', (words, edit) => {
     const { says, fixes } = check(kinds, made(edit));
     expect(says).toContain(words);
     expect(fixes).not.toEqual([]);

@@ -58,7 +58,7 @@ function lacksOf(kinds: Kinds, scenario: Scenario, card: DrawnCard) {
   });
 }
 
-/** One press mends all cards. */
+/** One press fixes all cards. */
 export function olderSettings(
   kinds: Kinds,
   scenario: Scenario,

@@ -26,7 +26,7 @@ const older = (scenario: Scenario): Scenario => ({
   })),
 });
 
-const mended = (scenario: Scenario): Scenario => made(check(kinds, scenario).fixes[0].edit);
+const fixed = (scenario: Scenario): Scenario => made(check(kinds, scenario).fixes[0].edit);
 const shopWith = (store: string): Scenario =>
   draw(
     `clients balancer*2 service*3 ${store} clients>lb lb>api api>${store.startsWith('key') ? 'store' : 'db'}`,
@@ -52,8 +52,8 @@ describe('a dead member', () => {
     expect(impacted(scenario)).toBe(0);
     expect(impacted(older(scenario))).toBeGreaterThan(0);
     expect(check(kinds, older(scenario)).about).toBe('trap');
-    expect(check(kinds, mended(older(scenario))).about).toBe('ready');
-    expect(impacted(mended(older(scenario)))).toBe(0);
+    expect(check(kinds, fixed(older(scenario))).about).toBe('ready');
+    expect(impacted(fixed(older(scenario)))).toBe(0);
   });
 
   it.each(['crash', 'kill', 'pause'])('[K-C16] gets its share again after a %s', (fault) => {
@@ -136,15 +136,15 @@ describe('a primary with one replica', () => {
 describe('a setting that would do nothing', () => {
   const warnings = (scenario: Scenario): string[] => lacksOf(buildModel(kinds, scenario));
 
-  it('a bulkhead with more permits than workers is named with both numbers, and refuses once it is mended', () => {
+  it('a bulkhead with more permits than workers is named with both numbers, and refuses once it is fixed', () => {
     const shop = draw('clients service*2 partner clients>api api>partner');
     const walled = made(setParam(kinds, shop, 'api', 'bulkhead', true));
     const refused = (one: Scenario): number =>
       runSystem(one, 5, ['1s slow partner 1000']).count('api1.refusedByBulkhead');
     expect(check(kinds, walled).says).toMatch(/25 permits.* 4 workers/);
     expect(warnings(walled)).toEqual([expect.stringMatching(/bulkheadPermits is 25.*workers only 4/)]);
-    expect([refused(walled), warnings(mended(walled))]).toEqual([0, []]);
-    expect(refused(mended(walled))).toBeGreaterThan(50);
+    expect([refused(walled), warnings(fixed(walled))]).toEqual([0, []]);
+    expect(refused(fixed(walled))).toBeGreaterThan(50);
   });
 
   const storm = (web: object, db: object): Scenario =>
@@ -164,13 +164,13 @@ describe('a setting that would do nothing', () => {
   const afterPause = (one: Scenario): number =>
     runSystem(one, 120, ['10s..20s pause db']).rate('requests.completed', 60);
 
-  it('cancelling at a database that ignores it is named, and ends a storm of retries once it is mended', () => {
+  it('cancelling at a database that ignores it is named, and ends a storm of retries once it is fixed', () => {
     const deaf = storm({ downstreamCancels: true }, {});
     expect(warnings(deaf)).toEqual([
       'web.downstreamCancels has no effect on db while db.dropsCancelled is false.',
     ]);
-    expect([afterPause(deaf), warnings(mended(deaf))]).toEqual([0, []]);
-    expect(afterPause(mended(deaf))).toBeGreaterThan(25);
+    expect([afterPause(deaf), warnings(fixed(deaf))]).toEqual([0, []]);
+    expect(afterPause(fixed(deaf))).toBeGreaterThan(25);
   });
 
   it('a database that drops late work ends the storm too', () => {

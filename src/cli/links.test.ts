@@ -8,7 +8,7 @@ import { expect, it, vi } from 'vitest';
 import { part, systemOf } from '../labs/testing/own-system';
 import type { RunResult, SearchResult } from '../library/types';
 import type { Way } from '../library/way-to';
-import type { Mend } from '../run/mending/types';
+import type { Fix } from '../run/fixes/types';
 import type { Sample } from '../run/resilience/findings';
 import { fileOf, folder, sim, simApart } from './testing/sim';
 
@@ -107,8 +107,8 @@ it('links what a search has found to the run of its command', async () => {
   expect(none).toMatchObject({ seed: null, link: null });
 });
 
-it('links every run of a report, and each mend to its changed system', async () => {
-  type Row = Way & { run: Sample } & Partial<Pick<Mend, 'scenario'>>;
+it('links every run of a report, and each fix to its changed system', async () => {
+  type Row = Way & { run: Sample } & Partial<Pick<Fix, 'scenario'>>;
   const knob = ['--set', 'db.serviceTimeMs=40'];
   const report = await jsonOf<Record<'failures' | 'slowness' | 'mends', Row[]> & { load: Row }>(
     'report',

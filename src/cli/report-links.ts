@@ -4,7 +4,7 @@ import { ownSubject, type Subject } from '../library/subject';
 import type { Host } from '../library/host';
 import type { Way } from '../library/way-to';
 import { labAround } from '../run/history/made-with';
-import type { Mend } from '../run/mending/types';
+import type { Fix } from '../run/fixes/types';
 import type { Report, Sample } from '../run/resilience/findings';
 import type { KnobValues } from '../scenario/build';
 import { nameFor } from '../scenario/file-names';
@@ -12,9 +12,9 @@ import type { Links } from './links';
 
 export interface ReportLinks {
   /** The JSON of a report, with a way beside each run. */
-  beside: (report: Report, mends: readonly Mend[]) => Promise<object>;
-  /** For a terminal: the first row, the tipping load and each mend. */
-  text: (report: Report, mends: readonly Mend[]) => Promise<string>;
+  beside: (report: Report, fixes: readonly Fix[]) => Promise<object>;
+  /** For a terminal: the first row, the tipping load and each fix. */
+  text: (report: Report, fixes: readonly Fix[]) => Promise<string>;
 }
 
 export function reportLinks(host: Host, links: Links, found: Subject, knobs: KnobValues): ReportLinks {
@@ -27,23 +27,23 @@ export function reportLinks(host: Host, links: Links, found: Subject, knobs: Kno
       folder,
     );
   const toRow = ({ run }: { run: Sample }) => wayOf(found, knobs, run);
-  const toMend = async ({ scenario, run }: Mend) =>
+  const toFix = async ({ scenario, run }: Fix) =>
     wayOf(ownSubject(found.name, scenario, (await labAround(scenario)).invariants), {}, run);
   return {
-    async beside({ failures, slowness, load, slowRise }, mends) {
+    async beside({ failures, slowness, load, slowRise }, fixes) {
       return {
         failures: await withWays(failures, toRow),
         slowness: await withWays(slowness, toRow),
         load: load && { ...load, ...(await toRow(load)) },
         slowRise: slowRise && { ...slowRise, ...(await toRow(slowRise)) },
-        mends: await withWays(mends, toMend),
+        mends: await withWays(fixes, toFix),
       };
     },
-    async text({ failures: [worst], load }, mends) {
+    async text({ failures: [worst], load }, fixes) {
       const blocks = [`The first row: ${worst.title}.\n${links.text(await toRow(worst))}`];
       if (load?.tips) blocks.push(`The tipping load.\n${links.text(await toRow(load))}`);
-      for (const mend of mends)
-        blocks.push(`${mend.says}. Then ${mend.cures}.\n${links.text(await toMend(mend))}`);
+      for (const fix of fixes)
+        blocks.push(`${fix.says}. Then ${fix.cures}.\n${links.text(await toFix(fix))}`);
       return `${blocks.join('\n')}\nWith --json, every row has its link.\n`;
     },
   };

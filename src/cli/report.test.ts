@@ -1,7 +1,7 @@
 /** Tests the command `report` from outside. A browser test compares its numbers with those of the page. */
 import { expect, it, vi } from 'vitest';
 import { part, systemOf } from '../labs/testing/own-system';
-import type { Mending } from '../run/mending/types';
+import type { FixSearch } from '../run/fixes/types';
 import { fileOf, sim } from './testing/sim';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -18,7 +18,7 @@ it('prints the weakest part, and a command for its run', () => {
   expect(out).toMatch(/Mend it for me.*\n- Give api 2 servers, not 1.* 100 % → \d+.*\+40 € a month\./);
 });
 
-it('gives mends whose scenarios run, with new kinds and in any thread', () => {
+it('gives fixes whose scenarios run, with new kinds and in any thread', () => {
   const system = systemOf(
     part('clients', 'traffic-source', { to: 'db', ratePerSec: 5 }),
     part('db', 'database', { serviceTimeMs: 20 }),
@@ -26,12 +26,12 @@ it('gives mends whose scenarios run, with new kinds and in any thread', () => {
   const file = fileOf('store.scenario.json', JSON.stringify(system));
   const [one, two] = ['1', '2'].map((workers) => sim('report', file, '--json', '--workers', workers).out);
   expect(two).toBe(one);
-  const [mend] = (JSON.parse(one) as Mending).mends;
-  expect(mend.says).toMatch(/^Give db .* replicas?$/);
-  expect(mend).toMatchObject({ part: 'db', before: [1, 1] });
-  expect(
-    sim('run', fileOf('mended.scenario.json', JSON.stringify(mend.scenario)), '--until', '2s').code,
-  ).toBe(0);
+  const [fix] = (JSON.parse(one) as FixSearch).mends;
+  expect(fix.says).toMatch(/^Give db .* replicas?$/);
+  expect(fix).toMatchObject({ part: 'db', before: [1, 1] });
+  expect(sim('run', fileOf('mended.scenario.json', JSON.stringify(fix.scenario)), '--until', '2s').code).toBe(
+    0,
+  );
 });
 
 it('says why there is no report, and refuses a wrong limit', () => {

@@ -14,9 +14,9 @@ import { reportText } from '../run/resilience/report-text';
 import { tryGuesses } from '../run/guessing/guesswork';
 import { guessesText } from '../run/guessing/words';
 import { currentBranch } from '../run/history/log';
-import { MEND_KINDS } from '../run/mending/kinds';
-import { makeMends } from '../run/mending/mend';
-import { mendsText } from '../run/mending/words';
+import { FIX_KINDS } from '../run/fixes/kinds';
+import { findFixes } from '../run/fixes/find-fixes';
+import { fixesText } from '../run/fixes/words';
 import { loadParts } from '../scenario/parts';
 import { quoted } from '../scenario/words';
 import { COMMAND } from './command';
@@ -45,7 +45,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   const hasInputs = recorded !== undefined && currentBranch(recorded.moment.log).inputs.length > 0;
   if (hasInputs) host.note('The inputs of the recording have no effect: a report begins with a calm system.');
   lacksIn(host.catalogue, found, { knobs, axes: [], inputs: [] }).forEach(host.note);
-  await loadParts(MEND_KINDS, []);
+  await loadParts(FIX_KINDS, []);
   const linking = links && reportLinks(host, links, found, knobs);
   const isJson = options.json === true;
   await inThreads(host, 'report', plan, readWorkers(options.workers), async (threads) => {
@@ -62,14 +62,14 @@ export async function printReport(host: Host, subject: string, options: ReportWo
     if (!isJson) write(`${reportText(report)}\n${again}`);
     const guesses = await tryGuesses(host.catalogue, plan, report, ask, { limitMs });
     if (guesses && !isJson) write(`\n${guessesText(guesses)}\n`);
-    const mending = await makeMends(host.catalogue, report, ask);
+    const fixSearch = await findFixes(host.catalogue, report, ask);
     if (isJson) {
-      const linked = await linking?.beside(report, mending.mends);
-      write(`${JSON.stringify({ ...report, ...mending, ...linked, guesses }, null, 2)}\n`);
+      const linked = await linking?.beside(report, fixSearch.mends);
+      write(`${JSON.stringify({ ...report, ...fixSearch, ...linked, guesses }, null, 2)}\n`);
       return;
     }
-    write(`\n${mendsText(mending)}\n`);
-    if (linking) write(`\n${await linking.text(report, mending.mends)}`);
+    write(`\n${fixesText(fixSearch)}\n`);
+    if (linking) write(`\n${await linking.text(report, fixSearch.mends)}`);
   });
 }
 

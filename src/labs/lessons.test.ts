@@ -76,7 +76,7 @@ describe('a beat does not hold', async () => {
     expect(brokenWith({ break: { button: '', inputs: ['0s slow api 1.1'] } })).toEqual(['break', 'cure']);
   });
 
-  it('whose cure changes nothing, and so costs nothing', () => {
+  it('whose fix changes nothing, and so costs nothing', () => {
     expect(brokenWith({ cure: { button: '', knobs: {} } })).toEqual(['cure', 'price']);
   });
 });

@@ -60,6 +60,6 @@ it.each([
   ['outbox', 'shipments'],
   ['cqrs', 'users'],
   ['quorum-store', 'c1'],
-])('in %s, the user of %s is harmed by the break, and not with the cure', async (id, node) => {
+])('in %s, the user of %s is harmed by the break, and not with the fix', async (id, node) => {
   expect([(await after(id, 0)).verdict(node), (await after(id, 1)).verdict(node)]).toEqual(['hurts', 'calm']);
 });

@@ -61,7 +61,7 @@ function idleKnobs(
   });
 }
 
-/** What the parts of an own system lack. A knob that a sweep varies may mend a lack, like an input. */
+/** What the parts of an own system lack. A knob that a sweep varies may fix a lack, like an input. */
 export function lacksIn(
   catalogue: Catalogue,
   { scenario, charts, recorded }: Subject,

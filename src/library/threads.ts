@@ -6,7 +6,7 @@ import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
 import { finish } from '../run/grading/walk';
 import type { BreakingPlan, Job, JobResult } from '../run/resilience/jobs';
 import { runnerOf } from '../run/resilience/runner';
-import { MEND_KINDS } from '../run/mending/kinds';
+import { FIX_KINDS } from '../run/fixes/kinds';
 import { Searcher, type Hit, type SearchPlan } from '../run/search/search';
 import type { Searched, Seeds } from '../run/search/seeds';
 import { Sweeper, type Spared, type Swept } from '../run/sweep/sweep';
@@ -81,7 +81,7 @@ export async function serveThread(catalogue: Catalogue, load?: typeof loadParts)
   const { work, pulse } = workerData as { work: Work; pulse: Pulse };
   givePulse(pulse);
   await load?.(work.plan.scenario, invariantsFor(work));
-  if (work.kind === 'report') await load?.(MEND_KINDS, []);
+  if (work.kind === 'report') await load?.(FIX_KINDS, []);
   const run = await open(catalogue, work);
   parentPort?.on('message', (job: Jobs[Kind]['job']) => {
     parentPort?.postMessage(run(job));

@@ -125,7 +125,7 @@ export interface Stop {
   inputs?: readonly string[];
   /** For a second stop that does not end the trigger: the name of its last input in charts. */
   mark?: string;
-  /** For the call: short names in charts for the steps of the cure, each by a piece of the words of one of its `inputs`. */
+  /** For the call: short names in charts for the steps of the fix, each by a piece of the words of one of its `inputs`. */
   cure?: Readonly<Record<string, string>>;
   /** The question of such a stop asks for the cause, with `isRight`. */
   onCall?: OnCall;

@@ -9,7 +9,7 @@ import { isCall, names, wiresOf, type Wire } from './wiring';
 
 /**
  * One sentence for each lack. Members of a group that all have it get one sentence together.
- * @param inputs what they set may mend a lack, so nothing is said about those parameters and nodes
+ * @param inputs what they set may fix a lack, so nothing is said about those parameters and nodes
  */
 export function lacksOf(
   model: Model,

@@ -1,4 +1,4 @@
-/** The three lesson steps of a lab as data: its own trouble, the cure, and what the cure costs. */
+/** The three lesson steps of a lab as data: its own trouble, the fix, and what the fix costs. */
 import type { KnobValues } from './build';
 import type { Measure } from './measure';
 import { COUNTED_US, PLAIN_GRID, type StepGrid } from './signals';
@@ -100,7 +100,7 @@ interface Opened {
   figures?: Readonly<Record<string, Figure>>;
 }
 
-/** A pattern that cures something. */
+/** A pattern that fixes something. */
 export interface FixLesson extends Opened {
   break: Pressed & Trouble;
   /** The opening and the trouble that older links to the steps have, and the inputs of their price. */
@@ -111,7 +111,7 @@ export interface FixLesson extends Opened {
   cure: Pressed & {
     knobs?: KnobValues;
     rival?: Counted;
-    /** The name of the cure, as it stands behind "with" and "without": `a budget`. */
+    /** The name of the fix, as it stands behind "with" and "without": `a budget`. */
     setting?: string;
     /** The chart's words for the figure of the impact, where the outcome compares that and not the totals. */
     recovery?: string;
@@ -121,9 +121,9 @@ export interface FixLesson extends Opened {
     rival?: Counted;
     /** A second trouble in place of the first; empty for none. Left out, the figure is read in the same two runs. */
     inputs?: readonly string[];
-    /** Knobs with which the cure is done wrong. That is compared with the cure done right. */
+    /** Knobs with which the fix is done wrong. That is compared with the fix done right. */
     pitfall?: KnobValues;
-    /** The cure does nothing against the second trouble. */
+    /** The fix does nothing against the second trouble. */
     isLimit?: true;
     /** Whether the price is a wrong result or an outage, and not a wait, a refusal or more work. Default: see `isCost`. */
     isDamage?: boolean;

@@ -127,7 +127,7 @@ export interface OutageCard {
 export interface OutageFacts {
   /** The address of the operator's own report. */
   source: string;
-  /** The labs that show its pattern, and those that teach its cure. */
+  /** The labs that show its pattern, and those that teach its fix. */
   patterns: readonly string[];
   cures: readonly string[];
   /** What the report has and the model has not, and what the model does in another way. */

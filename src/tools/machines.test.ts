@@ -218,7 +218,7 @@ onLinux('the browser of the tests', () => {
     expect(found()).toEqual([null]);
   });
 
-  it('names the cure when none starts', () => {
+  it('names the fix when none starts', () => {
     expect(found()).toMatch(/^The browser tests need Chromium or Chrome/);
     put('bin/chromium', 'crashed');
     expect(found()).toMatch(/^The browser ".*chromium" does not start: install/);

@@ -32,7 +32,7 @@ export interface RunFrom {
   brought?: { moment: Moment; name: string };
   /** The run is a visit from another page, to which it leads back. Its system is not kept. */
   back?: { title: string; path: string };
-  /** The visit is from a challenge: what it allows, whether all hints are shown, and how it takes a mended design. */
+  /** The visit is from a challenge: what it allows, whether all hints are shown, and how it takes a fixed design. */
   challenge?: { limits: Limits; isHinted: boolean; take: (design: Scenario) => void };
   /** Called once the run is open. */
   onOpen?: () => void;

@@ -23,7 +23,7 @@ import { illustrate } from './steps-draw';
 import { runsOfLesson, runsOfSteps, runsOfStops, type StepRun } from './steps-runs';
 
 const ALL = [...labEntries.map(({ id }) => id), ...outageCards.map(({ id }) => OUTAGE_LAB + id)];
-/** A cure, a protocol with roles, and an outage. */
+/** A fix, a protocol with roles, and an outage. */
 const IDS = isLong ? ALL : ['retries', 'raft', 'outages/slack-2021'];
 const UNFILLED = /[{}]|\$\w|NaN|undefined|Infinity/;
 

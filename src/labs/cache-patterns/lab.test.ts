@@ -187,12 +187,12 @@ describe('failed flushes', BUSY, () => {
   });
 });
 
-describe('races, and their cures', BUSY, () => {
+describe('races, and their fixes', BUSY, () => {
   const stale = (id: string, seed: number, beside = false): number =>
     viewOf(runOf(id, seed, beside)).count('staleReads');
 
   it.each(['race', 'versions-and-deletes', 'update-order'])(
-    '%s: stale with every seed, and never cured ones',
+    '%s: stale with every seed, and never fixed ones',
     (id) => {
       for (const seed of SEEDS) {
         expect(stale(id, seed)).toBeGreaterThan(0);

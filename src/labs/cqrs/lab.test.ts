@@ -149,7 +149,7 @@ describe('a read model that takes in whatever comes', BUSY, () => {
     expect(end('loss LINK 30%', 'next')).toEqual([]);
   });
 
-  it('is right again when it is mended and built again', () => {
+  it('is right again when it is fixed and built again', () => {
     const inputs = [...onTheWay('duplicate LINK 50%'), QUIET, '14s set models.intake next'];
     const rebuilds = MODELS.map((id) => `15s do ${id} rebuild`);
     const run = (more: readonly string[]): Session =>

@@ -123,7 +123,7 @@ it('posts reach their feeds when their writer has left', () => {
   expect(view.count('feedWrites')).toBe(75 * view.count('posts.posted'));
 });
 
-it('the line tells the burst, its cure and its end', () => {
+it('the line tells the burst, its fix and its end', () => {
   const lineAt = (sec: number, ...inputs: string[]): string =>
     textOf(narrate(runFor(lab, sec, { inputs: [NOVA, ...inputs] }))?.parts ?? []);
   expect(lineAt(9)).toMatch(

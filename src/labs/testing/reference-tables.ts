@@ -36,7 +36,7 @@ const results = (): string[] => [
   typeListing('library/types', ['SimulateResult']),
   '## report',
   typeListing('run/resilience/findings', ['Report']),
-  typeListing('run/mending/types', ['Mending']),
+  typeListing('run/fixes/types', ['FixSearch']),
   typeListing('run/guessing/types', ['Guessed']),
   '## judge',
   typeListing('challenges/types', ['ChallengeVerdict']),

@@ -114,7 +114,7 @@ describe('whatever goes wrong', BUSY, () => {
 });
 
 describe('dead letters', BUSY, () => {
-  it('a bug fails on the same messages again; once it is mended, a redrive brings them to their end', () => {
+  it('a bug fails on the same messages again; once it is fixed, a redrive brings them to their end', () => {
     const inputs = [
       '3s set consumers.poisonRatio 0.1',
       '12s spike producers 0x 60s',
@@ -122,10 +122,10 @@ describe('dead letters', BUSY, () => {
       '45s set consumers.poisonRatio 0',
       '46s do queue redrive',
     ];
-    const [once, again, mended] = [29, 44, 60].map((sec) => books(runFor(lab, sec, { inputs })));
+    const [once, again, fixed] = [29, 44, 60].map((sec) => books(runFor(lab, sec, { inputs })));
     expect(once.dead).toBeGreaterThan(5);
     expect(again).toEqual(once);
-    expect(mended).toEqual({ ...once, done: once.done + once.dead, dead: 0 });
+    expect(fixed).toEqual({ ...once, done: once.done + once.dead, dead: 0 });
   });
 });
 

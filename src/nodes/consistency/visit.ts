@@ -84,7 +84,7 @@ export function followedVisit(seen: Watched): Visit | undefined {
     .flatMap((ones) => [ones.filter(isFirstKey), ones])
     .flatMap((ones) => [ones.filter(areNeighbours), ones])
     .find(({ length }) => length > 0);
-  // A break and its cure drift apart with every wait, so the first case after the trouble is the most alike in both.
+  // A break and its fix drift apart with every wait, so the first case after the trouble is the most alike in both.
   const first = some?.find(({ then }) => then.toldUs > (seen.troubleUs ?? Infinity));
   if (first && nowUs - (seen.troubleUs ?? 0) < HELD.times * stepUs) return first;
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));

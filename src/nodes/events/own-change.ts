@@ -105,7 +105,7 @@ export function changesOf(seen: Watched): OwnChange[] {
   return [...asks.values()].filter(({ answer, request }) => answer !== undefined || !givenUp.has(request));
 }
 
-/** One whose read is stuck, or the first after a fault, which a break and its cure share, or else a typical one. */
+/** One whose read is stuck, or the first after a fault, which a break and its fix share, or else a typical one. */
 export function followedChange(seen: Watched): OwnChange | undefined {
   const { nowUs, secondUs, asked, troubleUs } = seen;
   const changes = changesOf(seen);

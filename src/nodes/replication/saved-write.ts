@@ -17,7 +17,7 @@ export interface Saved {
 /** Writes are looked for among so many entries. */
 export const SEARCHED = 400;
 const HELD_SEC = 1.5;
-/** A write of this age has had time for a synchronous copy too, so it is confirmed in a break and in its cure. */
+/** A write of this age has had time for a synchronous copy too, so it is confirmed in a break and in its fix. */
 const CONFIRMED_US = 260_000;
 
 /** The oldest first. A write has the number of its request as its value. */

@@ -116,12 +116,12 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     expect(new Set(offered.map(({ asks }) => asks)).size).toBe(offered.length);
   });
 
-  it('the knobs of the cure are fair', async () => {
+  it('the knobs of the fix are fair', async () => {
     const { own, lesson } = await opened();
     const cure = lesson && 'cure' in lesson ? (lesson.cure.knobs ?? {}) : {};
     const guide = guideOf([], { knobs: Object.keys(cure) }, lesson?.opening, 4);
     const { refusal } = finish(new GoalJudge(builtIn, own, guide, 1).judge(cure));
-    // That lab is cured by sending its traffic the other way.
+    // That lab is fixed by sending its traffic the other way.
     expect(refusal).toBe(
       id === 'sync-vs-async' ? 'Turning sync.ratePerSec is not allowed: it is part of the traffic.' : null,
     );

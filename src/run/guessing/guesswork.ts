@@ -12,7 +12,7 @@ import { candidatesOf, type Variant } from './variants';
 import { Search, weakestOf } from './weakest';
 import { findingsOf, NEAR_LIMIT } from './words';
 
-/** The runs of the guesses may have so many times the events of the report, whose mends come on top. */
+/** The runs of the guesses may have so many times the events of the report, whose fixes come on top. */
 const BUDGET_TIMES = 2.5;
 /** The runs of a seed that are near the tipping load. */
 const LOAD_RUNS = 5;

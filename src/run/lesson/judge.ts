@@ -12,9 +12,9 @@ export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
   says: string;
 }
 
-/** An impact is at least this large, and so many times what the baseline run has. The cure leaves at most that part of it. */
+/** An impact is at least this large, and so many times what the baseline run has. The fix leaves at most that part of it. */
 const CLEARLY = 3;
-/** A price is at least so many times the figure without the cure. */
+/** A price is at least so many times the figure without the fix. */
 const DEARER = 1.2;
 
 type Result = Pick<Played, 'value' | 'broken'>;

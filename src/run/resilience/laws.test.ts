@@ -16,9 +16,9 @@ import { runSystem } from '../../labs/testing/own-system';
 import { builtIn as kinds } from '../../scenario/parts';
 import { checkScenario } from '../../scenario/schema';
 import type { Scenario } from '../../scenario/types';
-import { makeMends } from '../mending/mend';
-import type { Mending } from '../mending/types';
-import { mendsText } from '../mending/words';
+import { findFixes } from '../fixes/find-fixes';
+import type { FixSearch } from '../fixes/types';
+import { fixesText } from '../fixes/words';
 import { capacitiesOf } from '../testing/arithmetic';
 import { askOf, planOf, resultOf } from '../testing/breaking';
 import { TOO_MUCH } from './comparing';
@@ -40,9 +40,9 @@ async function reportOf(scenario: Scenario, limitMs?: number): Promise<Report> {
   return resultOf(await makeReport(plan, askOf(plan), { limitMs }));
 }
 
-/** In CI only the worst failure is mended. */
-function mendsOf(scenario: Scenario, report: Report): Promise<Mending> {
-  return makeMends(kinds, report, askOf(planOf(scenario)), isLong ? {} : { budgetEvents: 1 });
+/** In CI only the worst failure is fixed. */
+function fixesOf(scenario: Scenario, report: Report): Promise<FixSearch> {
+  return findFixes(kinds, report, askOf(planOf(scenario)), isLong ? {} : { budgetEvents: 1 });
 }
 
 /** Plays the run of a number again, and reads its metrics. */
@@ -122,22 +122,22 @@ async function checkGrowth(scenario: Scenario, report: Report, nth: number): Pro
   expect(is).toBeGreaterThan(was);
 }
 
-function checkNames(scenario: Scenario, report: Report, mending: Mending): void {
+function checkNames(scenario: Scenario, report: Report, fixSearch: FixSearch): void {
   const drawn = cardsOf(scenario).map(({ name }) => name);
-  const words = `${reportText(report)} ${mendsText(mending)}`.split(/[^\w-]+/);
+  const words = `${reportText(report)} ${fixesText(fixSearch)}`.split(/[^\w-]+/);
   expect(namesOf(scenario).filter((name) => !drawn.includes(name) && words.includes(name))).toEqual([]);
   for (const { part, run } of report.failures)
     expect(cardOf(scenario, part)?.members.map(({ id }) => id)).toContain(run.inputs[0].split(' ')[2]);
 }
 
-function checkAdvice(scenario: Scenario, report: Report, { mends }: Mending): void {
-  seen.mends += mends.length;
+function checkAdvice(scenario: Scenario, report: Report, { mends: fixes }: FixSearch): void {
+  seen.mends += fixes.length;
   expect(reportText(report)).not.toMatch(/: try /);
-  for (const { says, before, after, euros, run, scenario: mended } of mends) {
-    expect(checkScenario(JSON.parse(JSON.stringify(mended))).ok, says).toBe(true);
-    expect(euros, says).toBe(costOf(mended) - costOf(scenario));
+  for (const { says, before, after, euros, run, scenario: fixed } of fixes) {
+    expect(checkScenario(JSON.parse(JSON.stringify(fixed))).ok, says).toBe(true);
+    expect(euros, says).toBe(costOf(fixed) - costOf(scenario));
     expect(after[1], says).toBeLessThan(before[0]);
-    const { session } = runSystem({ ...mended, seed: run.seed }, run.toUs / 1e6 + 11, run.inputs);
+    const { session } = runSystem({ ...fixed, seed: run.seed }, run.toUs / 1e6 + 11, run.inputs);
     const { asked, givenUp } = askedBetween(session.sim.world.metrics, run.fromUs, run.toUs);
     expect(asked, says).toBe(run.asked);
     expect(givenUp / asked, says).toBeLessThanOrEqual(after[1]);
@@ -147,10 +147,10 @@ function checkAdvice(scenario: Scenario, report: Report, { mends }: Mending): vo
 for (const [nth, scenario] of fc.sample(drawings, { numRuns, seed: 1 }).entries()) {
   describe(`drawing ${nth}: ${sketch(scenario)}`, { timeout }, () => {
     let report: Report;
-    let mending: Mending;
+    let fixSearch: FixSearch;
     beforeAll(async () => {
       report = await reportOf(scenario);
-      mending = await mendsOf(scenario, report);
+      fixSearch = await fixesOf(scenario, report);
     }, timeout);
 
     it('more does not hurt, or the report says why', () => checkGrowth(scenario, report, nth));
@@ -158,10 +158,10 @@ for (const [nth, scenario] of fc.sample(drawings, { numRuns, seed: 1 }).entries(
       checkCapacity(scenario, report);
     });
     it('only what was drawn is named', () => {
-      checkNames(scenario, report, mending);
+      checkNames(scenario, report, fixSearch);
     });
     it('advice has been tried', () => {
-      checkAdvice(scenario, report, mending);
+      checkAdvice(scenario, report, fixSearch);
     });
   });
 }

@@ -202,9 +202,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/guessing/guesswork',
     'run/guessing/words',
     'types:run/guessing/types',
-    'run/mending/mend',
-    'run/mending/words',
-    'types:run/mending/types',
+    'run/fixes/find-fixes',
+    'run/fixes/words',
+    'types:run/fixes/types',
     'kernel/params',
     'kernel/time',
     // The page shows the steps of a lookup on a ring with the same search function.

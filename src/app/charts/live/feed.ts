@@ -1,6 +1,6 @@
 /** Keeps a row of charts up to date. It is requested only when something has changed on which it depends. */
 import type { RowAsk, RowData } from '../../../protocol/messages';
-import { mendOnScreen } from '../../state/resilience/on-screen';
+import { fixOnScreen } from '../../state/resilience/on-screen';
 import { controller } from '../../state/run/controller';
 import { useForecast } from '../../state/run/forecast';
 import { usePinnedRun } from '../../state/run/pinned-run';
@@ -114,7 +114,7 @@ export class RowReader {
       return data ? { name: beside.title, data, isFirstRun: false } : undefined;
     }
     // These runs are whole, so each is read once.
-    const [step, unfixed] = [stepAt(this.setting.subject, us), mendOnScreen(state)?.ghost];
+    const [step, unfixed] = [stepAt(this.setting.subject, us), fixOnScreen(state)?.ghost];
     const whole = (fromUs: number, toUs: number): RowAsk => ({ ...ask, range: { fromUs, toUs } });
     if (step?.firstRun) {
       const row = firstRunAsk(ask, step);

@@ -1,5 +1,5 @@
 /**
- * A break and its cure follow the same person, so that the two pictures can be compared.
+ * A break and its fix follow the same person, so that the two pictures can be compared.
  * @module-tag slow
  */
 import { describe, expect, it } from 'vitest';
@@ -18,7 +18,7 @@ const casesIn = ({ cards }: ShownInsides): string[] =>
 describe.each(
   labs.filter(({ lab, lesson }) => lesson && 'cure' in lesson && (lesson.picture ?? lab).opening?.opened),
 )('$id', ({ id, lab }) => {
-  it('follows the same case in the break and in the cure', async () => {
+  it('follows the same case in the break and in the fix', async () => {
     for (const press of pressesOf(lab.scenario.seed)) {
       const [broken, cured] = [await pausedStep(id, 0, press), await pausedStep(id, 1, press)];
       expect(casesIn(cured.insides), JSON.stringify(press)).toEqual(casesIn(broken.insides));

@@ -132,7 +132,7 @@ function wallMarks(seen: Seen, picture: Picture): Mark[] {
   });
 }
 
-/** Cards that tell of impact, a fault or a cure are told first. */
+/** Cards that tell of impact, a fault or a fix are told first. */
 function isTelling({ marks }: Part): number {
   return Number(marks.some((mark) => mark.is === 'text' && ['bad', 'you', 'ok'].includes(mark.ink ?? '')));
 }

@@ -105,7 +105,7 @@ export interface Search {
   aims: readonly Aim[];
   /** The knobs that have an effect with these turned, and their values then. */
   knobsWith: (turned: Knobs) => { target: string; spec: ParamSpec; value: ParamValue }[];
-  /** The lab's own cure. */
+  /** The lab's own fix. */
   cure: Knobs;
   most: number;
   /** Null ends the search. */
@@ -121,7 +121,7 @@ const MOST_TRIES = 150;
 const MOST_KNOBS = 4;
 const ORDER = ['switch', 'choice', 'number'];
 
-/** Tries the cure, then one knob at a time, and builds on the best. @returns the first that meets the goal, or the best */
+/** Tries the fix, then one knob at a time, and builds on the best. @returns the first that meets the goal, or the best */
 export async function solve({ aims, knobsWith, cure, most, judge }: Search): Promise<Solution | null> {
   const distance = ({ figures, refusal, shortfall }: Judged): number =>
     aims.reduce((sum, { atLeast = -Infinity, atMost = Infinity }, i) => {

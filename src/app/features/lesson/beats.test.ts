@@ -88,7 +88,7 @@ it('the page shows the very runs that are judged, and tells them in whole words'
           us === toldUs ? /^$|[{}#$]|– |NaN|undefined/ : /[{}#$]|NaN/,
         );
       }
-      // The cured run has the inputs of the broken one, so it proves both.
+      // The fixed run has the inputs of the broken one, so it proves both.
       if (index !== 1) continue;
       await seek(endUs);
       const judged = play(builtIn, lab, lessonStep.now, at, {

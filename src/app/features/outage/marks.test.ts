@@ -34,7 +34,7 @@ it('names the end of a trigger that is over before the second stop, unless it is
   expect(namesOf(4, 4)).toEqual([['i0', 'Trigger']]);
 });
 
-it('names the steps of the cure, but not in an act of the visitor', () => {
+it('names the steps of the fix, but not in an act of the visitor', () => {
   const call = {
     inputs: ['20.1s do db pause', '25s heal', '30s..32s do db grow'],
     cure: { pause: 'Pause', grow: 'Grow' },

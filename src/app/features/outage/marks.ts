@@ -10,7 +10,7 @@ export function endSecOf({ stops }: Guide, isPastCall: boolean): number {
   return Math.max(...stops.map(({ atSec, onCall }) => onCall?.untilSec ?? atSec));
 }
 
-/** The named steps of a cure, with their times. */
+/** The named steps of a fix, with their times. */
 function stepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string }[] {
   return Object.entries(cure).flatMap(([piece, name]) => {
     const input = inputs.find((words) => words.includes(piece));
@@ -18,7 +18,7 @@ function stepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string
   });
 }
 
-/** By their ids: the first input after the calm, the one that ends the trigger, and the steps of the cure or else the first input after the call. */
+/** By their ids: the first input after the calm, the one that ends the trigger, and the steps of the fix or else the first input after the call. */
 export function marksOf(
   { stops }: Guide,
   inputs: readonly Pick<Clip['input'], 'id' | 'atUs'>[],

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Report } from '../../../run/resilience/findings';
 import { reportText } from '../../../run/resilience/report-text';
 import { guessesText } from '../../../run/guessing/words';
-import { mendsText } from '../../../run/mending/words';
+import { fixesText } from '../../../run/fixes/words';
 import { OWN_LAB } from '../../../scenario/types';
 import { Button } from '../../../ui/button';
 import { systemLink } from '../share/system-link';
@@ -13,7 +13,7 @@ import { LINK_CHARS } from '../share/link';
 import { useCopy } from '../share/use-copy';
 import styles from './breaking.module.css';
 import { useLastGuesses } from './last-guesses';
-import { useLastMends } from './last-mends';
+import { useLastFixes } from './last-fixes';
 import type { Subject } from '../../state/resilience/opened';
 
 /** A link to the system as it was tried; null when it would be too long. */
@@ -34,12 +34,12 @@ export function CopyReport({ subject, report }: { subject: Subject; report: Repo
   const text = async (): Promise<string> => {
     const link = await linkLine(subject);
     setHasLink(link !== null);
-    const last = useLastMends.getState();
-    const mends = last.report === report && last.mending ? mendsText(last.mending) : [];
+    const last = useLastFixes.getState();
+    const fixes = last.report === report && last.fixSearch ? fixesText(last.fixSearch) : [];
     const tried = useLastGuesses.getState();
     const guesses =
       tried.report === report && tried.guessed?.guesses ? guessesText(tried.guessed.guesses) : [];
-    return [subject.plan.scenario.title, reportText(report), guesses, mends, link ?? []].flat().join('\n\n');
+    return [subject.plan.scenario.title, reportText(report), guesses, fixes, link ?? []].flat().join('\n\n');
   };
   const said = hasLink ? 'Copied, with a link to the system.' : 'Copied. The system is too large for a link.';
   return (

@@ -1,4 +1,4 @@
-/** The time limit of a system's reports. It stays while the system is mended, so that the shares can be compared. */
+/** The time limit of a system's reports. It stays while the system is fixed, so that the shares can be compared. */
 import { LIMIT_MS } from '../../../run/resilience/report';
 import { fieldsOf, formText, keepText, recall, type Form } from '../../state/storage/storage';
 

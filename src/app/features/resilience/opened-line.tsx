@@ -27,8 +27,8 @@ export function OpenedLine() {
           <Play size={12} aria-hidden="true" /> Watch it
         </Button>
       )}
-      {opened.mend && (
-        <Button size="small" onClick={opened.mend.apply}>
+      {opened.fix && (
+        <Button size="small" onClick={opened.fix.apply}>
           Apply
         </Button>
       )}

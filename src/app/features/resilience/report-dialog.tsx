@@ -11,7 +11,7 @@ import styles from './breaking.module.css';
 import { CopyReport } from './copy-report';
 import { GuessRows, RestsOnGuesses } from './guess-rows';
 import { keepLimit, keptLimit } from './kept-limit';
-import { MendRows } from './mend-rows';
+import { FixRows } from './fix-rows';
 import { ReportRows } from './report-rows';
 import { openSample, subjectNow } from './subject';
 import type { Subject } from '../../state/resilience/opened';
@@ -84,7 +84,7 @@ function Reporting({ subject, limitMs: chosenMs, onLimit }: Props) {
             onOpen={open}
             limitNote={chosenMs === undefined && <KeptLimit report={report} onLimit={onLimit} />}
           >
-            <MendRows subject={subject} report={report} />
+            <FixRows subject={subject} report={report} />
           </ReportRows>
           {hasGuesses && <GuessRows plan={plan} report={report} />}
           <div className={styles.method}>

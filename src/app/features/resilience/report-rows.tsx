@@ -28,7 +28,7 @@ export function ReportRows({
   onOpen: (title: string, run: Sample) => void;
   /** Below the sentence that says what harm is. */
   limitNote: ReactNode;
-  /** Below the failures: their mends. */
+  /** Below the failures: their fixes. */
   children: ReactNode;
 }) {
   const [isWhole, setWhole] = useState(false);

@@ -11,7 +11,7 @@ import { runSystem, useOwn } from '../../state/own-system';
 import { controller } from '../../state/run/controller';
 import { knobsNow, partsOf, useLab, type LabState } from '../../state/run/store';
 import { pathOf } from '../../state/address';
-import { mendOnScreen, sayOfRun } from '../../state/resilience/on-screen';
+import { fixOnScreen, sayOfRun } from '../../state/resilience/on-screen';
 import type { Subject } from '../../state/resilience/opened';
 
 /** Also the settings that are no knobs of the lab. */
@@ -32,9 +32,9 @@ export async function subjectNow(): Promise<Subject> {
   const { system, from, isEditing } = useOwn.getState();
   const isOwn = pathOf(location.hash).split('/')[1] === OWN_LAB;
   const visit = isOwn && !isEditing ? { back: from.back, challenge: from.challenge } : {};
-  // While a mend is watched, the report stays that of the system without it.
-  const mend = isOwn && !isEditing ? mendOnScreen(state) : undefined;
-  if (mend) return { ...mend.subject, isDrawing: true, visit };
+  // While a fix is watched, the report stays that of the system without it.
+  const fix = isOwn && !isEditing ? fixOnScreen(state) : undefined;
+  if (fix) return { ...fix.subject, isDrawing: true, visit };
   // Parts that joined a run are absent at its start, but present in the drawing.
   const hasChanged =
     from.scenario !== undefined || state.clips.some(({ input }) => ['join', 'leave'].includes(input.action));

@@ -84,7 +84,7 @@ function readingsOf(word: string, mayBeBegun: boolean): Reading[] {
   if (isKnown(word)) return [exactly(word)];
   const begun = wordsLike((known) => mayBeBegun && known.startsWith(word), CERTAINTY.beginning);
   if (begun.size > 0 || word.length < 4 || word.length > 30 || /^\d+$/.test(word)) return [begun];
-  const mended = (typos: number): Reading =>
+  const fixed = (typos: number): Reading =>
     wordsLike(
       (known) =>
         (known[0] === word[0] || word.length > 6) &&
@@ -92,13 +92,13 @@ function readingsOf(word: string, mayBeBegun: boolean): Reading[] {
         typosBetween(word, known) <= typos,
       CERTAINTY.typo,
     );
-  const near = mended(1);
+  const near = fixed(1);
   if (near.size > 0) return [near];
   for (let at = 3; at <= word.length - 3; at++) {
     const halves = [word.slice(0, at), word.slice(at)];
     if (halves.every(isKnown)) return halves.map(exactly);
   }
-  return [word.length >= 8 ? mended(2) : near];
+  return [word.length >= 8 ? fixed(2) : near];
 }
 
 function read(text: string): Reading[] {

@@ -110,11 +110,11 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
     setChecked(next);
   };
   const watch = (run: TrialRun | null | undefined, atSec: number): void => {
-    const take = (mended: Scenario): void => {
-      noteStep(id, design, mended);
-      change(mended);
+    const take = (fixed: Scenario): void => {
+      noteStep(id, design, fixed);
+      change(fixed);
     };
-    // The design of a guest is not kept, so it takes no mends.
+    // The design of a guest is not kept, so it takes no fixes.
     const isHinted = !guest && keptFor(challenge).hints >= challenge.hints.length;
     visit(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take });
   };

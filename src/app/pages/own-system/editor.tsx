@@ -35,7 +35,7 @@ export function Editor() {
     </>
   );
   const applied = useApplied();
-  // The button stays through later edits. The words hold only for the drawing that the mend gave.
+  // The button stays through later edits. The words hold only for the drawing that the fix gave.
   const outcome = {
     says: (applied.nodes === scenario.nodes && applied.says) || '',
     hint: 'Break it again to get the next mend.',

@@ -3,7 +3,7 @@ import { currentBranch } from '../../../run/history/log';
 import { formatInput } from '../../../scenario/words';
 import { runOf } from '../run/same-run';
 import { useLab, type LabState } from '../run/store';
-import { useOpenedRun, type WatchedMend } from './opened';
+import { useOpenedRun, type WatchedFix } from './opened';
 
 function inputsOf({ log }: LabState): string {
   return log
@@ -14,10 +14,10 @@ function inputsOf({ log }: LabState): string {
     : '';
 }
 
-export function sayOfRun(from: 'report' | 'rescue', text: string, mend?: WatchedMend): void {
+export function sayOfRun(from: 'report' | 'rescue', text: string, fix?: WatchedFix): void {
   const state = useLab.getState();
   if (state.spec)
-    useOpenedRun.setState({ opened: { from, text, run: runOf(state.spec), inputs: inputsOf(state), mend } });
+    useOpenedRun.setState({ opened: { from, text, run: runOf(state.spec), inputs: inputsOf(state), fix } });
 }
 
 export function isOnScreen(state: LabState): boolean {
@@ -25,7 +25,7 @@ export function isOnScreen(state: LabState): boolean {
   return state.spec !== null && opened?.run === runOf(state.spec) && opened.inputs === inputsOf(state);
 }
 
-export function mendOnScreen(state: LabState): WatchedMend | undefined {
-  const mend = useOpenedRun.getState().opened?.mend;
-  return mend && isOnScreen(state) ? mend : undefined;
+export function fixOnScreen(state: LabState): WatchedFix | undefined {
+  const fix = useOpenedRun.getState().opened?.fix;
+  return fix && isOnScreen(state) ? fix : undefined;
 }

@@ -17,8 +17,8 @@ export interface Subject {
   lab: { id: string; path: string } | null;
 }
 
-/** A mend that is being watched. */
-export interface WatchedMend {
+/** A fix that is being watched. */
+export interface WatchedFix {
   /** The system without it. */
   subject: Subject;
   apply: () => void;
@@ -33,7 +33,7 @@ interface OpenedRun {
   /** The text is true only for this run with these inputs. */
   run: object;
   inputs: string;
-  mend: WatchedMend | undefined;
+  fix: WatchedFix | undefined;
 }
 
 export const useOpenedRun = create<{ opened: OpenedRun | null }>(() => ({ opened: null }));

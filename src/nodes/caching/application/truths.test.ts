@@ -98,7 +98,7 @@ describe('GT C-4d: a fill that comes after the delete', () => {
     return [1, 3, 4].map((ask) => told[ask].answer?.value);
   };
 
-  it('without a cure the old value stays until its TTL has passed', () => {
+  it('without a fix the old value stays until its TTL has passed', () => {
     expect(valuesRead({ fillRule: 'always' })).toEqual([1, 1, 2]);
   });
 

@@ -28,7 +28,7 @@ function serverOf(seen: Watched, read: Sent) {
 
 /**
  * A read after the last change of its key, at a server that the change has not passed. Its answer plays a part only where
- * a link has a fault, so a break and its cure follow the same read.
+ * a link has a fault, so a break and its fix follow the same read.
  */
 function followed(seen: Watched): Sent | undefined {
   const untilUs = steadyUs(seen, CHOSEN);

@@ -18,7 +18,7 @@ const responseOf = (sent: Sent): HttpResponse | null => httpResponseIn(answerOf(
 const isFailure = (response: HttpResponse | null): boolean =>
   response !== null && (response.status >= 400 || hidesFailure(response));
 
-/** The tries of the first request that failed after the last input, which a break and its cure share. Else a recent one. */
+/** The tries of the first request that failed after the last input, which a break and its fix share. Else a recent one. */
 function followed(seen: Watched): Sent[] {
   const { node, nowUs, secondUs, troubleUs } = seen;
   const sent = sentOf(seen).filter(({ message }) => message.from === node.id && message.role === 'request');

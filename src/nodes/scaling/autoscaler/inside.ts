@@ -172,14 +172,14 @@ function provisioner(seen: Watched): Lent {
   const scaler = scalerOf(seen);
   const [done, broken] = [count('requests.completed', nowUs), scaler?.broken.length ?? 0];
   const coming = scaler?.coming.size ?? 0;
-  const isMended = broken === 0 && done > 0 && count('requests.rejected', nowUs) > 0;
+  const isFixed = broken === 0 && done > 0 && count('requests.rejected', nowUs) > 0;
   const files: Slot = {
     id: 'files',
     title: `limit: ${params.connections} open files`,
     short: `${params.connections} files`,
-    state: broken > 0 ? 'stale' : isMended ? 'hit' : 'dim',
+    state: broken > 0 ? 'stale' : isFixed ? 'hit' : 'dim',
     note:
-      broken > 0 ? ['all held by slow calls', 'used up'] : [isMended ? 'now enough' : 'each call needs one'],
+      broken > 0 ? ['all held by slow calls', 'used up'] : [isFixed ? 'now enough' : 'each call needs one'],
   };
   const jobs: Slot =
     broken > 0

@@ -31,7 +31,7 @@ export interface Watched<P = unknown> {
   secondUs: number;
   /** The simulated seconds over which `rate` and `mean` are read. */
   steadySec: number;
-  /** The time of the last input up to now, or null. It is the same in a break and its cure, so it can choose a case. */
+  /** The time of the last input up to now, or null. It is the same in a break and its fix, so it can choose a case. */
   troubleUs: number | null;
   names: Names;
   /** The names of the parts that the card shows. While the first two are being looked for, it is empty. */
@@ -75,7 +75,7 @@ export interface KindInside<S = unknown, P = unknown> {
   piece?: (message: Message, seen: Watched<P>) => Pick<Piece, 'text' | 'look' | 'who'> | null;
   /** Changes the wires that `piece` has filled: for a case that is followed, or for a number. */
   wires?: (sampled: readonly Wire[], seen: Watched<P>) => readonly Wire[];
-  /** The case that the card follows, with its values: `order 197 for €77`. A break and its cure follow the same. */
+  /** The case that the card follows, with its values: `order 197 for €77`. A break and its fix follow the same. */
   follows?: (seen: Watched<P>) => string | undefined;
   /** The messages of that case, the oldest first. */
   arrows?: (seen: Watched<P>) => readonly Arrow[];

@@ -27,6 +27,6 @@ export type Crowd = {
   followed?: number;
   /** The things are machines, and not people: squares, and not discs. */
   isSquare?: boolean;
-  /** The field is the place of a cure that is off, with these words. */
+  /** The field is the place of a fix that is off, with these words. */
   off?: string;
 };

@@ -62,7 +62,7 @@ export function hasFailed({ nowUs }: Watched, sent: Sent): boolean {
 }
 
 /**
- * A time by which a case is chosen. It counts from the trouble, so a break and its cure have the same.
+ * A time by which a case is chosen. It counts from the trouble, so a break and its fix have the same.
  * In real seconds: it lies `first` after the trouble, moves on in steps of `every`, and is at least `ago` old.
  */
 export function steadyUs(

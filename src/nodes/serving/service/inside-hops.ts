@@ -41,7 +41,7 @@ function choose(seen: Watched): Trip | undefined {
     return { root, hops: depths.map((depth) => below.filter(({ message }) => message.hops === depth)) };
   });
   const ended = trips.filter(({ root }) => root.bar.end);
-  // A break and its cure are the same run up to the first error.
+  // A break and its fix are the same run up to the first error.
   const isKnown =
     troubleUs !== null &&
     troubleUs >= Math.max(nowUs - STAYS_SEC.first * secondUs, recent().at(0)?.atUs ?? 0);

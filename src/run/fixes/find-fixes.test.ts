@@ -9,17 +9,17 @@ import type { Failure } from '../resilience/findings';
 import type { BreakingPlan } from '../resilience/jobs';
 import { makeReport } from '../resilience/report';
 import { askOf, drawn, planOf, resultOf } from '../testing/breaking';
-import { MEND_KINDS } from './kinds';
-import { makeMends, type MendOptions } from './mend';
-import { mendsText } from './words';
+import { FIX_KINDS } from './kinds';
+import { findFixes, type FixOptions } from './find-fixes';
+import { fixesText } from './words';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-async function mended(scenario: Scenario, options: MendOptions = {}, more: Partial<BreakingPlan> = {}) {
+async function fixed(scenario: Scenario, options: FixOptions = {}, more: Partial<BreakingPlan> = {}) {
   const plan = planOf(scenario, more);
   const ask = askOf(plan);
   const report = resultOf(await makeReport(plan, ask, { budgetEvents: 300_000 }));
-  return { report, ...(await makeMends(builtIn, report, ask, options)) };
+  return { report, ...(await findFixes(builtIn, report, ask, options)) };
 }
 
 const BANK = systemOf(
@@ -32,30 +32,30 @@ it('mends a shop until no crash of a part harms more than a fifth', { tags: 'slo
   let shop = draw('clients balancer service database clients>lb lb>api api>db');
   const applied: string[] = [];
   for (;;) {
-    const { report, mends } = await mended(shop, { budgetEvents: 1 });
+    const { report, mends: fixes } = await fixed(shop, { budgetEvents: 1 });
     if (report.failures.every(({ fault, harmed: impacted }) => fault === 'slow' || impacted[1] <= 0.2)) break;
-    applied.push(resultOf(mends.at(0) ?? `No mend after: ${applied.join('; ')}`).says);
+    applied.push(resultOf(fixes.at(0) ?? `No mend after: ${applied.join('; ')}`).says);
     expect(applied.length).toBeLessThan(8);
-    shop = mends[0].scenario;
+    shop = fixes[0].scenario;
   }
   for (const name of ['lb', 'api', 'db']) expect(cardOf(shop, name)?.count).toBeGreaterThan(1);
 });
 
 it('gives a database a replica, for the price of one, with the knobs as they were turned', async () => {
   const shop = draw('clients service database clients>api api>db');
-  const { mends } = await mended(shop, {}, { knobs: { 'clients.ratePerSec': 15, 'db.workers': 6 } });
-  const mend = resultOf(mends.find(({ says }) => says === 'Give db a replica') ?? 'There is no replica.');
-  expect(mend).toMatchObject({ part: 'db', before: [1, 1], euros: 165 });
-  expect(mend.costs).toMatch(/^\+165 € a month\./);
-  expect(mend.after[1]).toBeLessThan(0.2);
-  expect(cardOf(mend.scenario, 'db')?.members.map(({ params }) => params?.workers)).toEqual([6, 6]);
+  const { mends: fixes } = await fixed(shop, {}, { knobs: { 'clients.ratePerSec': 15, 'db.workers': 6 } });
+  const fix = resultOf(fixes.find(({ says }) => says === 'Give db a replica') ?? 'There is no replica.');
+  expect(fix).toMatchObject({ part: 'db', before: [1, 1], euros: 165 });
+  expect(fix.costs).toMatch(/^\+165 € a month\./);
+  expect(fix.after[1]).toBeLessThan(0.2);
+  expect(cardOf(fix.scenario, 'db')?.members.map(({ params }) => params?.workers)).toEqual([6, 6]);
 });
 
 it('cannot double the service of somebody else, and names the catch of what it does instead', async () => {
-  const { mends } = await mended(BANK);
-  const ofBank = mends.filter((one) => one.part === 'bank');
+  const { mends: fixes } = await fixed(BANK);
+  const ofBank = fixes.filter((one) => one.part === 'bank');
   expect(ofBank.map(({ costs }) => costs).join(' ')).toMatch(/before bank has done its work/);
-  const known = [...BANK.nodes, ...MEND_KINDS.nodes].map(({ kind }) => kind);
+  const known = [...BANK.nodes, ...FIX_KINDS.nodes].map(({ kind }) => kind);
   for (const { scenario } of ofBank) {
     expect(cardOf(scenario, 'bank')?.count).toBe(1);
     expect(scenario.nodes.filter(({ kind }) => !known.includes(kind))).toEqual([]);
@@ -66,7 +66,7 @@ it('cannot double the service of somebody else, and names the catch of what it d
 });
 
 it('gives workers that fall behind enough servers', async () => {
-  const { mends } = await mended(
+  const { mends: fixes } = await fixed(
     drawn('clients service queue worker clients>api api>jobs jobs>worker', {
       'clients.ratePerSec': 20,
       'clients.writeRatio': 1,
@@ -75,18 +75,18 @@ it('gives workers that fall behind enough servers', async () => {
     }),
     { budgetEvents: 1 },
   );
-  expect(mends[0]).toMatchObject({ cures: 'worker falls behind' });
-  expect(Math.abs(mends[0].before[0] - 0.5)).toBeLessThan(0.05);
-  expect(cardOf(mends[0].scenario, 'worker')?.count).toBeGreaterThan(2);
+  expect(fixes[0]).toMatchObject({ cures: 'worker falls behind' });
+  expect(Math.abs(fixes[0].before[0] - 0.5)).toBeLessThan(0.05);
+  expect(cardOf(fixes[0].scenario, 'worker')?.count).toBeGreaterThan(2);
 });
 
 it('says what it tried when nothing helps', async () => {
   const steps = 'clients service database clients>api api>db';
   // The challenge offers no other store, and api cannot do without its data.
   const limits = { offers: ['clients', 'service', 'database'], given: { api: {} } };
-  const mending = await mended(drawn(steps, { 'clients.ratePerSec': 15 }), { limits });
-  expect(mending.mends.filter(({ cures }) => cures.includes('crashes'))).toEqual([]);
-  expect(mendsText(mending)).toMatch(
+  const fixSearch = await fixed(drawn(steps, { 'clients.ratePerSec': 15 }), { limits });
+  expect(fixSearch.mends.filter(({ cures }) => cures.includes('crashes'))).toEqual([]);
+  expect(fixesText(fixSearch)).toMatch(
     /Nothing helps much when db crashes silently\. Tried: a shorter timeout/,
   );
 });
@@ -114,7 +114,7 @@ it('mends a slow part that does much harm before a crash that does little', asyn
         harms: true,
         harmed: one.fault === 'slow' ? [0.8, 0.8] : [crash, crash],
       }));
-    return (await makeMends(builtIn, { ...report, failures }, ask, { budgetEvents: 1 })).unmended.at(-1);
+    return (await findFixes(builtIn, { ...report, failures }, ask, { budgetEvents: 1 })).unmended.at(-1);
   };
   expect(await leftWith(0.1)).toMatch(/nothing was tried for these: api (crashes|refuses)/);
   expect(await leftWith(0.5)).toMatch(/nothing was tried for these: api is 5 times slower/);
@@ -124,7 +124,7 @@ it('keeps the budget of a challenge', async () => {
   const design = drawn('clients service database clients>api api>db', { 'clients.ratePerSec': 15 });
   // The design costs 205 €. A second server fits, and a replica for 165 € does not.
   const limits = { offers: ['balancer', 'service', 'database', 'replica'], given: {}, budget: 300 };
-  const { mends } = await mended(design, { limits });
-  expect(mends.map(({ part }) => part)).toContain('api');
-  expect(Math.max(...mends.map(({ euros }) => euros))).toBeLessThanOrEqual(95);
+  const { mends: fixes } = await fixed(design, { limits });
+  expect(fixes.map(({ part }) => part)).toContain('api');
+  expect(Math.max(...fixes.map(({ euros }) => euros))).toBeLessThanOrEqual(95);
 });

@@ -1,4 +1,4 @@
-/** What a mend costs besides money: time, harm without a failure, and other rows that get worse. */
+/** What a fix costs besides money: time, harm without a failure, and other rows that get worse. */
 import { cardsOf } from '../../builder/cards';
 import { US_PER_MS } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';

@@ -1,4 +1,4 @@
-/** *Mend it for me*: tries edits against the failures of a report, and keeps those that help. It simulates nothing itself. */
+/** *Fix it for me*: tries edits against the failures of a report, and keeps those that help. It simulates nothing itself. */
 import { cardOf } from '../../builder/cards';
 import { costOf } from '../../builder/cost';
 import { growthWords } from '../../builder/growth';
@@ -13,25 +13,25 @@ import type { Ask, Effort, Trial } from '../resilience/jobs';
 import { listed } from '../resilience/verdict';
 import { baselinePrice, mean, moneyWords, worseRows } from './price';
 import { Tries } from './tries';
-import type { Mend, Mending } from './types';
+import type { Fix, FixSearch } from './types';
 
 /** After so many events, no further failure is taken up. */
-export const MEND_EVENTS = 3_000_000;
+export const FIX_EVENTS = 3_000_000;
 /** An edit helps when it takes away this part of the impact, and at least `TOO_MUCH` of all requests. */
 const LEAST_GAIN = 0.3;
 /** A later candidate comes first only when it leaves this much less harm. */
 const CLEARLY_LESS = 0.04;
-/** A slow part is mended before a lost one only when it does four times the impact. */
+/** A slow part is fixed before a lost one only when it does four times the impact. */
 const SLOW_WEIGHT = 1 / 4;
-/** So many mends are shown for the loss of a part, and for other failures. */
+/** So many fixes are shown for the loss of a part, and for other failures. */
 const SHOWN = { lost: 2, other: 1 };
 
-export interface MendOptions extends Effort {
+export interface FixOptions extends Effort {
   /** What a challenge allows. */
   limits?: Limits;
 }
 
-/** A failure that a mend should cure. */
+/** A failure that a fix should fix. */
 interface Target {
   part: string;
   title: string;
@@ -41,22 +41,22 @@ interface Target {
   needs: number | null;
 }
 
-interface Bench extends MendOptions {
+interface Bench extends FixOptions {
   kinds: Kinds;
   scenario: Scenario;
   report: Report;
   tries: Tries;
 }
 
-export async function makeMends(
+export async function findFixes(
   kinds: Kinds,
   report: Report,
   ask: Ask,
-  options: MendOptions = {},
-): Promise<Mending> {
-  const { budgetEvents = MEND_EVENTS, onProgress } = options;
+  options: FixOptions = {},
+): Promise<FixSearch> {
+  const { budgetEvents = FIX_EVENTS, onProgress } = options;
   const targets = targetsOf(report);
-  const found: Mending = { mends: [], unmended: [] };
+  const found: FixSearch = { mends: [], unmended: [] };
   if (targets.length === 0) return found;
   const tries = new Tries(ask, report);
   const [scenario] = await Promise.all([ask({ does: 'turned' }), tries.begin(budgetEvents / 50)]);
@@ -71,9 +71,9 @@ export async function makeMends(
       Math.min(0.99, Math.max(nth / targets.length, tries.events / budgetEvents)),
       `Mending ${target.part}`,
     );
-    const mended = await mendOne(bench, target, found.mends);
-    if (typeof mended === 'string') found.unmended.push(mended);
-    else found.mends.push(...mended);
+    const fixed = await fixOne(bench, target, found.mends);
+    if (typeof fixed === 'string') found.unmended.push(fixed);
+    else found.mends.push(...fixed);
   }
   return found;
 }
@@ -109,8 +109,8 @@ function impactOf({ run, tried }: Compared): number {
 const helps = (before: number, after: number): boolean =>
   before - after >= Math.max(TOO_MUCH, LEAST_GAIN * before);
 
-/** @returns the mends that are not known yet, or the sentence that nothing helps */
-async function mendOne(bench: Bench, target: Target, known: readonly Mend[]): Promise<Mend[] | string> {
+/** @returns the fixes that are not known yet, or the sentence that nothing helps */
+async function fixOne(bench: Bench, target: Target, known: readonly Fix[]): Promise<Fix[] | string> {
   const { kinds, scenario, report, tries, limits } = bench;
   const { fault, row, needs, title } = target;
   const card = cardOf(scenario, target.part);
@@ -128,16 +128,16 @@ async function mendOne(bench: Bench, target: Target, known: readonly Mend[]): Pr
     candidates.map(async (one) => ({ ...one, impact: impactOf(await tries.one(one.scenario, fault, nth)) })),
   );
   let left = tried.filter(({ impact }) => helps(before[1], impact));
-  const mends: Mend[] = [];
-  while (left.length > 0 && mends.length < (isLost ? SHOWN.lost : SHOWN.other)) {
+  const fixes: Fix[] = [];
+  while (left.length > 0 && fixes.length < (isLost ? SHOWN.lost : SHOWN.other)) {
     const least = Math.min(...left.map(({ impact }) => impact));
     const best = left.filter(({ impact }) => impact <= least + CLEARLY_LESS)[0];
-    const mend =
+    const fix =
       known.find(({ says }) => says === best.says) ?? (await proven(bench, target, best, before, nth));
-    if (mend) mends.push(mend);
-    left = left.filter((one) => (mend ? one.means !== best.means : one !== best));
+    if (fix) fixes.push(fix);
+    left = left.filter((one) => (fix ? one.means !== best.means : one !== best));
   }
-  if (mends.length > 0) return mends.filter((one) => !known.includes(one));
+  if (fixes.length > 0) return fixes.filter((one) => !known.includes(one));
   const means = [...new Set(candidates.map((one) => one.means))];
   return `Nothing helps much when ${title}. Tried: ${listed(means, 'and')}.`;
 }
@@ -149,7 +149,7 @@ async function proven(
   candidate: Candidate,
   before: Range,
   nth: number,
-): Promise<Mend | null> {
+): Promise<Fix | null> {
   const changed = candidate.scenario;
   const [runs, baselines] = await Promise.all([tries.all(changed, fault), tries.all(changed, null)]);
   const after = rangeOf(runs.map(impactOf));

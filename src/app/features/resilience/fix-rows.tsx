@@ -2,14 +2,14 @@ import { Check, Play } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
 import type { Report } from '../../../run/resilience/findings';
 import { percents } from '../../../run/resilience/report-words';
-import { makeMends } from '../../../run/mending/mend';
-import type { Mend, Mending } from '../../../run/mending/types';
-import { MENDS_HEADING, restWords } from '../../../run/mending/words';
+import { findFixes } from '../../../run/fixes/find-fixes';
+import type { Fix, FixSearch } from '../../../run/fixes/types';
+import { FIXES_HEADING, restWords } from '../../../run/fixes/words';
 import { Button } from '../../../ui/button';
 import { kinds } from '../../state/kinds';
 import styles from './breaking.module.css';
-import { useLastMends } from './last-mends';
-import { applyMend, watchMend } from './mend-acts';
+import { useLastFixes } from './last-fixes';
+import { applyFix, watchFix } from './fix-actions';
 import type { Subject } from '../../state/resilience/opened';
 import { useWork, type Work } from './use-work';
 import { Progress } from './working';
@@ -19,48 +19,48 @@ interface Props {
   report: Report;
 }
 
-/** *Mend it for me*: the edits that helped, below the failures. */
-export function MendRows(props: Props) {
+/** *Fix it for me*: the edits that helped, below the failures. */
+export function FixRows(props: Props) {
   const isEarly = props.subject.visit.challenge?.isHinted === false;
   return (
     <section>
       <h3 className={styles.heading}>
-        {MENDS_HEADING} {!isEarly && <span>each edit was tried</span>}
+        {FIXES_HEADING} {!isEarly && <span>each edit was tried</span>}
       </h3>
       {isEarly ? (
         <p className={styles.rest}>In a challenge, mends come after the last hint.</p>
       ) : (
-        <Mends {...props} />
+        <Fixes {...props} />
       )}
     </section>
   );
 }
 
-function Mends({ subject, report }: Props) {
+function Fixes({ subject, report }: Props) {
   const { plan, visit } = subject;
   const limits = visit.challenge?.limits;
   const work = useMemo(
-    (): Work<Mending> => ({
+    (): Work<FixSearch> => ({
       plan,
-      lead: (ask, onProgress) => makeMends(kinds, report, ask, { limits, onProgress }),
+      lead: (ask, onProgress) => findFixes(kinds, report, ask, { limits, onProgress }),
     }),
     [plan, report, limits],
   );
-  const known = useLastMends((last) => (last.report === report ? last.mending : undefined));
+  const known = useLastFixes((last) => (last.report === report ? last.fixSearch : undefined));
   const { standing, toggle } = useWork(work, known);
-  const mending = standing.is === 'done' ? standing.result : null;
+  const fixSearch = standing.is === 'done' ? standing.result : null;
   useEffect(() => {
-    if (mending) useLastMends.setState({ report, mending });
-  }, [report, mending]);
+    if (fixSearch) useLastFixes.setState({ report, fixSearch });
+  }, [report, fixSearch]);
   return (
     <div aria-live="polite" aria-busy={standing.is === 'working'} className={styles.mends}>
       {standing.is === 'stopped' && <p className={styles.rest}>{standing.says}</p>}
       <Progress standing={standing} toggle={toggle} />
-      {mending?.mends.map((mend) => (
-        <MendRow key={mend.says} {...{ subject, report, mend }} />
+      {fixSearch?.mends.map((fix) => (
+        <FixRow key={fix.says} {...{ subject, report, fix }} />
       ))}
-      {mending &&
-        restWords(mending).map((words) => (
+      {fixSearch &&
+        restWords(fixSearch).map((words) => (
           <p key={words} className={styles.rest}>
             {words}
           </p>
@@ -69,8 +69,8 @@ function Mends({ subject, report }: Props) {
   );
 }
 
-function MendRow({ subject, report, mend }: Props & { mend: Mend }) {
-  const { says, why, cures, before, after, costs } = mend;
+function FixRow({ subject, report, fix }: Props & { fix: Fix }) {
+  const { says, why, cures, before, after, costs } = fix;
   return (
     <div role="group" aria-label={says} className={styles.mend}>
       <div className={styles.what}>
@@ -82,12 +82,12 @@ function MendRow({ subject, report, mend }: Props & { mend: Mend }) {
           </span>
         </p>
         <p>{why}</p>
-        <small data-warns={mend.harmsElsewhere}>{costs}</small>
+        <small data-warns={fix.harmsElsewhere}>{costs}</small>
       </div>
       <Button
         size="small"
         onClick={() => {
-          applyMend(subject, mend);
+          applyFix(subject, fix);
         }}
       >
         <Check size={14} aria-hidden="true" /> Apply
@@ -95,7 +95,7 @@ function MendRow({ subject, report, mend }: Props & { mend: Mend }) {
       <Button
         size="small"
         onClick={() => {
-          watchMend(subject, report, mend);
+          watchFix(subject, report, fix);
         }}
       >
         <Play size={12} aria-hidden="true" /> Watch

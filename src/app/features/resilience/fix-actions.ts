@@ -1,10 +1,10 @@
-/** *Apply* and *Watch* of a mend. */
+/** *Apply* and *Watch* of a fix. */
 import { navigate } from 'wouter/use-hash-location';
 import type { Report } from '../../../run/resilience/findings';
 import { percents } from '../../../run/resilience/report-words';
 import { createLog } from '../../../run/history/log';
-import type { Mend } from '../../../run/mending/types';
-import { gainWords } from '../../../run/mending/words';
+import type { Fix } from '../../../run/fixes/types';
+import { gainWords } from '../../../run/fixes/words';
 import { noteStep } from '../../state/undo';
 import { useDialogs } from '../../state/dialogs';
 import { afterRun } from '../../state/run/after-run';
@@ -17,8 +17,8 @@ import { inputsOf, startOf } from './subject';
 import type { Subject } from '../../state/resilience/opened';
 
 /** Shows the changed drawing in the builder, where it is a step that can be undone. A lab gives a copy. */
-export function applyMend({ id, visit: { back, challenge }, lab, plan }: Subject, mend: Mend): void {
-  const { says, cures, scenario } = mend;
+export function applyFix({ id, visit: { back, challenge }, lab, plan }: Subject, fix: Fix): void {
+  const { says, cures, scenario } = fix;
   useDialogs.setState({ open: null, resume: false });
   if (back && challenge) {
     challenge.take(scenario);
@@ -33,26 +33,26 @@ export function applyMend({ id, visit: { back, challenge }, lab, plan }: Subject
   changeScenario(changed);
   // The run on screen is of another system now, so it cannot go on.
   if (!isEditing) useOwn.setState({ isEditing: true, left: null });
-  const mended = useOwn.getState().system;
-  keepLimit(mended.id, keptLimit(id));
+  const fixed = useOwn.getState().system;
+  keepLimit(fixed.id, keptLimit(id));
   useApplied.setState({
-    id: mended.id,
-    nodes: mended.scenario.nodes,
-    says: `Applied: ${says}. When ${cures}: ${gainWords(mend).replaceAll(' ', '\u00a0')} harmed.`,
+    id: fixed.id,
+    nodes: fixed.scenario.nodes,
+    says: `Applied: ${says}. When ${cures}: ${gainWords(fix).replaceAll(' ', '\u00a0')} harmed.`,
   });
 }
 
 /** Plays the changed system in the worst run of the row, with the first system as a ghost. */
-export function watchMend(subject: Subject, { failures }: Report, mend: Mend): void {
+export function watchFix(subject: Subject, { failures }: Report, fix: Fix): void {
   const { plan, visit, lab } = subject;
-  const { says, cures, run, scenario, before } = mend;
+  const { says, cures, run, scenario, before } = fix;
   const first = failures.find(({ title }) => title === cures)?.run ?? run;
   const { knobs, seed } = { ...plan, ...run };
   const spec = { scenario: plan.scenario, knobs, seed, invariants: [], log: createLog(inputsOf(first)) };
   const text = `${says}. When ${cures}, ${percents(run.share)} are harmed in this run, and ${percents(first === run ? before : first.share)} without the mend.`;
   const onOpen = (): void => {
     const apply = (): void => {
-      applyMend(subject, mend);
+      applyFix(subject, fix);
     };
     sayOfRun('report', text, { subject, apply, ghost: { spec, fromUs: run.fromUs, toUs: run.toUs } });
   };

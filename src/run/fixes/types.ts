@@ -1,14 +1,14 @@
-/** What *Mend it for me* has found. `faultline report --json` prints it as it is. Types only. */
+/** What *Fix it for me* has found. `faultline report --json` prints it as it is. Types only. */
 import type { Scenario } from '../../scenario/types';
 import type { Range, Sample } from '../resilience/findings';
 
 /** An edit that was run against a failure, and helped. */
-export interface Mend {
+export interface Fix {
   /** `Give db a replica` */
   says: string;
   /** How it helps, in a sentence. */
   why: string;
-  /** The part whose failure it cures, and the title of that row. */
+  /** The part whose failure it fixes, and the title of that row. */
   part: string;
   cures: string;
   /** The harmed shares in that failure. For workers that fall behind, the shares of the messages that are left. */
@@ -26,9 +26,9 @@ export interface Mend {
   scenario: Scenario;
 }
 
-export interface Mending {
+export interface FixSearch {
   /** For the worst failure first. */
-  mends: Mend[];
+  mends: Fix[];
   /** The failures against which nothing helped or nothing was tried, in a sentence each. */
   unmended: string[];
 }
