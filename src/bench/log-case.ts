@@ -3,7 +3,7 @@ import { nodeOf } from '../kernel/world';
 import type { ResultsState } from '../nodes/partitioned-log/results/state';
 import type { TopicPartitions } from '../nodes/partitioned-log/shown';
 import { arrivedCount } from '../patterns/partitioned-log/index';
-import { glanceAt } from '../run/cards/faces';
+import { glanceAt } from '../run/cards/summaries';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/parts';

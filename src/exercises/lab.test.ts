@@ -8,7 +8,7 @@ import type { Message } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { inputsOf } from '../labs/testing/runs';
 import { isPlain, pressNext, saysOf } from '../labs/testing/steps';
-import { showFace } from '../run/cards/faces';
+import { viewOfSummary } from '../run/cards/summaries';
 import { inspectNode } from '../run/cards/inspecting';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
@@ -132,8 +132,10 @@ it.each(exercises.filter(({ id }) => id !== 'spread' && id !== 'thrift'))(
     session.advance(failure.atUs);
     session.seekEvent(failure.events);
     expect(await flawsOf(run)).toEqual([]);
-    const faces = session.sim.world.nodes.map((node) => showFace(session.sim, node, failure.atUs));
-    expect(faces.flatMap((face) => (face.isBlamed ? face.id : []))).toEqual(failure.nodes.slice(0, 1));
+    const summaries = session.sim.world.nodes.map((node) => viewOfSummary(session.sim, node, failure.atUs));
+    expect(summaries.flatMap((summary) => (summary.isBlamed ? summary.id : []))).toEqual(
+      failure.nodes.slice(0, 1),
+    );
     if (failure.inputs.length > 0)
       expect(textOf(narrate(session)?.parts ?? [])).toContain(failure.says.slice(0, -1));
     const why = explainWhy(session, { about: 'event', event: failure.events })?.steps ?? [];

@@ -1,5 +1,5 @@
 /** Joins a kind and its traits into the `NodeKind` that the event loop runs. */
-import type { AnyNodeKind, Context, Face, NodeKind } from './contract';
+import type { AnyNodeKind, Context, NodeSummary, NodeKind } from './contract';
 import type { Messages } from './exchange';
 import type { Message, Named } from './message';
 import type { ParamSpecs } from './params';
@@ -8,7 +8,7 @@ import type { Behaviour, Handler, Handlers, Trait } from './trait';
 
 type Disk<S> = 'durable' extends keyof S ? S['durable'] : undefined;
 type Joined = 'boot' | 'restart' | 'onTimer' | 'onWork' | 'inside' | keyof Behaviour<never, never>;
-type WithDefault = 'params' | 'onMessage' | 'face' | 'inspect';
+type WithDefault = 'params' | 'onMessage' | 'summary' | 'inspect';
 
 /** What a kind says of itself. Without `onMessage` a request fails and a note is ignored; a source ignores both. */
 export interface NodeSpec<P extends ParamSpecs, S, M extends Messages>
@@ -56,7 +56,7 @@ export function defineNode<const P extends ParamSpecs, S, M extends Messages = M
     onTimer: byName(spec, all, 'timers'),
     onWork: byName(spec, all, 'works'),
     onProbe: lastOf(all, 'onProbe'),
-    face: spec.face ?? lastOf(traits, 'face') ?? requestsFace,
+    summary: spec.summary ?? lastOf(traits, 'summary') ?? requestsSummary,
     inspect: spec.inspect ?? ((state) => inspected(traits, state)),
     inside: lastOf(traits, 'inside'),
   };
@@ -147,8 +147,8 @@ function byName(
   };
 }
 
-/** The default of `face`. */
-export function requestsFace(): Face {
+/** The default of `summary`. */
+export function requestsSummary(): NodeSummary {
   const value = { metric: 'requests.completed', stat: 'rate' } as const;
   return { headline: { value, unit: '/s', help: 'requests answered per second' }, meters: [] };
 }

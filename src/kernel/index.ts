@@ -5,7 +5,7 @@ export type {
   CallOptions,
   Context,
   Dial,
-  Face,
+  NodeSummary,
   MachineView,
   MetricSpec,
   ModeChange,
@@ -17,7 +17,7 @@ export type {
   Tone,
   Unaffected,
 } from './contract';
-export { defineNode, failEverything, failRequests, ignore, requestsFace } from './define-node';
+export { defineNode, failEverything, failRequests, ignore, requestsSummary } from './define-node';
 export { defineInvariant } from './define-invariant';
 export { sampleZipf, zipfTable, type Distribution, type DistributionName } from './distributions';
 export { memoOf } from './call-record';

@@ -53,7 +53,7 @@ export class Simulation {
   /** Called when a message is put on its link, also one that is then lost. */
   onSend: ((message: Message) => void) | null = null;
   /**
-   * A counter per node that grows whenever something happens to the node. The page uses it to find the faces that
+   * A counter per node that grows whenever something happens to the node. The page uses it to find the summaries that
    * changed.
    */
   readonly touched: Int32Array;

@@ -1,5 +1,5 @@
 /** A trait is behaviour that many kinds share, such as a pool of workers. A kind names it once, and gets all of it. */
-import type { Face, MetricSpec, PolicyUse } from './contract';
+import type { NodeSummary, MetricSpec, PolicyUse } from './contract';
 import type { CallEnd, Message, Timer, Work } from './message';
 import type { ParamSpecs, PortType } from './params';
 import type { Plain } from './plain';
@@ -47,7 +47,7 @@ export interface Trait<C extends WithParams, S> extends Behaviour<C, S> {
   /** The words for its timers and its work, as in `steps.events` of a kind. */
   events?: Readonly<Record<string, string>>;
   /** The card of a kind without one of its own. */
-  face?: (state: S, params: C['params']) => Face;
+  summary?: (state: S, params: C['params']) => NodeSummary;
   /** For a kind without `inspect`: what *Inspect* shows in place of fields of the state. */
   inspect?: (state: S) => Readonly<Record<string, Plain>>;
   /** The name of the inside of a kind without one of its own. */

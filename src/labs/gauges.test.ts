@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { GaugeOf } from '../kernel/gauges';
 import { US_PER_S } from '../kernel/time';
 import type { SimNode } from '../kernel/world';
-import { showFace } from '../run/cards/faces';
+import { viewOfSummary } from '../run/cards/summaries';
 import type { Session } from '../run/session';
 import { summarise, viewOf } from '../run/metrics/view';
 import { loadAllParts } from '../scenario/parts';
@@ -149,7 +149,7 @@ describe('acknowledged writes that a new primary lacks', { timeout: 60_000 }, ()
 describe('the warning of old answers', { timeout: 60_000 }, () => {
   const warned = async (inputs: string[]): Promise<string[]> => {
     const { sim, playheadUs } = await ran('social-feed', 12, { inputs });
-    return sim.world.nodes.filter((node) => showFace(sim, node, playheadUs).getsOld).map(({ id }) => id);
+    return sim.world.nodes.filter((node) => viewOfSummary(sim, node, playheadUs).getsOld).map(({ id }) => id);
   };
 
   it('stands on the readers of the store that is out of date, while they get to it', async () => {

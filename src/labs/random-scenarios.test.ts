@@ -36,7 +36,7 @@ function run({ scenario, invariants, inputs }: RandomCase, seed: number): boolea
   const { sim } = session;
   sim.advance(UNTIL_SEC * US_PER_S, EVENTS);
   for (const node of sim.world.nodes.filter(({ up }) => up)) {
-    sim.kindOf(node).face(node.state, node.params, node.policies, sim.world.nodes);
+    sim.kindOf(node).summary(node.state, node.params, node.policies, sim.world.nodes);
     sim.kindOf(node).inspect(node.state, node.params, sim.world.nowUs);
   }
   const scout = new Scout(session, sim.world.events);

@@ -6,7 +6,7 @@ import type { Act, RunSpec } from '../run/session';
 import type { ChartContext, SignalScope } from '../scenario/signals';
 
 export type { LessonStepAsk, StagedLessonStep, Track } from '../run/lesson/stage';
-export type { ClientSignals } from '../run/cards/faces';
+export type { ClientSignals } from '../run/cards/summaries';
 export type { LessonData } from '../run/metrics/lesson';
 export type { RowAsk, RowData, SignalData } from '../run/metrics/row';
 export type { ErrorReason, Signals } from '../run/metrics/signals';

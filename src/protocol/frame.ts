@@ -1,6 +1,6 @@
 /** A frame: what the page draws of a run at one moment. */
 import type { InvariantStanding } from '../kernel/invariant';
-import type { ShownFace } from '../run/cards/faces';
+import type { SummaryView } from '../run/cards/summaries';
 import type { ShownInsides } from '../run/cards/insides';
 import type { Clip, InputLog } from '../run/history/log';
 import type { Mark } from '../run/history/marks';
@@ -58,8 +58,8 @@ export interface Frame {
    */
   dials: Float64Array;
   flashes: Flash[];
-  /** Faces that changed. */
-  faces: ShownFace[];
+  /** Summaries that changed. */
+  summaries: SummaryView[];
   /** The time of the next event; Infinity when there is none. */
   nextUs: number;
   invariants: InvariantStanding[];

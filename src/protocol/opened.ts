@@ -2,7 +2,7 @@
 import type { ClusterWords } from '../kernel/cluster-words';
 import type { Glyph } from '../kernel/contract';
 import type { ParamSpec } from '../kernel/params';
-import type { OfferedAction } from '../run/cards/faces';
+import type { OfferedAction } from '../run/cards/summaries';
 
 export interface OpenedNode {
   id: string;

@@ -300,12 +300,12 @@ describe('flashes', () => {
 });
 
 describe('what is sent', () => {
-  it('is every face at first, then only those that changed', async () => {
+  it('is every summary at first, then only those that changed', async () => {
     const rig = await rigWithRun();
     rig.tick(0, 1);
-    expect(rig.lastFrame.faces.map(({ id }) => id)).toEqual(['clients', 'front', 'back']);
+    expect(rig.lastFrame.summaries.map(({ id }) => id)).toEqual(['clients', 'front', 'back']);
     rig.tick(0, 1);
-    expect(rig.lastFrame.faces).toEqual([]);
+    expect(rig.lastFrame.summaries).toEqual([]);
   });
 
   it('is faces a dozen times a second, not sixty', async () => {
@@ -314,16 +314,16 @@ describe('what is sent', () => {
       rig.nowMs += 16;
       rig.tick(16, 1);
     }
-    const withFaces = rig.frames.filter(({ faces }) => faces.length > 0);
-    expect(withFaces.length).toBeGreaterThan(15);
-    expect(withFaces.length).toBeLessThanOrEqual(120 / 5);
+    const withSummaries = rig.frames.filter(({ summaries }) => summaries.length > 0);
+    expect(withSummaries.length).toBeGreaterThan(15);
+    expect(withSummaries.length).toBeLessThanOrEqual(120 / 5);
   });
 
-  it('is the faces of this very moment when the run is paused', async () => {
+  it('is the summaries of this very moment when the run is paused', async () => {
     const rig = await rigWithRun();
-    const faces = new Map<string, unknown>();
+    const summaries = new Map<string, unknown>();
     const take = (): void => {
-      for (const face of rig.lastFrame.faces) faces.set(face.id, face);
+      for (const summary of rig.lastFrame.summaries) summaries.set(summary.id, summary);
     };
     for (let i = 0; i < 43; i++) {
       rig.nowMs += 16;
@@ -334,7 +334,7 @@ describe('what is sent', () => {
     take();
     const fresh = await rigWithRun();
     await fresh.ask('seek', { us: rig.lastFrame.position.us });
-    expect([...faces.values()]).toEqual(fresh.lastFrame.faces);
+    expect([...summaries.values()]).toEqual(fresh.lastFrame.summaries);
   });
 
   it('is the log and its clips once, and again only when something was done', async () => {

@@ -14,7 +14,7 @@ import {
   type Detail,
   type Flash,
 } from '../protocol/messages';
-import { dialOf } from '../run/cards/faces';
+import { dialOf } from '../run/cards/summaries';
 import type { Session } from '../run/session';
 
 /** Above this number, messages are not drawn one by one. */

@@ -1,6 +1,6 @@
 /** Requests about many nodes at once: for charts, and for views that show nodes side by side. */
 import type { Answer, RequestMessage, Requests } from '../protocol/messages';
-import { givesPicture, glanceAt } from '../run/cards/faces';
+import { givesPicture, glanceAt } from '../run/cards/summaries';
 import { chartData } from '../run/metrics/charts';
 import { rowData } from '../run/metrics/row';
 import type { Session } from '../run/session';

@@ -197,7 +197,7 @@ describe('acting', () => {
     expect(rig.lastFrame.clips).toMatchObject([{ input: { action: 'crash' }, endsAtUs: null }]);
     rig.nowMs += 100;
     rig.tick(100, 1);
-    expect(rig.lastFrame.faces.find(({ id }) => id === 'back')).toMatchObject({ life: 'down' });
+    expect(rig.lastFrame.summaries.find(({ id }) => id === 'back')).toMatchObject({ life: 'down' });
   });
 
   it('in the past opens a branch, and the old future can be returned to', async () => {

@@ -12,7 +12,7 @@ import type {
   RunId,
   ToWorker,
 } from '../protocol/messages';
-import { machinesOf } from '../run/cards/faces';
+import { machinesOf } from '../run/cards/summaries';
 import { EditProblem } from '../run/history/log';
 import { allWindows, wholeRunSignals } from '../run/metrics/whole-run';
 import { ScenarioProblem } from '../scenario/build';

@@ -1,6 +1,6 @@
 import type { Model } from '../kernel/model';
 import type { Opened } from '../protocol/messages';
-import { offeredActions } from '../run/cards/faces';
+import { offeredActions } from '../run/cards/summaries';
 import { DERIVED } from '../run/metrics/metrics-of';
 import { hasInside } from '../scenario/parts';
 

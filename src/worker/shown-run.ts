@@ -2,7 +2,7 @@
 import { standings } from '../kernel/invariant';
 import { RunStopped } from '../kernel/stopped';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
-import { showFace, type ShownFace } from '../run/cards/faces';
+import { viewOfSummary, type SummaryView } from '../run/cards/summaries';
 import { clipsOf, type Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
@@ -21,7 +21,7 @@ const MEASURED_MS = 500;
 /** The most real time that one tick can cover. So a page that was asleep does not jump forward. */
 const LONGEST_TICK_MS = 100;
 /** Interval, in real milliseconds, of new faces for nodes whose metrics alone have changed. */
-const FACES_EVERY_MS = 80;
+const SUMMARIES_EVERY_MS = 80;
 /** The numbers of the line and of the clients' cards change this often: nobody reads faster. */
 const COUNTS_EVERY_MS = 250;
 /** Words that have not come are asked for again after so many real milliseconds. */
@@ -45,10 +45,10 @@ export class ShownRun {
   /** The run must reach the playhead of another run, whatever time that takes. */
   private following = false;
   private generation = 0;
-  private facesAtMs = -Infinity;
+  private summariesAtMs = -Infinity;
   private countsAtMs = -Infinity;
-  private readonly clientSignals: ShownFace['signals'][] = [];
-  private sentFaces = new Map<string, string>();
+  private readonly clientSignals: SummaryView['signals'][] = [];
+  private sentSummaries = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
   private scanned = 0;
@@ -252,7 +252,7 @@ export class ShownRun {
 
   /** Parts that are drawn only now and then are drawn in the next frame. */
   private hurry(): void {
-    this.facesAtMs = -Infinity;
+    this.summariesAtMs = -Infinity;
     this.countsAtMs = -Infinity;
   }
 
@@ -273,8 +273,8 @@ export class ShownRun {
     // At the head of a branch the log is a new object in every frame, but only the time of the head differs.
     const logChanged = this.sentInputs !== inputs;
     this.sentInputs = inputs;
-    const hasFaces = logChanged || nowMs - this.facesAtMs >= FACES_EVERY_MS;
-    const counts = logChanged || (hasFaces && nowMs - this.countsAtMs >= COUNTS_EVERY_MS);
+    const hasSummaries = logChanged || nowMs - this.summariesAtMs >= SUMMARIES_EVERY_MS;
+    const counts = logChanged || (hasSummaries && nowMs - this.countsAtMs >= COUNTS_EVERY_MS);
     if (counts) this.countsAtMs = nowMs;
     const narration = counts || !this.narrator || this.owesWords ? this.narration(nowMs) : undefined;
     const news = this.newMarks();
@@ -292,7 +292,7 @@ export class ShownRun {
       links: packLinks(sim),
       dials: packDials(sim),
       flashes,
-      faces: hasFaces ? this.changedFaces(nowMs, counts) : [],
+      summaries: hasSummaries ? this.changedSummaries(nowMs, counts) : [],
       nextUs: sim.nextUs(),
       invariants: standings(sim),
       ...news,
@@ -326,18 +326,18 @@ export class ShownRun {
     return undefined;
   }
 
-  private changedFaces(nowMs: number, counts: boolean): ShownFace[] {
-    this.facesAtMs = nowMs;
+  private changedSummaries(nowMs: number, counts: boolean): SummaryView[] {
+    this.summariesAtMs = nowMs;
     const { sim, playheadUs } = this.session;
-    const changed: ShownFace[] = [];
+    const changed: SummaryView[] = [];
     for (const node of sim.world.nodes) {
-      const face = showFace(sim, node, playheadUs, this.charts.step);
-      if (counts) this.clientSignals[node.index] = face.signals;
-      else if (face.signals) face.signals = this.clientSignals[node.index];
-      const text = JSON.stringify(face);
-      if (this.sentFaces.get(node.id) === text) continue;
-      this.sentFaces.set(node.id, text);
-      changed.push(face);
+      const summary = viewOfSummary(sim, node, playheadUs, this.charts.step);
+      if (counts) this.clientSignals[node.index] = summary.signals;
+      else if (summary.signals) summary.signals = this.clientSignals[node.index];
+      const text = JSON.stringify(summary);
+      if (this.sentSummaries.get(node.id) === text) continue;
+      this.sentSummaries.set(node.id, text);
+      changed.push(summary);
     }
     return changed;
   }

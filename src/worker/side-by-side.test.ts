@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { freePlays, labsForLaws } from '../labs/testing/free-play';
 import { sessionOf } from '../labs/testing/runs';
-import type { ShownFace } from '../run/cards/faces';
+import type { SummaryView } from '../run/cards/summaries';
 import { signalsNow } from '../run/metrics/signals';
 import { errorRateOf, gridAt, type StepGrid } from '../scenario/signals';
 import { ShownRun } from './shown-run';
@@ -11,13 +11,13 @@ import { ShownRun } from './shown-run';
 const END_US = 5_350_000;
 const SHORT: StepGrid = { windowUs: 200_000, originUs: 1_100_000, untilUs: 10 * US_PER_S };
 
-/** The faces that a page has once the run stands at the end. */
-function facesOf(run: ShownRun): Record<string, ShownFace> {
-  const faces: Record<string, ShownFace> = {};
+/** The summaries that a page has once the run stands at the end. */
+function summariesOf(run: ShownRun): Record<string, SummaryView> {
+  const summaries: Record<string, SummaryView> = {};
   run.follow({ type: 'follow', run: run.id, us: END_US, speed: 0 });
-  do if (run.slice()) for (const face of run.frame().faces) faces[face.id] = face;
+  do if (run.slice()) for (const summary of run.frame().summaries) summaries[summary.id] = summary;
   while (run.behind);
-  return faces;
+  return summaries;
 }
 
 describe.each(await labsForLaws())('$id', ({ lab }) => {
@@ -38,11 +38,11 @@ describe.each(await labsForLaws())('$id', ({ lab }) => {
           () => undefined,
         );
         run.setChartContext({ scope: {}, step });
-        return { run, faces: facesOf(run) };
+        return { run, summaries: summariesOf(run) };
       });
-      expect(slow.faces).toEqual(fast.faces);
+      expect(slow.summaries).toEqual(fast.summaries);
 
-      const clients = Object.values(slow.faces).flatMap(({ signals }) => signals ?? []);
+      const clients = Object.values(slow.summaries).flatMap(({ signals }) => signals ?? []);
       const throughput = clients.reduce((sum, one) => sum + one.throughput, 0);
       const errors = clients.reduce((sum, one) => sum + one.errors, 0);
       expect(signalsNow(fast.run.session, {}, gridAt(step, END_US))).toMatchObject({

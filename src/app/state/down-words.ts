@@ -1,11 +1,11 @@
 /** The two faults that take a node down, in the words of the page. */
-import type { ShownFace } from '../../protocol/messages';
+import type { SummaryView } from '../../protocol/messages';
 
 export const CRASH_HELP = 'The machine falls silent. Others notice it only when their timeouts end.';
 export const KILL_HELP =
   'Kill the process, as kill -9 does. Connections close, and calls are refused at once.';
 
 /** The state of a node that is down. */
-export function downWord(face: Pick<ShownFace, 'killed'> | undefined): 'killed' | 'crashed' {
-  return face?.killed ? 'killed' : 'crashed';
+export function downWord(summary: Pick<SummaryView, 'killed'> | undefined): 'killed' | 'crashed' {
+  return summary?.killed ? 'killed' : 'crashed';
 }

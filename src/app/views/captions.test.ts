@@ -5,7 +5,7 @@ import { openLab } from '../../labs/testing/open-lab';
 import type { Transactions } from '../../nodes/commit/shown';
 import type { Board, BoardRow } from '../../nodes/serving/shown';
 import { play } from '../../run/lesson/play';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import { showInsides } from '../../run/cards/insides';
 import { viewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';

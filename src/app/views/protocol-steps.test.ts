@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Transactions } from '../../nodes/commit/shown';
 import type { Board, Clash } from '../../nodes/serving/shown';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import { viewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { pausedStep, pressesOf } from '../diagram/instruments/testing/steps';

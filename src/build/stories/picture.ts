@@ -2,7 +2,7 @@
 import { drawMarks, type Tokens } from '../../app/diagram/instruments/paint';
 import { stillOf, type Moment, type Still } from '../../app/features/export/still';
 import { standings } from '../../kernel/invariant';
-import { givesPicture, glanceAt, showFace } from '../../run/cards/faces';
+import { givesPicture, glanceAt, viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/history/log';
 import type { Session } from '../../run/session';
 import type { StepGrid } from '../../scenario/signals';
@@ -30,7 +30,7 @@ function momentOf(lab: Lab, session: Session, step?: StepGrid): Moment {
     position,
     opened: openedOf(model, []),
     insidesOf: (cards) => insidesOf(session, { cards, names: lab.names ?? {} }, () => undefined),
-    faces: sim.world.nodes.map((node) => showFace(sim, node, nowUs, step)),
+    summaries: sim.world.nodes.map((node) => viewOfSummary(sim, node, nowUs, step)),
     clips: clipsOf(session.branch.inputs, session.marks),
     traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },
     pictures: (name, ask) =>

@@ -12,7 +12,7 @@ import type { Box, Point } from '../../app/diagram/canvas/geometry';
 import { box } from '../../app/diagram/instruments/marks';
 import { drawMarks } from '../../app/diagram/instruments/paint';
 import { marksOf } from '../../app/features/outage/marks';
-import { showFace } from '../../run/cards/faces';
+import { viewOfSummary } from '../../run/cards/summaries';
 import { clipsOf } from '../../run/history/log';
 import { rowData } from '../../run/metrics/row';
 import { ghostOf } from '../../worker/lesson';
@@ -40,7 +40,7 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
   const range = isStop ? { fromUs: 0, toUs: playheadUs } : rangeAt(subject, playheadUs);
   const ask = rowAsk(setting, range, playheadUs);
   const clips = clipsOf(branch.inputs, marks);
-  const faces = sim.world.nodes.map((node) => showFace(sim, node, playheadUs));
+  const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
   const { step } = subject;
   const other = step?.firstRun && {
     name: step.firstRun.names.before,
@@ -53,7 +53,7 @@ export function rowOfStep({ lab, session, of }: StepRun): Row {
   return rowOf({
     ...{ ...setting, range, marks, data: rowData(session, ask), other: other ?? undefined },
     clips: isStop ? namedClips(clips, marksOf(of.guide, branch.inputs, false)) : titledClips(clips, opened),
-    absent: new Set(faces.flatMap(({ id, life }) => (life === 'absent' ? id : []))),
+    absent: new Set(summaries.flatMap(({ id, life }) => (life === 'absent' ? id : []))),
   });
 }
 

@@ -3,7 +3,7 @@ import { totalsOf } from '../../kernel/readings';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import { inputsOf } from '../../labs/testing/runs';
-import { showFace } from '../../run/cards/faces';
+import { viewOfSummary } from '../../run/cards/summaries';
 import { buildModel } from '../../scenario/build';
 import { builtIn as kinds } from '../../scenario/parts';
 import { onNodes } from '../../scenario/targets';
@@ -85,10 +85,10 @@ function* course(scenario: Scenario, [seconds, ...inputs]: Ordeal): Generator<Se
     sim.advance(us);
     const { metrics } = sim.world;
     const { count } = totalsOf(metrics, us);
-    const faces = us === US_PER_S ? sim.world.nodes.map((node) => showFace(sim, node, us)) : [];
+    const summaries = us === US_PER_S ? sim.world.nodes.map((node) => viewOfSummary(sim, node, us)) : [];
     const counts = Array.from(metrics.counters, (_, index) => count(index));
     yield {
-      hash: sim.hashHex() + JSON.stringify(faces),
+      hash: sim.hashHex() + JSON.stringify(summaries),
       figures: `${counts.join()} ${metrics.gauges.join()}`,
     };
   }

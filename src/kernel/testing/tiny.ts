@@ -23,7 +23,7 @@ export function tinyKind<P extends ParamSpecs, S>(parts: Partial<NodeKind<P, S>>
     params: {},
     boot: () => ({}),
     onMessage: () => undefined,
-    face: () => ({ headline: { value: 0, unit: '', help: '' }, meters: [] }),
+    summary: () => ({ headline: { value: 0, unit: '', help: '' }, meters: [] }),
     inspect: () => null,
   };
   return { ...nothing, ...parts } as unknown as AnyNodeKind;

@@ -11,7 +11,7 @@ import type { Exchanges, Matrix } from '../../nodes/serving/shown';
 import { peek } from '../../patterns/cache/index';
 import type { HttpResponse } from '../../patterns/edge/index';
 import { contentOf } from '../../patterns/http-api/index';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';

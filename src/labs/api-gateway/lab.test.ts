@@ -6,7 +6,7 @@ import { claimedUserOf, ownerOf } from '../../nodes/edge/site';
 import { answersIn, between, statusesOf, type Answer } from '../../nodes/edge/testing/answers';
 import type { Matrix } from '../../nodes/serving/shown';
 import { ORDERS, type Order } from '../../patterns/edge/index';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
-import { showFace, type ShownFace } from '../../run/cards/faces';
+import { viewOfSummary, type SummaryView } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';
@@ -63,53 +63,53 @@ describe('a slow dependency: its rate × the time a call holds a thread is ten t
 });
 
 /** The content of a card after a run. */
-function faceOf({ sim, playheadUs }: Session, id: string): ShownFace {
+function summaryOf({ sim, playheadUs }: Session, id: string): SummaryView {
   const node = nodeOf(sim.world, id);
   if (!node) throw new Error(`There is no node called ${id}.`);
-  return showFace(sim, node, playheadUs);
+  return viewOfSummary(sim, node, playheadUs);
 }
 
 describe('what has run out', BUSY, () => {
   const slow = ['4s slow reviews 200'];
-  const meter = (face: ShownFace, label: string) => face.meters.find((one) => one.label === label);
+  const meter = (summary: SummaryView, label: string) => summary.meters.find((one) => one.label === label);
 
   it('threads: every place is taken, and the card says so', () => {
-    const face = faceOf(runFor(lab, 9, { inputs: slow }), 'shop');
-    expect(face.chip).toEqual({ text: 'out of threads', tone: 'bad' });
-    expect(meter(face, 'threads')).toMatchObject({ text: '16 of 16', places: Array(16).fill('bad') });
+    const summary = summaryOf(runFor(lab, 9, { inputs: slow }), 'shop');
+    expect(summary.chip).toEqual({ text: 'out of threads', tone: 'bad' });
+    expect(meter(summary, 'threads')).toMatchObject({ text: '16 of 16', places: Array(16).fill('bad') });
   });
 
   it('connections: threads wait for one', () => {
     const knobs = { 'shop.workers': 400, 'gateway.workers': 400, 'shop.connections': 10 };
-    const face = faceOf(runFor(lab, 7, { inputs: slow, knobs }), 'shop');
-    expect(face.chip).toEqual({ text: 'no connection', tone: 'bad' });
-    expect(meter(face, 'connections')).toMatchObject({ text: '10 of 10', places: Array(10).fill('bad') });
-    expect(meter(face, 'threads')?.ratio).toBeLessThan(0.5);
+    const summary = summaryOf(runFor(lab, 7, { inputs: slow, knobs }), 'shop');
+    expect(summary.chip).toEqual({ text: 'no connection', tone: 'bad' });
+    expect(meter(summary, 'connections')).toMatchObject({ text: '10 of 10', places: Array(10).fill('bad') });
+    expect(meter(summary, 'threads')?.ratio).toBeLessThan(0.5);
   });
 
   it('memory: it fills, and the process dies of it and comes back', () => {
     const { knobs } = experiment('memory');
-    const before = faceOf(runFor(lab, 8, { inputs: slow, knobs }), 'shop');
+    const before = summaryOf(runFor(lab, 8, { inputs: slow, knobs }), 'shop');
     expect(meter(before, 'memory')?.tone).toBe('warn');
     const session = runFor(lab, 8, { inputs: slow, knobs });
-    while (faceOf(session, 'shop').life === 'up') session.stepEvent();
-    expect(faceOf(session, 'shop')).toMatchObject({ life: 'down', died: 'out of memory' });
+    while (summaryOf(session, 'shop').life === 'up') session.stepEvent();
+    expect(summaryOf(session, 'shop')).toMatchObject({ life: 'down', died: 'out of memory' });
     // 512 MB hold 128 requests of 4 MB.
     expect(viewOf(session).count('shop.requests.lost')).toBe(129);
     session.advance(session.playheadUs + 3 * US_PER_S);
-    expect(faceOf(session, 'shop')).toMatchObject({ life: 'up', died: '' });
+    expect(summaryOf(session, 'shop')).toMatchObject({ life: 'up', died: '' });
   });
 
   it('nothing, where a limit adapts: the card shows it', () => {
     const session = runFor(lab, 12, { knobs: experiment('adaptive').knobs });
-    expect(faceOf(session, 'shop').chip?.text).toMatch(/^limit \d\d$/);
+    expect(summaryOf(session, 'shop').chip?.text).toMatch(/^limit \d\d$/);
   });
 
   it('with bulkheads, only what is kept for the slow one', () => {
-    const face = faceOf(runFor(lab, 9, { inputs: slow, knobs: { 'shop.bulkhead': true } }), 'shop');
-    expect(face.meters.map(({ label }) => label)).toEqual(['threads', '→ stock', '→ reviews']);
-    expect(meter(face, '→ reviews')).toMatchObject({ text: '10 of 10', tone: 'bad' });
-    expect(meter(face, '→ stock')?.tone).toBe('calm');
+    const summary = summaryOf(runFor(lab, 9, { inputs: slow, knobs: { 'shop.bulkhead': true } }), 'shop');
+    expect(summary.meters.map(({ label }) => label)).toEqual(['threads', '→ stock', '→ reviews']);
+    expect(meter(summary, '→ reviews')).toMatchObject({ text: '10 of 10', tone: 'bad' });
+    expect(meter(summary, '→ stock')?.tone).toBe('calm');
   });
 });
 
@@ -120,7 +120,7 @@ describe('a fallback says what it stands for', BUSY, () => {
   ])('%s', (input, knobs, chip) => {
     const session = runFor(lab, 12, { inputs: [input], knobs });
     const run = viewOf(session);
-    expect(faceOf(session, 'shop').chip?.text).toBe(chip);
+    expect(summaryOf(session, 'shop').chip?.text).toBe(chip);
     expect(run.count('errorsPerSec')).toBe(0);
     // From half a second later on, readers get only fallback answers. Buyers never get one.
     expect(run.count('readers.requests.degraded', 6, 12)).toBe(

@@ -7,7 +7,7 @@ import type { EventBusState } from '../../nodes/events/event-bus/state';
 import type { EventStoreState } from '../../nodes/events/event-store/index';
 import type { ReadModelState } from '../../nodes/events/read-model/state';
 import { fold, inFlight, nothingYet, waiting, type Shows, type Value } from '../../patterns/cqrs/index';
-import { showFace } from '../../run/cards/faces';
+import { viewOfSummary } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
@@ -88,9 +88,9 @@ describe('cards', BUSY, () => {
     const [names, balances] = ['names', 'balances'].map((id) => {
       const node = nodeOf(sim.world, id);
       if (!node) throw new Error(`There is no ${id}.`);
-      return showFace(sim, node, playheadUs);
+      return viewOfSummary(sim, node, playheadUs);
     });
-    const behind = (face: typeof names): number => Number(face.headline.value);
+    const behind = (summary: typeof names): number => Number(summary.headline.value);
     expect(behind(names)).toBeLessThan(5);
     expect(behind(balances)).toBeGreaterThan(30);
     expect(balances.chip?.text).toBe('out of date');

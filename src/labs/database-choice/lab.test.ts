@@ -7,7 +7,7 @@ import { candidatesOf } from '../../nodes/stores/measures';
 import type { Adviser } from '../../nodes/stores/shown';
 import type { Task } from '../../patterns/access-paths/index';
 import { advise, PATHS, type Advice, type Answers, type Candidate } from '../../patterns/choice/index';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';

@@ -4,7 +4,7 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { tableOf } from '../../app/views/board/layout';
 import type { Board, BoardRow } from '../../nodes/serving/shown';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';

@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import { nodeOf } from '../../kernel/world';
 import type { QueryLog, QueryRounds } from '../../nodes/graphql/shown';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import type { KnobValues } from '../../scenario/build';

@@ -1,7 +1,7 @@
 /** Tests a balancer with so few healthy servers that it sends requests to all servers again. */
 import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../kernel/world';
-import { showFace } from '../../run/cards/faces';
+import { viewOfSummary } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import { runFor } from '../testing/runs';
@@ -13,7 +13,7 @@ const servers = ['s1', 's2', 's3', 's4'];
 
 function chipOf({ sim, playheadUs }: Session): string | undefined {
   const node = nodeOf(sim.world, 'lb');
-  return node && showFace(sim, node, playheadUs).chip?.text;
+  return node && viewOfSummary(sim, node, playheadUs).chip?.text;
 }
 
 describe('panic', BUSY, () => {

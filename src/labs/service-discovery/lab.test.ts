@@ -9,7 +9,7 @@ import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_MS } from '../../kernel/time';
 import type { Beliefs } from '../../nodes/serving/shown';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';

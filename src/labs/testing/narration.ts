@@ -1,7 +1,7 @@
 /** Laws of the narration: what it says must be what the counters and the cards show. */
 import { askedBetween } from '../../kernel/asked';
 import { US_PER_S } from '../../kernel/time';
-import { showFace } from '../../run/cards/faces';
+import { viewOfSummary } from '../../run/cards/summaries';
 import { chartedErrors } from '../../run/narration/testing/figures';
 import { countOf } from '../../run/metrics/metrics-of';
 import type { Session } from '../../run/session';
@@ -81,24 +81,27 @@ function wrongStates(session: Session, { parts, rule }: Narration): string[] {
   const failed = failedSince(session, nowUs - US_PER_S / 2);
   const saysWell =
     /(requests|counting|chat) go(es)? on|are answered|notice nothing|no request fails|all is well/i;
-  const faces = nodes.filter(({ present }) => present).map((node) => showFace(sim, node, nowUs));
-  const isShort = ({ headline: { value, unit } }: (typeof faces)[number]): boolean =>
+  const summaries = nodes.filter(({ present }) => present).map((node) => viewOfSummary(sim, node, nowUs));
+  const isShort = ({ headline: { value, unit } }: (typeof summaries)[number]): boolean =>
     /^(ready|healthy)$/.test(unit) && !/^(\d+) of \1$/.test(String(value));
   const problems: [boolean, string][] = [
     [saysWell.test(text) && answers(4) === 0, 'no answer has come for 4 s'],
     [saysWell.test(text) && failed > 0, 'requests fail'],
     [/(nobody|no request from .*) is served/i.test(text) && answers(0.4) > 0, 'answers come'],
-    [rule === 'well' && faces.some(({ life, paused }) => life === 'down' || paused), 'a node does not run'],
-    [rule === 'well' && faces.some(isShort), 'a card says that a server is missing'],
+    [
+      rule === 'well' && summaries.some(({ life, paused }) => life === 'down' || paused),
+      'a node does not run',
+    ],
+    [rule === 'well' && summaries.some(isShort), 'a card says that a server is missing'],
   ];
   return problems.flatMap(([isSo, problem]) => (isSo ? [problem] : []));
 }
 
 /** Wrong plurals in the line and on the cards. */
 function wrongWords({ sim, playheadUs }: Session, { parts }: Narration): string[] {
-  const faces = sim.world.nodes.map((node) => showFace(sim, node, playheadUs));
-  const cards = faces.flatMap(({ chip, slots, note }) => [chip?.text ?? '', slots?.label ?? '', note]);
-  const twice = faces
+  const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
+  const cards = summaries.flatMap(({ chip, slots, note }) => [chip?.text ?? '', slots?.label ?? '', note]);
+  const twice = summaries
     .filter(({ headline: { value, unit }, slots }) => slots?.label === `${value} ${unit}`)
     .map(({ id }) => `${id} says the same twice`);
   return [...[textOf(parts), ...cards].filter((text) => BAD_WORDS.test(text)), ...twice];

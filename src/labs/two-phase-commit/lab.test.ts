@@ -5,7 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';
 import { beginnerOf } from '../../patterns/two-phase-commit/index';
-import { machinesOf } from '../../run/cards/faces';
+import { machinesOf } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -9,7 +9,7 @@ import type { Beliefs, Exchanges, Matrix } from '../../nodes/serving/shown';
 import { permissionOf } from '../../patterns/access/index';
 import { CAUSES } from '../../patterns/edge/index';
 import { readToken } from '../../patterns/tokens/index';
-import { glanceAt } from '../../run/cards/faces';
+import { glanceAt } from '../../run/cards/summaries';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { traced } from '../testing/traces';

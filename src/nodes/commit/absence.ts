@@ -1,7 +1,7 @@
 /** The words of the line about transactions while a node is gone. */
 import { stateOf, type Absence } from '../../kernel/index';
 import { counted, linked } from '../serving/phrases';
-import { countsOf } from './commit-participant/face';
+import { countsOf } from './commit-participant/summary';
 import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from './kinds';
 
 export function withoutCoordinator({ nodes, count }: Absence): string {

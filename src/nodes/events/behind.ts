@@ -1,6 +1,6 @@
 /** The distance between a read model and the store, seen from outside. The read model itself cannot know it. */
 import { diskOf, US_PER_S } from '../../kernel/index';
-import type { AppendLog, Face, Sampling, SeenNode } from '../../kernel/index';
+import type { AppendLog, NodeSummary, Sampling, SeenNode } from '../../kernel/index';
 import { EVENT_STORE } from './kinds';
 
 /** The events in the store; none unless the system has exactly one. */
@@ -30,7 +30,7 @@ export function sampleLag(
 /** Fewer events than this are on their way at any normal time. */
 const SOME = 10;
 
-export function behindFace(behind: number): Pick<Face, 'headline' | 'chip'> {
+export function behindSummary(behind: number): Pick<NodeSummary, 'headline' | 'chip'> {
   return {
     headline: {
       value: Math.max(0, behind),

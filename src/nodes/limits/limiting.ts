@@ -1,5 +1,5 @@
 /** The verdicts of gateways and counter stores, for the page and for invariants. */
-import type { Face, Plain, SeenNode, Shared, Tone } from '../../kernel/index';
+import type { NodeSummary, Plain, SeenNode, Shared, Tone } from '../../kernel/index';
 import type { Decision, LimiterSettings } from '../../patterns/rate-limiting/index';
 import { senderOf } from '../serving/senders';
 
@@ -62,7 +62,7 @@ export function roomOf({ algorithm, limit, burst }: LimiterSettings): number {
 const SLOTS_DRAWN = 20;
 
 /** The remaining requests of the client that has the fewest, as places on the card. Used places are empty. */
-export function limitSlots({ tightest }: Deciding, nodes: readonly SeenNode[]): Face['slots'] {
+export function limitSlots({ tightest }: Deciding, nodes: readonly SeenNode[]): NodeSummary['slots'] {
   if (tightest === null) return undefined;
   const { key, remaining, settings } = tightest;
   const room = roomOf(settings);

@@ -3,7 +3,16 @@
  * data; its node draws the service times, starts the work and sends the replies.
  */
 import { gauge } from '../../kernel/index';
-import type { Context, Face, Impact, Message, Probe, ProbeAnswer, Status, Tone } from '../../kernel/index';
+import type {
+  Context,
+  NodeSummary,
+  Impact,
+  Message,
+  Probe,
+  ProbeAnswer,
+  Status,
+  Tone,
+} from '../../kernel/index';
 
 /** A request inside a station. */
 export type Job<M extends Message = Message> = {
@@ -215,7 +224,7 @@ export const stationMetrics = {
 };
 
 /** The utilisation of the workers. It is shown as a warning while a job waits. */
-export function busyMeter(station: Station, workers: number): Face['meters'][number] {
+export function busyMeter(station: Station, workers: number): NodeSummary['meters'][number] {
   return {
     label: 'busy',
     text: { metric: 'busyWorkers', stat: 'mean', times: 100 / workers },

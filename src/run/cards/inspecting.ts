@@ -6,7 +6,7 @@ import { policyKind } from '../../kernel/policies';
 import type { Simulation } from '../../kernel/simulation';
 import { valueAt } from '../../kernel/sparse';
 import type { SimNode } from '../../kernel/world';
-import { machinesOf, offeredActions, showFace, type NodeDetails } from './faces';
+import { machinesOf, offeredActions, viewOfSummary, type NodeDetails } from './summaries';
 import { placeOf } from '../metrics/metrics-of';
 
 /** The state of a running node, as *Inspect* shows it. */
@@ -27,7 +27,7 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
     id: node.id,
     kind: kind.kind,
     title: kind.title,
-    face: showFace(sim, node, playheadUs),
+    summary: viewOfSummary(sim, node, playheadUs),
     params: Object.keys(kind.params).map((name) => ({
       name,
       value: node.params[name],

@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { Fact } from '../../scenario/guide';
-import { machinesOf } from '../cards/faces';
+import { machinesOf } from '../cards/summaries';
 import { measure } from '../metrics/measure';
 import type { Session } from '../session';
 import { viewOf } from '../metrics/view';

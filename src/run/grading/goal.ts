@@ -17,7 +17,7 @@ import {
 } from '../../scenario/guide-goal';
 import { inputWords } from '../../scenario/words';
 import { beginFigure } from '../lesson/figure';
-import { machinesOf, showFace } from '../cards/faces';
+import { machinesOf, viewOfSummary } from '../cards/summaries';
 import type { Session } from '../session';
 import { viewOf } from '../metrics/view';
 import { advance, runTo, type Steps } from './walk';
@@ -157,7 +157,8 @@ function hitBy({ sim, playheadUs }: Session, { action, target }: Input): string 
     if (!node?.present) return 'absent';
     const leading = sim.kindOf(node).narration?.leads?.mode;
     const leads =
-      showFace(sim, node, playheadUs).leads ?? machinesOf(sim, node).some(({ mode }) => mode === leading);
+      viewOfSummary(sim, node, playheadUs).leads ??
+      machinesOf(sim, node).some(({ mode }) => mode === leading);
     return leads ? 'leads' : 'present';
   });
   return states.join();

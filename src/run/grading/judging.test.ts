@@ -5,7 +5,7 @@ import { lab } from '../../labs/load-balancing/lab';
 import type { KnobValues } from '../../scenario/build';
 import type { Goal, Guide } from '../../scenario/guide';
 import { builtIn, loadParts } from '../../scenario/parts';
-import { machinesOf } from '../cards/faces';
+import { machinesOf } from '../cards/summaries';
 import { GoalJudge } from './goal';
 import { questionsOf } from './questions';
 import { finish, rightsOf, walk } from './walk';

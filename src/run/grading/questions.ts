@@ -7,7 +7,7 @@ import type { Catalogue } from '../../scenario/catalogue';
 import type { Guide, GuideAnswer, Stop } from '../../scenario/guide';
 import { GUIDE_LIMITS } from '../../scenario/guide-file';
 import type { GuideLab } from '../../scenario/guide-goal';
-import { machinesOf } from '../cards/faces';
+import { machinesOf } from '../cards/summaries';
 import { holds } from './facts';
 import type { Session } from '../session';
 import { viewOf } from '../metrics/view';

@@ -3,7 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { loadLab } from '../../labs/index';
 import { runFor } from '../../labs/testing/runs';
 import type { Lab } from '../../scenario/types';
-import { showFace } from '../cards/faces';
+import { viewOfSummary } from '../cards/summaries';
 import { setOut } from '../steering/until';
 import { narrate } from './index';
 import { textOf } from './parts';
@@ -42,7 +42,7 @@ it('line and card agree on how far a read model is behind without its bus', asyn
   const lab = await labOf('cqrs');
   const { sim, playheadUs } = runFor(lab, 16, { inputs: ['10s crash bus'] });
   const behind = sim.world.nodes
-    .map((node) => showFace(sim, node, playheadUs))
+    .map((node) => viewOfSummary(sim, node, playheadUs))
     .find(({ id }) => id === 'names')?.headline.value;
   expect(behind).toBeGreaterThan(30);
   expect(lineOf(lab, 16, '10s crash bus')).toContain(`are ${String(behind)} events behind`);

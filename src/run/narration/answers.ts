@@ -2,7 +2,7 @@
 import type { KindNarration } from '../../kernel/narration';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
-import { machinesOf } from '../cards/faces';
+import { machinesOf } from '../cards/summaries';
 import type { Mark } from '../history/marks';
 import { endsOf } from './group-faults';
 import type { Look } from './look';

@@ -84,7 +84,7 @@ function leads(sim: Simulation, node: SimNode): boolean {
   if (node.mode !== '') return node.mode === kind.narration.leads.mode;
   const { nodes, nowUs } = sim.world;
   // A node has no mode before its first change, so the first primary shows only on its card.
-  return kind.face(node.state, node.params, node.policies, nodes, nowUs).leads === true;
+  return kind.summary(node.state, node.params, node.policies, nodes, nowUs).leads === true;
 }
 
 /** All clients, a whole zone, or one member of a group: its leader, else its busiest. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadLab } from '../../labs/index';
 import { builtIn } from '../../scenario/parts';
-import { machinesOf } from '../cards/faces';
+import { machinesOf } from '../cards/summaries';
 import { createLog } from '../history/log';
 import { Session } from '../session';
 import { typedAct } from './typed-act';

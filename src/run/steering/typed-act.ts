@@ -1,7 +1,7 @@
 /** An input that happens now, in the words of the command line. A role may stand in place of a node. */
 import type { SimNode } from '../../kernel/world';
 import { readInput, readValue } from '../../scenario/typed-input';
-import { showFace } from '../cards/faces';
+import { viewOfSummary } from '../cards/summaries';
 import type { Act, Session } from '../session';
 
 /** `isVacant`: nobody has the role now, which may change soon. */
@@ -67,7 +67,7 @@ function leaderOf({ sim, playheadUs, marks }: Session): SimNode | undefined {
       ({ kind, node, event }) => kind === 'mode' && node === id && event <= sim.world.events,
     );
   return sim.world.nodes
-    .filter((node) => node.up && showFace(sim, node, playheadUs).leads === true)
+    .filter((node) => node.up && viewOfSummary(sim, node, playheadUs).leads === true)
     .sort((a, b) => changed(b) - changed(a))
     .at(0);
 }
@@ -77,6 +77,6 @@ function followerOf(session: Session): SimNode | undefined {
   const { sim, playheadUs } = session;
   const kind = leaderOf(session)?.kind;
   return sim.world.nodes.find(
-    (node) => node.up && node.kind === kind && showFace(sim, node, playheadUs).leads !== true,
+    (node) => node.up && node.kind === kind && viewOfSummary(sim, node, playheadUs).leads !== true,
   );
 }

@@ -6,7 +6,7 @@ import type { ProtocolStep } from '../../kernel/steps';
 import { RunStopped } from '../../kernel/stopped';
 import { createRecorder, entryAt, type TraceEntry } from '../../kernel/trace';
 import { checkpointAtEvent } from '../history/checkpoints';
-import { machinesOf } from '../cards/faces';
+import { machinesOf } from '../cards/summaries';
 import { replayFrom, type Traced } from '../history/past';
 import { forCases } from '../for-cases';
 

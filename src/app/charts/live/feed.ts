@@ -80,13 +80,13 @@ export class RowReader {
     ]);
     if (!data) return null;
     this.isUnfinished ||= forecast !== null && forecast.atUs < range.toUs;
-    const { clips, marks, faces } = useLab.getState();
+    const { clips, marks, summaries } = useLab.getState();
     const goesOn =
       !held && this.last && this.last.frame.forecast === undefined && this.last.atUs <= data.atUs;
     const row = rowOf({
       ...{ ...setting, range, data, marks, other },
       clips: script ? namedClips(clips, script.names) : titledClips(clips, setting.opened),
-      absent: new Set(Object.values(faces).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
+      absent: new Set(Object.values(summaries).flatMap(({ id, life }) => (life === 'absent' ? id : []))),
       forecast: held && forecast ? { words: held.words, data: forecast } : undefined,
       earlier: goesOn && stepAt(setting.subject, us) ? this.last?.first : undefined,
     });

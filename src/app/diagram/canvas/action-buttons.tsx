@@ -55,10 +55,10 @@ export function ActionButtons({ about }: { about: Thing }) {
 }
 
 function NodeButtons({ id }: { id: string }) {
-  const face = useLab((state) => state.faces[id]);
+  const summary = useLab((state) => state.summaries[id]);
   const [slow, setSlow] = useState(false);
-  if (!face) return null;
-  const isDown = face.life === 'down';
+  if (!summary) return null;
+  const isDown = summary.life === 'down';
   const down = isDown ? `${id} is down.` : null;
   if (slow && !isDown) {
     const by = (factor: number): Choice => ({
@@ -90,7 +90,7 @@ function NodeButtons({ id }: { id: string }) {
         }
       : { title: 'Crash', Icon: Zap, help: CRASH_HELP, run: act('crash', id) },
     { title: 'Kill', of: 'process', Icon: OctagonX, help: KILL_HELP, refusal: down, run: act('kill', id) },
-    face.slow > 1
+    summary.slow > 1
       ? { title: 'Full speed', Icon: Hourglass, refusal: down, run: act('heal', id) }
       : {
           title: 'Slow',
@@ -100,7 +100,7 @@ function NodeButtons({ id }: { id: string }) {
             setSlow(true);
           },
         },
-    face.isolated
+    summary.isolated
       ? { title: 'Reconnect', Icon: Link2, run: act('heal', id) }
       : { title: 'Cut off', Icon: Unplug, run: act('isolate', id) },
     { title: 'Why?', Icon: CircleQuestionMark, run: () => void askWhy({ about: 'node', node: id }) },

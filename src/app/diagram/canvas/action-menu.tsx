@@ -36,7 +36,7 @@ export function ActionMenu() {
 function useGroups(about: Selection | null): ActionGroup[] {
   const [details, setDetails] = useState<NodeDetails | null>(null);
   const node = about?.kind === 'node' ? about.id : null;
-  const face = useLab((state) => (node === null ? undefined : state.faces[node]));
+  const summary = useLab((state) => (node === null ? undefined : state.summaries[node]));
   useEffect(() => {
     if (node === null) return;
     let ended = false;
@@ -49,7 +49,8 @@ function useGroups(about: Selection | null): ActionGroup[] {
   }, [node]);
   if (about === null) return [];
   if (about.kind === 'link') return linkActions(about.from, about.to);
-  if (about.kind === 'node') return face ? nodeActions(face, details?.id === node ? details : null) : [];
+  if (about.kind === 'node')
+    return summary ? nodeActions(summary, details?.id === node ? details : null) : [];
   const link = useLab.getState().opened?.links[about.link];
   return link ? messageActions(link.from, link.to, about.number) : [];
 }

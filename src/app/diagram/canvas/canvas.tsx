@@ -42,7 +42,7 @@ import { chooseMessage } from './letter/choose';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
 import { MessageLayer } from './message-layer';
 import { NodeCard, type CardNode } from './node-card';
-import { worstOf } from './group-face';
+import { worstOf } from './group-summary';
 import { PartitionTool } from './partition';
 import { openActionMenu } from './open-menu';
 import { Faults } from './faults';
@@ -244,9 +244,9 @@ function useMenus(
 
 /** The node that a card selects. For a group it is the member that is worst off, and the group then opens. */
 function nodeBehind({ cards }: Picture, id: string): string {
-  const { faces } = useLab.getState();
+  const { summaries } = useLab.getState();
   const members = cards.find((card) => card.id === id)?.nodes ?? [];
-  return worstOf(members.flatMap((member) => faces[member] ?? []))?.id ?? id;
+  return worstOf(members.flatMap((member) => summaries[member] ?? []))?.id ?? id;
 }
 
 function selectLink(changes: EdgeChange<LinkEdge>[]): void {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { ShownFace } from '../../../protocol/messages';
+import type { SummaryView } from '../../../protocol/messages';
 import { afterNumber } from '../../../ui/format';
 import { fitsState, manyOverdue, placeOfSlots, readingOf, stateOf, tipOf } from './card-words';
 
-const server: ShownFace = {
+const server: SummaryView = {
   id: 's1',
   life: 'up',
   died: '',
@@ -17,7 +17,7 @@ const server: ShownFace = {
   slots: { label: 'queue 3 of 12', tones: [], hidden: 0 },
   note: '',
 };
-const clients = (throughput: number, inFlight: number, waitingMs = 3_000): ShownFace => ({
+const clients = (throughput: number, inFlight: number, waitingMs = 3_000): SummaryView => ({
   ...server,
   signals: { throughput, errors: 0, windowUs: 1_000_000, inFlight, waitingMs },
 });
@@ -38,8 +38,8 @@ it('tells of overdue requests when they are many', () => {
 
 it('shows the role of clients that compete for one, unless they have a fault', () => {
   const holder = { ...clients(5, 0), leads: true };
-  const faces = [clients(5, 0), holder, { ...holder, paused: true }];
-  expect(faces.map((face) => stateOf(face, '')[0])).toEqual(['last 1 s', 'has the lock', 'paused']);
+  const summaries = [clients(5, 0), holder, { ...holder, paused: true }];
+  expect(summaries.map((summary) => stateOf(summary, '')[0])).toEqual(['last 1 s', 'has the lock', 'paused']);
 });
 
 it('moves the squares below the number before it leaves them out', () => {

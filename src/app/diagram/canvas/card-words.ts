@@ -1,5 +1,5 @@
 /** What a card says in the room that it has. Words that do not fit are left out whole, and its tip tells them. Pure. */
-import type { ShownFace, Tone } from '../../../protocol/messages';
+import type { SummaryView, Tone } from '../../../protocol/messages';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 import { afterNumber, formatGlance, formatNumber } from '../../../ui/format';
 import { widthOf } from '../../../ui/text-width';
@@ -29,29 +29,29 @@ export function readingOf(value: number | string, unit: string): string {
 }
 
 /** The large number of a card with its unit, in full. */
-export function headlineWords({ headline: { value, unit } }: ShownFace): string {
+export function headlineWords({ headline: { value, unit } }: SummaryView): string {
   const number = formatNumber(value);
   return `${number} ${afterNumber(number, unit)}`;
 }
 
 /** The requests that clients have in flight, when they are many and stuck; else 0. */
-export function manyOverdue({ signals }: ShownFace): number {
+export function manyOverdue({ signals }: SummaryView): number {
   const count = inFlightWhileStuck(signals);
   return count >= Math.max(MANY.count, MANY.sec * (signals?.throughput ?? 0)) ? count : 0;
 }
 
 /** A fault in words, else the mode of the node, else how busy it is. */
-export function stateOf(face: ShownFace, fault: string): [text: string, tone: Tone] {
-  if (face.life === 'down') return [face.died === '' ? downWord(face) : face.died, 'muted'];
-  if (face.paused) return ['paused', 'chosen'];
-  if (face.isolated) return ['cut off', 'chosen'];
-  if (face.slow > 1) return [`slow ×${formatNumber(face.slow)}`, 'chosen'];
+export function stateOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
+  if (summary.life === 'down') return [summary.died === '' ? downWord(summary) : summary.died, 'muted'];
+  if (summary.paused) return ['paused', 'chosen'];
+  if (summary.isolated) return ['cut off', 'chosen'];
+  if (summary.slow > 1) return [`slow ×${formatNumber(summary.slow)}`, 'chosen'];
   if (fault !== '') return [fault, 'chosen'];
-  if (manyOverdue(face) > 0) return [`${formatRate(manyOverdue(face))} in flight`, 'warn'];
-  if (face.getsOld) return ['old answers', 'warn'];
-  if (face.signals && face.leads === undefined) return [windowWords(face.signals), 'muted'];
-  if (face.chip) return [face.chip.text, face.chip.tone];
-  const [meter] = face.meters;
+  if (manyOverdue(summary) > 0) return [`${formatRate(manyOverdue(summary))} in flight`, 'warn'];
+  if (summary.getsOld) return ['old answers', 'warn'];
+  if (summary.signals && summary.leads === undefined) return [windowWords(summary.signals), 'muted'];
+  if (summary.chip) return [summary.chip.text, summary.chip.tone];
+  const [meter] = summary.meters;
   if (!meter) return ['', 'muted'];
   const reading = readingOf(meter.text, meter.unit);
   return [`${reading} ${afterNumber(reading, `${meter.unit} ${meter.label}`.trim())}`.trim(), 'muted'];
@@ -59,7 +59,7 @@ export function stateOf(face: ShownFace, fault: string): [text: string, tone: To
 
 export function fitsState(
   { level, width }: CardRoom,
-  { headline, signals }: ShownFace,
+  { headline, signals }: SummaryView,
   text: string,
 ): boolean {
   if (level === 'grid') return false;
@@ -82,7 +82,7 @@ function headlineWidth(value: string, unit: string): number {
 /** The place of the squares and their label: beside the number, in a line below it, or none. */
 export function placeOfSlots(
   { level, width }: CardRoom,
-  { headline: { value, unit }, slots }: ShownFace,
+  { headline: { value, unit }, slots }: SummaryView,
 ): 'beside' | 'below' | null {
   if ((level !== 'full' && level !== 'plain') || !slots) return null;
   const label = smallWidth(slots.label.replaceAll(/\d{1,2}/g, '00'));
@@ -101,8 +101,8 @@ export function isLong({ id, level, width }: CardRoom, value: string, unit: stri
 }
 
 /** The kind of a node, its state, and the meaning of its numbers. */
-export function tipOf(title: string, face: ShownFace, state: string): string {
-  if (face.life === 'down') return `${title}: ${state}.`;
-  if (face.signals) return `${title}. Throughput and error rate of the ${windowWords(face.signals)}.`;
-  return `${title}${state === '' ? '' : `: ${state}`}. Its number: ${face.headline.help}.`;
+export function tipOf(title: string, summary: SummaryView, state: string): string {
+  if (summary.life === 'down') return `${title}: ${state}.`;
+  if (summary.signals) return `${title}. Throughput and error rate of the ${windowWords(summary.signals)}.`;
+  return `${title}${state === '' ? '' : `: ${state}`}. Its number: ${summary.headline.help}.`;
 }

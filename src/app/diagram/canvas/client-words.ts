@@ -1,11 +1,11 @@
 /** The signals of clients in words, the same on every card. Pure. */
-import type { ClientSignals, ShownFace } from '../../../protocol/messages';
+import type { ClientSignals, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 
 /** The signals of all clients among these nodes together; undefined when there is none. */
-export function signalsOfAll(faces: readonly ShownFace[]): ClientSignals | undefined {
-  const [first, ...others] = faces.flatMap(({ signals }) => signals ?? []);
+export function signalsOfAll(summaries: readonly SummaryView[]): ClientSignals | undefined {
+  const [first, ...others] = summaries.flatMap(({ signals }) => signals ?? []);
   return (
     first &&
     others.reduce(

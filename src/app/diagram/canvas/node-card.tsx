@@ -2,7 +2,7 @@ import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@
 import { Maximize2, Minimize2 } from 'lucide-react';
 import { memo, use, useMemo } from 'react';
 import { standsFor } from '../../../builder/stands-for';
-import type { Glyph, ShownFace } from '../../../protocol/messages';
+import type { Glyph, SummaryView } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
 import { Slots } from '../../../ui/meter';
@@ -32,7 +32,7 @@ import {
 import { ClientSignals } from './client-signals';
 import { signalWordings } from './client-words';
 import styles from './node-card.module.css';
-import { useCardFace, useSide } from './side';
+import { useCardSummary, useSide } from './side';
 import { placeTag } from './tag-place';
 
 const NodeInside = part('The inside of the node', async () => (await import('./node-inside')).NodeInside, {
@@ -76,7 +76,7 @@ export const NodeCard = memo(function NodeCard({
   height = 0,
 }: NodeProps<CardNode>) {
   const own = useSide() === 'own';
-  const face = useCardFace(id, data.members);
+  const summary = useCardSummary(id, data.members);
   const isGroup = data.members.length > 1;
   const fault = useLab((state) => (own ? faultOn(state, id) : ''));
   const marks = useMarks(id, data.members, own);
@@ -89,12 +89,13 @@ export const NodeCard = memo(function NodeCard({
   });
   // A card tells a fault itself while it lasts.
   const tag =
-    trouble !== '' && face?.life === 'up' && stateOf(face, fault)[1] !== 'chosen' ? (
+    trouble !== '' && summary?.life === 'up' && stateOf(summary, fault)[1] !== 'chosen' ? (
       <TroubleTag id={id} words={trouble} picture={data.picture} />
     ) : (
       role && <span className={styles.role}>{ROLES[role].tag}</span>
     );
-  const tip = face && data.level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title;
+  const tip =
+    summary && data.level !== 'team' ? tipOf(data.title, summary, stateOf(summary, fault)[0]) : data.title;
   const isNear = useStore((store) => store.transform[2] > NEAR);
   const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
   const room = { id, level, width };
@@ -104,7 +105,7 @@ export const NodeCard = memo(function NodeCard({
   const looks = classes(
     styles.card,
     role && styles.standIn,
-    face && looksOf(face),
+    summary && looksOf(summary),
     selected && styles.selected,
     isBlamed && styles.blamed,
     marks,
@@ -119,7 +120,7 @@ export const NodeCard = memo(function NodeCard({
             members={data.members}
             glyph={data.glyph}
             {...{ fault, width, height }}
-            condition={face ? looksOf(face) : 'unknown'}
+            condition={summary ? looksOf(summary) : 'unknown'}
           />
           {mark}
         </div>
@@ -139,10 +140,14 @@ export const NodeCard = memo(function NodeCard({
                 <GlyphMark glyph={data.glyph} />
                 {id}
               </span>
-              {face && level !== 'team' && <State face={face} room={room} fault={fault} />}
+              {summary && level !== 'team' && <State summary={summary} room={room} fault={fault} />}
             </header>
-            {level === 'team' ? <Team members={data.members} /> : face && <Body face={face} room={room} />}
-            {isNear && own && !isGroup && face?.life !== 'down' && <NodeInside id={id} />}
+            {level === 'team' ? (
+              <Team members={data.members} />
+            ) : (
+              summary && <Body summary={summary} room={room} />
+            )}
+            {isNear && own && !isGroup && summary?.life !== 'down' && <NodeInside id={id} />}
           </div>
         </div>
       </Tip>
@@ -203,15 +208,15 @@ function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
 }
 
 /** The classes for the condition of a node. */
-function looksOf(face: ShownFace): string {
+function looksOf(summary: SummaryView): string {
   return classes(
-    face.leads === true && styles.leads,
-    face.isBlamed && styles.blamed,
-    manyOverdue(face) > 0 && styles.overdue,
-    face.life === 'down' && styles.down,
-    face.paused && styles.paused,
-    face.isolated && styles.isolated,
-    face.slow > 1 && styles.slow,
+    summary.leads === true && styles.leads,
+    summary.isBlamed && styles.blamed,
+    manyOverdue(summary) > 0 && styles.overdue,
+    summary.life === 'down' && styles.down,
+    summary.paused && styles.paused,
+    summary.isolated && styles.isolated,
+    summary.slow > 1 && styles.slow,
   );
 }
 
@@ -232,26 +237,26 @@ function useMarks(id: string, members: readonly string[], own: boolean): string 
 }
 
 interface PartProps {
-  face: ShownFace;
+  summary: SummaryView;
   room: CardRoom;
 }
 
-function State({ face, room, fault }: PartProps & { fault: string }) {
-  const [text, tone] = stateOf(face, fault);
+function State({ summary, room, fault }: PartProps & { fault: string }) {
+  const [text, tone] = stateOf(summary, fault);
   // The smallest cards tell only roles and what is unusual.
   const isSmall = room.level === 'tile' || room.level === 'name';
-  const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
+  const isUsual = tone === 'muted' && summary.life === 'up' && summary.leads === undefined;
   // Of `primary · term 2` the first part is better than nothing.
-  const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, face, words));
-  if (isSmall && isUsual) return room.level === 'name' && <SignalsLine face={face} room={room} />;
-  if (!shown) return face.life === 'down' && <span className="visually-hidden">{text}</span>;
+  const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, summary, words));
+  if (isSmall && isUsual) return room.level === 'name' && <SignalsLine summary={summary} room={room} />;
+  if (!shown) return summary.life === 'down' && <span className="visually-hidden">{text}</span>;
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
 }
 
 /** Clients on a card without room for a large number. */
-function SignalsLine({ face, room }: PartProps) {
-  const { signals } = face;
-  const words = signals && signalWordings(signals).find((one) => fitsState(room, face, one));
+function SignalsLine({ summary, room }: PartProps) {
+  const { signals } = summary;
+  const words = signals && signalWordings(signals).find((one) => fitsState(room, summary, one));
   return (
     words && (
       <span className={classes(styles.state, signals.errors > 0 ? styles.bad : styles.muted)}>{words}</span>
@@ -259,13 +264,13 @@ function SignalsLine({ face, room }: PartProps) {
   );
 }
 
-function Body({ face, room }: PartProps) {
-  const { headline, slots, signals } = face;
+function Body({ summary, room }: PartProps) {
+  const { headline, slots, signals } = summary;
   if (room.level === 'name') return null;
-  if (face.life === 'down') return <Down sinceUs={face.sinceUs} />;
+  if (summary.life === 'down') return <Down sinceUs={summary.sinceUs} />;
   if (signals) return <ClientSignals signals={signals} />;
   const value = readingOf(headline.value, headline.unit);
-  const place = placeOfSlots(room, face);
+  const place = placeOfSlots(room, summary);
   return (
     <div className={classes(styles.row, place === 'below' && styles.stacked)}>
       <p className={classes(styles.headline, isLong(room, value, headline.unit) && styles.long)}>
@@ -279,7 +284,7 @@ function Body({ face, room }: PartProps) {
 
 /** A folded team: how many of it work, and who does not. */
 function Team({ members }: { members: readonly string[] }) {
-  const up = useLab((state) => members.filter((id) => state.faces[id]?.life === 'up').join(' '));
+  const up = useLab((state) => members.filter((id) => state.summaries[id]?.life === 'up').join(' '));
   const working = new Set(up.split(' '));
   const down = members.filter((id) => !working.has(id));
   return (

@@ -1,12 +1,12 @@
 /** The run that a canvas shows: the current run, or the pinned run beside it. */
 import { createContext, useContext, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { ShownFace } from '../../../protocol/messages';
+import type { SummaryView } from '../../../protocol/messages';
 import { usePinnedRun } from '../../state/run/pinned-run';
 import { controller } from '../../state/run/controller';
 import type { FrameBus } from '../../state/run/frame-bus';
 import { useLab } from '../../state/run/store';
-import { cardFace } from './group-face';
+import { cardSummary } from './group-summary';
 
 export type Side = 'own' | 'pinned';
 
@@ -22,23 +22,23 @@ export function framesOf(side: Side): FrameBus {
 }
 
 /** The readings of a card: those of its node, or of its group together. */
-export function useCardFace(id: string, members: readonly string[]): ShownFace | undefined {
-  const pick = ({ faces }: { faces: Readonly<Record<string, ShownFace>> }) =>
-    members.flatMap((member) => faces[member] ?? []);
+export function useCardSummary(id: string, members: readonly string[]): SummaryView | undefined {
+  const pick = ({ summaries }: { summaries: Readonly<Record<string, SummaryView>> }) =>
+    members.flatMap((member) => summaries[member] ?? []);
   const own = useLab(useShallow(pick));
   const pinned = usePinnedRun(useShallow(pick));
-  const faces = useSide() === 'own' ? own : pinned;
-  return useMemo(() => cardFace(id, faces), [id, faces]);
+  const summaries = useSide() === 'own' ? own : pinned;
+  return useMemo(() => cardSummary(id, summaries), [id, summaries]);
 }
 
 /** Ids of the nodes with this life in the run of this canvas, in one text. */
-function useIds(life: ShownFace['life']): string {
+function useIds(life: SummaryView['life']): string {
   const opened = useLab((state) => state.opened);
-  const own = useLab((state) => state.faces);
-  const pinned = usePinnedRun((state) => state.faces);
-  const faces = useSide() === 'own' ? own : pinned;
+  const own = useLab((state) => state.summaries);
+  const pinned = usePinnedRun((state) => state.summaries);
+  const summaries = useSide() === 'own' ? own : pinned;
   return (opened?.nodes ?? [])
-    .filter(({ id, present }) => (faces[id]?.life ?? (present ? 'up' : 'absent')) === life)
+    .filter(({ id, present }) => (summaries[id]?.life ?? (present ? 'up' : 'absent')) === life)
     .map(({ id }) => id)
     .join(' ');
 }

@@ -3,7 +3,7 @@ import { memo, useEffect, type MouseEvent } from 'react';
 import type { Glyph, InsidesAsk, ShownInsides } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { GlyphMark } from '../../../ui/glyph';
-import { cardFace } from '../canvas/group-face';
+import { cardSummary } from '../canvas/group-summary';
 import { useReplaced } from '../canvas/replaced';
 import type { Picture } from '../layout/types';
 import { replacedLinks, sayArrow } from '../instruments/arrows';
@@ -48,17 +48,17 @@ function askAboutRow(
   void replayRequest(request);
 }
 
-/** What is in an opened card. It is drawn when the insides change, and not with every reading of the face. */
+/** What is in an opened card. It is drawn when the insides change, and not with every reading of the summary. */
 export const CardInside = memo(function CardInside({ id, members, glyph, ...card }: OpenedCardProps) {
   const insides = useInsides((state) => state.insides) ?? NOTHING;
   const isRunning = useLab(({ life }) => life === 'running');
-  const face = cardFace(
+  const summary = cardSummary(
     id,
-    members.flatMap((one) => useLab.getState().faces[one] ?? []),
+    members.flatMap((one) => useLab.getState().summaries[one] ?? []),
   );
-  if (!face) return null;
-  // When all members are down the face is that of one of them, but the inside is still the group's.
-  const ask = { ...card, face: members.length > 1 ? { ...face, id } : face, insides };
+  if (!summary) return null;
+  // When all members are down the summary is that of one of them, but the inside is still the group's.
+  const ask = { ...card, summary: members.length > 1 ? { ...summary, id } : summary, insides };
   const phone = drawPhone(ask);
   const marks = phone ?? drawInside(ask);
   return (

@@ -1,6 +1,12 @@
 /** Draws what is in an opened card: its head, and its instruments side by side. Pure. */
 import { formatRate } from '../../../scenario/signal-format';
-import type { Inside, Instrument, LabelledValue, ShownFace, ShownInsides } from '../../../protocol/messages';
+import type {
+  Inside,
+  Instrument,
+  LabelledValue,
+  SummaryView,
+  ShownInsides,
+} from '../../../protocol/messages';
 import { readingOf, stateOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
@@ -11,8 +17,8 @@ import { widthOf } from '../../../ui/text-width';
 import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValueWords } from './type';
 
 export interface CardAsk extends Size {
-  face: ShownFace;
-  /** The user's fault on the node that its face does not show, in words; empty for none. */
+  summary: SummaryView;
+  /** The user's fault on the node that its summary does not show, in words; empty for none. */
   fault: string;
   insides: ShownInsides;
 }
@@ -42,26 +48,26 @@ interface Head {
 }
 
 /** A fault takes the place of the settings. */
-function headOf({ face, fault, insides, width }: CardAsk): Head {
-  const { noun = '', setting = '', chip = '', said }: Partial<Inside> = insides.cards[face.id] ?? {};
-  const [state, tone] = stateOf(face, fault);
-  const { value, unit } = face.headline;
+function headOf({ summary, fault, insides, width }: CardAsk): Head {
+  const { noun = '', setting = '', chip = '', said }: Partial<Inside> = insides.cards[summary.id] ?? {};
+  const [state, tone] = stateOf(summary, fault);
+  const { value, unit } = summary.headline;
   // A client's own rate has another window than the signals, and would contradict them.
   const headline =
-    face.signals && unit === '/s'
-      ? { value: formatRate(face.signals.throughput), says: 'req/s' }
+    summary.signals && unit === '/s'
+      ? { value: formatRate(summary.signals.throughput), says: 'req/s' }
       : { value: readingOf(value, unit), says: unit };
-  const isFaulty = face.life === 'down' || tone === 'chosen';
+  const isFaulty = summary.life === 'down' || tone === 'chosen';
   return {
-    id: noun !== '' && width >= 260 ? `${noun} ${face.id}` : face.id,
+    id: noun !== '' && width >= 260 ? `${noun} ${summary.id}` : summary.id,
     state: isFaulty ? state : chip || setting,
     stateType: isFaulty
       ? { ink: 'you', isBold: true, size: 15 }
       : chip
-        ? { size: 12, ink: face.leads ? 'on-acc' : 'ink' }
+        ? { size: 12, ink: summary.leads ? 'on-acc' : 'ink' }
         : {},
-    ...(!isFaulty && chip && { chip: face.leads ? 'acc' : 'line2' }),
-    said: face.life === 'down' ? null : (said ?? headline),
+    ...(!isFaulty && chip && { chip: summary.leads ? 'acc' : 'line2' }),
+    said: summary.life === 'down' ? null : (said ?? headline),
   };
 }
 
@@ -137,16 +143,16 @@ function boxesFor(instruments: readonly Instrument[], room: Box): Box[] {
 
 /** The drawing of a card that is a phone; null for other cards, and while there is a fault to tell. */
 export function drawPhone(ask: CardAsk): Mark[] | null {
-  const [only, other] = ask.insides.cards[ask.face.id]?.instruments ?? [];
+  const [only, other] = ask.insides.cards[ask.summary.id]?.instruments ?? [];
   if (!only || other || ask.height < ask.width || headOf(ask).stateType.isBold) return null;
-  return drawerOf(only)?.asPhone?.(only, ask, ask.face) ?? null;
+  return drawerOf(only)?.asPhone?.(only, ask, ask.summary) ?? null;
 }
 
 export function drawInside(ask: CardAsk): Mark[] {
   const phone = drawPhone(ask);
   if (phone) return phone;
-  const { face, insides, width, height } = ask;
-  const { instruments = [], strip } = insides.cards[face.id] ?? {};
+  const { summary, insides, width, height } = ask;
+  const { instruments = [], strip } = insides.cards[summary.id] ?? {};
   const side = instruments.map((one) => drawerOf(one)?.headSide?.(one)).find(Boolean);
   const isLow =
     (side ? side === 'left' : height < LOW.height) &&
@@ -161,7 +167,7 @@ export function drawInside(ask: CardAsk): Mark[] {
       ...size,
       nowUs: insides.nowUs,
       alike: all.filter(({ is }) => is === data.is),
-      signals: face.signals,
+      signals: summary.signals,
     };
     return group(`${data.is} ${i}`, { x, y }, drawerOf(data)?.draw(data, place) ?? []);
   });
@@ -171,7 +177,7 @@ export function drawInside(ask: CardAsk): Mark[] {
 /** The same for screen readers: the head, and for each instrument a sentence and the entries of a list. */
 export function sayInside(ask: CardAsk): (readonly string[])[] {
   const { state, said } = headOf(ask);
-  const { instruments = [], strip } = ask.insides.cards[ask.face.id] ?? {};
+  const { instruments = [], strip } = ask.insides.cards[ask.summary.id] ?? {};
   const head = [state, said && labelledValueWords(said), strip?.says[0]].filter(Boolean).join('; ');
   return [[head], ...instruments.map((one) => drawerOf(one)?.say(one, ask.insides.nowUs) ?? [])];
 }

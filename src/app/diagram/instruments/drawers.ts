@@ -1,5 +1,5 @@
 /** The code that draws each instrument, found by its folder and loaded when a card first shows it. */
-import type { Instrument, ShownFace, ShownInsides } from '../../../protocol/messages';
+import type { Instrument, SummaryView, ShownInsides } from '../../../protocol/messages';
 import type { Size } from '../../../ui/use-size';
 import type { Mark } from './marks';
 
@@ -9,7 +9,7 @@ export interface Place<I extends Instrument> extends Size {
   /** The instruments of this kind in all opened cards, itself included, for columns and scales that they share. */
   alike: readonly I[];
   /** Those of the card, if it stands for clients. */
-  signals?: ShownFace['signals'];
+  signals?: SummaryView['signals'];
 }
 
 export interface Drawer<I extends Instrument> {
@@ -22,7 +22,7 @@ export interface Drawer<I extends Instrument> {
   /** Where it lines up with those of other cards: the side of the head in a wide card of any height. */
   headSide?: (data: I) => 'left' | 'top' | undefined;
   /** Draws the whole of an upright card in which it is alone, as a phone. */
-  asPhone?: (data: I, size: Size, face: ShownFace) => Mark[];
+  asPhone?: (data: I, size: Size, summary: SummaryView) => Mark[];
 }
 
 /** The data of the instrument with this name. */

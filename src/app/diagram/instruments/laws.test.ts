@@ -12,7 +12,7 @@ import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { checksLayoutOf } from '../../../labs/testing/sample';
 import { play } from '../../../run/lesson/play';
-import { showFace } from '../../../run/cards/faces';
+import { viewOfSummary } from '../../../run/cards/summaries';
 import { Session } from '../../../run/session';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
@@ -126,7 +126,7 @@ describe.each(labs)('every card of $id', ({ lab, lesson }) => {
     expect(isDeepStrictEqual(copyWorld(straight.sim.world), before)).toBe(true);
 
     const flaws = session.sim.world.nodes.flatMap((node) => {
-      const card = { face: showFace(session.sim, node, atUs), fault: '', insides };
+      const card = { summary: viewOfSummary(session.sim, node, atUs), fault: '', insides };
       if (!insides.cards[node.id]) return [];
       const words = sayInside({ ...card, ...SIZES[0] }).flat();
       return [

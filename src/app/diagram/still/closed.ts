@@ -1,5 +1,5 @@
 /** Draws a closed card with the words that the page gives it. Pure. */
-import type { Glyph, ShownFace } from '../../../protocol/messages';
+import type { Glyph, SummaryView } from '../../../protocol/messages';
 import { errorRateOf } from '../../../scenario/signals';
 import { formatRate, formatRatio } from '../../../scenario/signal-format';
 import { afterNumber } from '../../../ui/format';
@@ -14,9 +14,9 @@ import { stateWords } from './condition';
 import { GLYPH_SIZE, glyphMarks } from './glyphs';
 
 interface Closed extends Pick<Card, 'id' | 'level' | 'width' | 'height'> {
-  face: ShownFace;
+  summary: SummaryView;
   glyph: Glyph;
-  /** The user's fault on the node that its face does not show, in words; empty for none. */
+  /** The user's fault on the node that its summary does not show, in words; empty for none. */
   fault: string;
   nowUs: number;
 }
@@ -35,8 +35,8 @@ interface Figure {
 }
 
 /** The numbers of a card. One with room for only one shows the first. */
-export function figuresOf({ face, nowUs }: Pick<Closed, 'face' | 'nowUs'>): Figure[] {
-  const { life, sinceUs, signals, headline } = face;
+export function figuresOf({ summary, nowUs }: Pick<Closed, 'summary' | 'nowUs'>): Figure[] {
+  const { life, sinceUs, signals, headline } = summary;
   if (life === 'down') {
     const seconds = (nowUs - sinceUs) / 1e6;
     return [{ value: `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`, unit: 'down', ink: 'ink2' }];
@@ -51,18 +51,27 @@ export function figuresOf({ face, nowUs }: Pick<Closed, 'face' | 'nowUs'>): Figu
 }
 
 /** The wordings of the unit of a card's only number, the longest first. That of clients names their other signal. */
-function unitsOf({ face: { signals, life } }: Closed, figure?: Figure): string[] {
+function unitsOf({ summary: { signals, life } }: Closed, figure?: Figure): string[] {
   if (!figure || !signals || life !== 'up') return [figure?.unit ?? ''];
   const other = signals.errors > 0 ? throughputWords(signals) : errorWords(signals);
   return [`${figure.unit}, ${other}`, figure.unit];
 }
 
 /** The name, with its glyph where that has room. @param align of both together */
-function nameMarks({ id, glyph, face }: Closed, at: Point, room: number, align: 'start' | 'middle'): Mark[] {
+function nameMarks(
+  { id, glyph, summary }: Closed,
+  at: Point,
+  room: number,
+  align: 'start' | 'middle',
+): Mark[] {
   const width = widthOf(id, NAME) + GLYPH_SIZE + 6;
   if (width > room) return [text(id, at, { ...NAME, align })];
   const x = at.x - (align === 'middle' ? width / 2 : 0);
-  const marks = glyphMarks(glyph, { x: x + GLYPH_SIZE / 2, y: at.y }, face.life === 'down' ? 'ink3' : 'acc');
+  const marks = glyphMarks(
+    glyph,
+    { x: x + GLYPH_SIZE / 2, y: at.y },
+    summary.life === 'down' ? 'ink3' : 'acc',
+  );
   return [...marks, text(id, { x: x + GLYPH_SIZE + 6, y: at.y }, NAME)];
 }
 
@@ -83,14 +92,14 @@ function numberMarks(
 function stacked(card: Closed): Mark[] {
   const { width, height, level } = card;
   const [at, room] = [{ x: width / 2, y: 0 }, width - 6];
-  const [wordings, type] = stateWords(card.face, card.fault);
+  const [wordings, type] = stateWords(card.summary, card.fault);
   const [first] = figuresOf(card);
   const figure = level === 'name' ? undefined : first;
   const isTold =
-    type.isBold === true || card.face.leads !== undefined || wordings[0]?.startsWith('×') === true;
+    type.isBold === true || card.summary.leads !== undefined || wordings[0]?.startsWith('×') === true;
   const counts =
-    !isTold && !figure && card.face.signals && card.face.life === 'up'
-      ? signalWordings(card.face.signals)
+    !isTold && !figure && card.summary.signals && card.summary.life === 'up'
+      ? signalWordings(card.summary.signals)
       : [];
   const small = { ...type, align: 'middle', ...(!isTold && { ink: first?.ink, isBold: true }) } as const;
   const state = fitted(isTold ? wordings : counts, at, room, small);
@@ -121,7 +130,7 @@ function inLine(card: Closed): Mark[] {
   const { id, width, height } = card;
   const pad = card.level === 'grid' ? GAP : PAD;
   const [room, right, y] = [width - 2 * pad - GAP, width - pad, height / 2];
-  const [wordings, type] = stateWords(card.face, card.fault);
+  const [wordings, type] = stateWords(card.summary, card.fault);
   const [figure] = figuresOf(card);
   const free = room - widthOf(id, NAME);
   const below = { x: pad, y: y + 11 };
@@ -145,7 +154,7 @@ function inLine(card: Closed): Mark[] {
 /** Name and state above, and below them as many numbers as fit. */
 function inRows(card: Closed): Mark[] {
   const { id, width, height } = card;
-  const [wordings, type] = stateWords(card.face, card.fault);
+  const [wordings, type] = stateWords(card.summary, card.fault);
   const [room, top, y] = [width - 2 * PAD, height / 2 - 17, height / 2 + 14];
   const state = fitted(wordings, { x: width - PAD, y: top }, room - widthOf(id, NAME) - 30, {
     ...type,

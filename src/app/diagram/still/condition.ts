@@ -1,5 +1,5 @@
 /** The condition of a node as marks: the body of its card, and the colour of its state. */
-import type { ShownFace, Tone } from '../../../protocol/messages';
+import type { SummaryView, Tone } from '../../../protocol/messages';
 import { manyOverdue, stateOf } from '../canvas/card-words';
 import type { Box, Point } from '../canvas/geometry';
 import { box, type Ink, type Mark, type Paint, type Type } from '../instruments/marks';
@@ -26,38 +26,39 @@ function hatch({ x, y, width, height }: Box, radius: number): Mark[] {
   }).flat();
 }
 
-function borderOf(face: ShownFace): Paint {
-  if (face.isolated) return DOWN;
-  if (face.paused || face.slow > 1) return { stroke: 'you', thick: 2 };
-  if (face.isBlamed) return { stroke: 'bad', thick: 2 };
-  if (manyOverdue(face) > 0) return { stroke: 'warn' };
-  return face.leads ? { stroke: 'acc', thick: 2 } : {};
+function borderOf(summary: SummaryView): Paint {
+  if (summary.isolated) return DOWN;
+  if (summary.paused || summary.slow > 1) return { stroke: 'you', thick: 2 };
+  if (summary.isBlamed) return { stroke: 'bad', thick: 2 };
+  if (manyOverdue(summary) > 0) return { stroke: 'warn' };
+  return summary.leads ? { stroke: 'acc', thick: 2 } : {};
 }
 
 /** @param usual the paint of a node to which nothing has happened */
-export function bodyMarks(place: Box, radius: number, face: ShownFace, usual: Paint): Mark[] {
-  if (face.life === 'down') return [box(place, radius, { fill: 'panel', ...DOWN }), ...hatch(place, radius)];
-  const border = borderOf(face);
+export function bodyMarks(place: Box, radius: number, summary: SummaryView, usual: Paint): Mark[] {
+  if (summary.life === 'down')
+    return [box(place, radius, { fill: 'panel', ...DOWN }), ...hatch(place, radius)];
+  const border = borderOf(summary);
   return [box(place, radius, border.stroke ? { fill: usual.fill, ...border } : usual)];
 }
 
 const TONES: Readonly<Partial<Record<Tone, Ink>>> = { warn: 'warn', bad: 'bad', chosen: 'you' };
 
 /** The wordings of the state of a node from the longest to the shortest, and their type. */
-export function stateWords(face: ShownFace, fault = ''): [wordings: string[], type: Type] {
-  const [words, tone] = stateOf(face, fault);
-  const ink = face.life === 'down' ? 'you' : (TONES[tone] ?? (face.leads ? 'ink' : undefined));
-  const shortest = face.life === 'down' ? ['down'] : [];
+export function stateWords(summary: SummaryView, fault = ''): [wordings: string[], type: Type] {
+  const [words, tone] = stateOf(summary, fault);
+  const ink = summary.life === 'down' ? 'you' : (TONES[tone] ?? (summary.leads ? 'ink' : undefined));
+  const shortest = summary.life === 'down' ? ['down'] : [];
   return [[words, words.replace(/ · .*/, ''), ...shortest], { size: 12, ink, isBold: ink !== undefined }];
 }
 
 /** The name of a node above its column, and below it its state. */
-export function headMarks(face: ShownFace, { x, y }: Point, room: number): Mark[] {
-  const [wordings, type] = stateWords(face);
+export function headMarks(summary: SummaryView, { x, y }: Point, room: number): Mark[] {
+  const [wordings, type] = stateWords(summary);
   return [
     ...[15, 12]
       .flatMap((size) =>
-        fitted([face.id], { x, y }, room, { size, ink: 'ink', isBold: true, align: 'middle' }),
+        fitted([summary.id], { x, y }, room, { size, ink: 'ink', isBold: true, align: 'middle' }),
       )
       .slice(0, 1),
     ...fitted(wordings, { x, y: y + 16 }, room, { ...type, align: 'middle' }),

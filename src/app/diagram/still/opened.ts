@@ -16,8 +16,8 @@ const wordsIn = (marks: readonly Mark[]): string =>
     .join(' ');
 
 /** The words of the head that its marks lack. */
-function missingIn(marks: readonly Mark[], { insides, face }: CardAsk): [string, Type][] {
-  const { said, setting = '' } = insides.cards[face.id] ?? {};
+function missingIn(marks: readonly Mark[], { insides, summary }: CardAsk): [string, Type][] {
+  const { said, setting = '' } = insides.cards[summary.id] ?? {};
   const drawn = wordsIn(marks.filter(({ is }) => is === 'text'));
   const all: [string, Type][] = [
     [said ? labelledValueWords(said) : '', { ink: STRESS[said?.stress ?? 'calm'], isBold: true }],
@@ -27,9 +27,9 @@ function missingIn(marks: readonly Mark[], { insides, face }: CardAsk): [string,
 }
 
 function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
-  const { width, height, face } = ask;
+  const { width, height, summary } = ask;
   const y = headY(ask);
-  const missing = face.life === 'down' || width >= NARROW ? [] : missingIn(usual, ask);
+  const missing = summary.life === 'down' || width >= NARROW ? [] : missingIn(usual, ask);
   const [first] = missing;
   if (!first) return usual;
   const isHead = (mark: Mark): boolean => mark.is !== 'group' && boundsOf([mark]).y < y;
@@ -64,7 +64,7 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
 
 export function drawOpened(ask: CardAsk): { marks: Mark[]; lacks: number } {
   const usual = drawInside(ask);
-  const { instruments = [] } = ask.insides.cards[ask.face.id] ?? {};
+  const { instruments = [] } = ask.insides.cards[ask.summary.id] ?? {};
   const keys = usual.map((mark) => mark.is === 'group' && mark.key);
   const lacks = instruments.filter(({ is }, i) => !keys.includes(`${is} ${i}`)).length;
   return { marks: withWholeHead(usual, ask), lacks };

@@ -1,5 +1,5 @@
 /** The parts of a still picture: what they are drawn from, and how they are put together. Pure. */
-import type { Clip, Glance, Opened, Shown, ShownFace, Traffic } from '../../../protocol/messages';
+import type { Clip, Glance, Opened, Shown, SummaryView, Traffic } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import { openClips } from '../../state/run/open-clips';
 import type { Box, Point } from '../canvas/geometry';
@@ -19,7 +19,7 @@ import { boxOf, broken } from '../instruments/type';
 export interface Sight {
   position: Traffic['position'];
   opened: Opened;
-  faces: readonly ShownFace[];
+  summaries: readonly SummaryView[];
   /** The inputs of the run, also those that are over. */
   clips: Clip[];
   /** The data `V` of a `shown.ts`, from all nodes that give it. */

@@ -1,12 +1,12 @@
 /** Draws the cards of a run with all that is on and between them, as the page does while a step has paused. Pure. */
-import type { ShownFace, ShownInsides, Traffic } from '../../../protocol/messages';
+import type { SummaryView, ShownInsides, Traffic } from '../../../protocol/messages';
 import { paletteOf } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { faultOn, openClips } from '../../state/run/open-clips';
 import { stateOf } from '../canvas/card-words';
 import { drawLinks, drawMessages } from '../canvas/draw';
 import { touch, type Box } from '../canvas/geometry';
-import { cardFace } from '../canvas/group-face';
+import { cardSummary } from '../canvas/group-summary';
 import { cutOf } from '../canvas/partition-line';
 import { sceneOf, type Scene } from '../canvas/scene';
 import { drawArrows, replacedLinks } from '../instruments/arrows';
@@ -31,7 +31,7 @@ export interface Seen extends Sight {
   traffic: Traffic;
 }
 
-function linkMarks({ opened, faces, insides, traffic }: Seen, picture: Picture, scene: Scene): Mark[] {
+function linkMarks({ opened, summaries, insides, traffic }: Seen, picture: Picture, scene: Scene): Mark[] {
   const pen = new MarksPen();
   const view = {
     palette: paletteOf((name) => name),
@@ -39,7 +39,7 @@ function linkMarks({ opened, faces, insides, traffic }: Seen, picture: Picture, 
     paused: true,
     isTold: true,
     chosen: null,
-    down: new Set(faces.flatMap(({ id, life }) => (life === 'down' ? [id] : []))),
+    down: new Set(summaries.flatMap(({ id, life }) => (life === 'down' ? [id] : []))),
     zoom: 1,
     lit: null,
     replaced: new Map(replacedLinks(insides.arrows, picture.cards, opened.nodes, opened.links)),
@@ -49,40 +49,40 @@ function linkMarks({ opened, faces, insides, traffic }: Seen, picture: Picture, 
   return pen.marks;
 }
 
-function faceOf({ faces }: Seen, { id, nodes }: Card): ShownFace | undefined {
-  const face = cardFace(
+function summaryOf({ summaries }: Seen, { id, nodes }: Card): SummaryView | undefined {
+  const summary = cardSummary(
     id,
-    faces.filter((one) => nodes.includes(one.id)),
+    summaries.filter((one) => nodes.includes(one.id)),
   );
-  // When all members are down the face is that of one of them, but the card is still the group's.
-  return face && nodes.length > 1 ? { ...face, id } : face;
+  // When all members are down the summary is that of one of them, but the card is still the group's.
+  return summary && nodes.length > 1 ? { ...summary, id } : summary;
 }
 
 export function drawCard(seen: Seen, card: Card): Part {
   const { id, nodes, level, width, height } = card;
-  const [face, node] = [faceOf(seen, card), seen.opened.nodes.find((one) => one.id === nodes[0])];
-  if (!face || !node) return { marks: [], says: [] };
+  const [summary, node] = [summaryOf(seen, card), seen.opened.nodes.find((one) => one.id === nodes[0])];
+  if (!summary || !node) return { marks: [], says: [] };
   const fault = faultOn(seen, id);
-  const ask = { ...card, face, fault, glyph: node.glyph, insides: seen.insides, nowUs: seen.position.us };
+  const ask = { ...card, summary, fault, glyph: node.glyph, insides: seen.insides, nowUs: seen.position.us };
   if (level !== 'opened') {
     const usual = { fill: 'raised', stroke: 'line2', thick: 1 } as const;
     const behind = (nodes.length > 1 ? [6, 3] : []).map((by) =>
       box({ x: card.x + by, y: card.y + by, width: width - 2 * by, height }, 12, usual),
     );
-    const [state, tone] = stateOf(face, fault);
+    const [state, tone] = stateOf(summary, fault);
     const figures = figuresOf(ask).map(({ value, unit }) => `${value} ${unit}`.trim());
-    const words = face.life === 'down' ? [state] : [...(tone === 'muted' ? [] : [state]), ...figures];
+    const words = summary.life === 'down' ? [state] : [...(tone === 'muted' ? [] : [state]), ...figures];
     return {
-      marks: [...behind, ...bodyMarks(card, 12, face, usual), ...flattened(drawClosed(ask), card)],
+      marks: [...behind, ...bodyMarks(card, 12, summary, usual), ...flattened(drawClosed(ask), card)],
       says: [`${id}: ${words.join(', ')}`],
     };
   }
   const phone = drawPhone(ask);
   const { marks, lacks } = phone ? { marks: [], lacks: 0 } : drawOpened(ask);
-  const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, face.life === 'down' ? 'ink3' : 'acc');
+  const glyph = glyphMarks(node.glyph, { x: 21.5, y: headY(card) }, summary.life === 'down' ? 'ink3' : 'acc');
   const body = phone
-    ? bodyMarks(card, 28, face, { fill: 'ground', stroke: 'link', thick: 3 })
-    : bodyMarks(card, 14, face, { fill: 'panel', stroke: 'link', thick: 1 });
+    ? bodyMarks(card, 28, summary, { fill: 'ground', stroke: 'link', thick: 3 })
+    : bodyMarks(card, 14, summary, { fill: 'panel', stroke: 'link', thick: 1 });
   const [[head = ''] = [], ...instruments] = sayInside(ask);
   // A phone has no head, and the entries of a list say more than a sentence that only announces them.
   const [sentence = '', ...entries] = instruments[0] ?? [];

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { NodeDetails, ShownFace } from '../../../protocol/messages';
+import type { NodeDetails, SummaryView } from '../../../protocol/messages';
 import type { Lab } from '../../../scenario/types';
 import { NO_GUIDE, useGuide } from '../../state/guide';
 import { usePrefs } from '../../state/storage/prefs';
@@ -12,7 +12,7 @@ import { KEY_ROWS } from '../../state/actions/keys';
 
 const mocks = { act: vi.fn(() => Promise.resolve()), setSpeed: vi.fn() };
 
-function face(id: string, life: ShownFace['life'] = 'up'): ShownFace {
+function summary(id: string, life: SummaryView['life'] = 'up'): SummaryView {
   return {
     id,
     life,
@@ -71,7 +71,7 @@ function stateWith(change: Partial<LabState> = {}): LabState {
       invariants: [],
       metrics: [],
     },
-    faces: { clients: face('clients'), s1: face('s1'), s2: face('s2', 'absent') },
+    summaries: { clients: summary('clients'), s1: summary('s1'), s2: summary('s2', 'absent') },
     ...change,
   });
   return useLab.getState();
@@ -169,8 +169,11 @@ describe('keys', () => {
   });
 
   it('crash what is selected, and restart it', () => {
-    const run = (life: ShownFace['life']) => {
-      const state = stateWith({ selection: { kind: 'node', id: 's1' }, faces: { s1: face('s1', life) } });
+    const run = (life: SummaryView['life']) => {
+      const state = stateWith({
+        selection: { kind: 'node', id: 's1' },
+        summaries: { s1: summary('s1', life) },
+      });
       keyCommands(state)
         .find(({ id }) => id === 'crash')
         ?.run();

@@ -162,7 +162,7 @@ function speedCommands(): Command[] {
 
 function systemCommands(state: LabState): Command[] {
   const make = maker('System');
-  const { selection, faces } = state;
+  const { selection, summaries } = state;
   const node = selection?.kind === 'node' ? selection.id : null;
   const source = node !== null && isSource(state, node) ? node : sourceIds(state)[0];
   const heal = healEverything();
@@ -175,7 +175,7 @@ function systemCommands(state: LabState): Command[] {
     }),
     make(
       'crash',
-      node === null ? 'Crash or restart' : faces[node]?.life === 'down' ? 'Restart' : 'Crash',
+      node === null ? 'Crash or restart' : summaries[node]?.life === 'down' ? 'Restart' : 'Crash',
       () => {
         if (node !== null) toggleCrash(node);
       },
@@ -238,8 +238,8 @@ function actionsOfNode(
   id: string,
   details: ReadonlyMap<string, NodeDetails>,
 ): ActionGroup[] {
-  const face = state.faces[id];
-  return face ? nodeActions(face, details.get(id) ?? null) : [];
+  const summary = state.summaries[id];
+  return summary ? nodeActions(summary, details.get(id) ?? null) : [];
 }
 
 function selectionCommands(state: LabState, details: ReadonlyMap<string, NodeDetails>): Command[] {

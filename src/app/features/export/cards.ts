@@ -1,6 +1,6 @@
 /** Draws what is in the opened cards of a picture into a file, and what is on their wires. */
-import type { Opened, ShownFace, ShownInsides } from '../../../protocol/messages';
-import { cardFace } from '../../diagram/canvas/group-face';
+import type { Opened, SummaryView, ShownInsides } from '../../../protocol/messages';
+import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
 import { drawInside } from '../../diagram/instruments/card';
 import { drawWires } from '../../diagram/instruments/wires';
@@ -15,7 +15,7 @@ export interface Placed {
 }
 
 interface Shows {
-  faces: readonly ShownFace[];
+  summaries: readonly SummaryView[];
   insides: ShownInsides;
   /** The user's fault on a card, in words; empty for none. */
   faultOn: (id: string) => string;
@@ -24,15 +24,16 @@ interface Shows {
 export function drawInsides(
   pen: Pen,
   { picture, scene, links }: Placed,
-  { faces, insides, faultOn }: Shows,
+  { summaries, insides, faultOn }: Shows,
   tokens: Tokens,
 ): void {
   for (const card of picture.cards.filter(({ level }) => level === 'opened')) {
-    const face = cardFace(
+    const summary = cardSummary(
       card.id,
-      faces.filter(({ id }) => card.nodes.includes(id)),
+      summaries.filter(({ id }) => card.nodes.includes(id)),
     );
-    if (face) drawMarks(pen, drawInside({ ...card, face, fault: faultOn(card.id), insides }), tokens, card);
+    if (summary)
+      drawMarks(pen, drawInside({ ...card, summary, fault: faultOn(card.id), insides }), tokens, card);
   }
   drawMarks(pen, drawWires(insides, links, scene, picture), tokens);
 }

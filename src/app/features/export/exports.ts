@@ -83,7 +83,11 @@ export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
   }
   const { insides } = useInsides.getState();
   if (insides) {
-    const shows = { faces: Object.values(state.faces), insides, faultOn: (id: string) => faultOn(state, id) };
+    const shows = {
+      summaries: Object.values(state.summaries),
+      insides,
+      faultOn: (id: string) => faultOn(state, id),
+    };
     drawInsides(pen, { ...shown.placed, links: state.opened?.links ?? [] }, shows, readTokens());
   }
   drawMarks(pen, useOverlay.getState().marks, readTokens());

@@ -50,10 +50,10 @@ const VIEWS: Readonly<Partial<Record<string, ViewStill>>> = {
 };
 
 async function cardsOf(moment: Moment, room: Room): Promise<Part> {
-  const { lab, faces } = moment;
+  const { lab, summaries } = moment;
   const [{ opening = {} }, { nodes, links }] = [lab, moment.opened];
   const { opened = [], cards = null } = opening;
-  const absent = faces.flatMap(({ id, life }) => (life === 'absent' ? [id] : []));
+  const absent = summaries.flatMap(({ id, life }) => (life === 'absent' ? [id] : []));
   const wished = pictureNodes(lab, nodes, { cards, opening, opened, absent });
   const rooms = room.isPhone
     ? [{ ...DESK, lane: room.lane }]

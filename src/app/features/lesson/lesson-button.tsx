@@ -21,8 +21,8 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
   const index = isAgain ? 0 : next;
   const lessonStep = lesson ? lessonStepsOf(lesson)[index] : undefined;
   useAimAt(
-    useLab(({ faces }) =>
-      isPointed && isHealthy && lessonStep ? targetOf(lessonStep, Object.values(faces)) : null,
+    useLab(({ summaries }) =>
+      isPointed && isHealthy && lessonStep ? targetOf(lessonStep, Object.values(summaries)) : null,
     ),
   );
   if (!lesson) return null;
@@ -70,13 +70,13 @@ export function LessonButton({ staysInLab = false }: { staysInLab?: boolean }) {
 /** What the first input of a lesson step will hit. */
 function targetOf(
   { now }: LessonStep,
-  faces: readonly { id: string; life: string; chip?: { text: string } | null }[],
+  summaries: readonly { id: string; life: string; chip?: { text: string } | null }[],
 ): string | null {
   const [, action, ...words] = (now.inputs[0] ?? '').split(' ');
   const target = action === 'partition' ? words.join(' ') : (words[0] ?? '');
   if (target !== '$leader') return action === 'set' ? target.slice(0, target.lastIndexOf('.')) : target;
   const role = useLab.getState().lab?.firstBreakRole;
   return (
-    faces.find(({ life, chip }) => life === 'up' && role !== undefined && chip?.text === role)?.id ?? null
+    summaries.find(({ life, chip }) => life === 'up' && role !== undefined && chip?.text === role)?.id ?? null
   );
 }

@@ -27,10 +27,10 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
       : clips.some(({ input }) => input.action === one.action);
   const next = isFirst ? breaks[0] : breaks.find((one) => !isDone(one));
   const role = roleOf(next);
-  const target = useLab(({ faces }) =>
+  const target = useLab(({ summaries }) =>
     role === undefined
       ? next?.target
-      : Object.values(faces).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
+      : Object.values(summaries).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
   );
   const own = useLab(({ opened }) => {
     const actions = opened?.nodes.find(({ id }) => next?.action === 'do' && id === next.target)?.actions;

@@ -29,5 +29,5 @@ function cureOf(state: LabState): string {
   if (!first || second) return 'Heal all';
   const { action, target } = first.input;
   if (action === 'cut' || action === 'partition') return 'Heal the cut';
-  return Object.hasOwn(state.faces, target) ? `Heal ${target}` : 'Heal the link';
+  return Object.hasOwn(state.summaries, target) ? `Heal ${target}` : 'Heal the link';
 }

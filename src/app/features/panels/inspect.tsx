@@ -34,13 +34,13 @@ export function Inspect() {
 
 function NothingSelected() {
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
-  const faces = useLab((state) => state.faces);
+  const summaries = useLab((state) => state.summaries);
   return (
     <div className={styles.body}>
       <p className={styles.empty}>Select a node, a link or a message to look into it and to break it.</p>
       <div className={styles.buttons}>
         {nodes
-          .filter(({ id, present }) => (faces[id]?.life ?? (present ? 'up' : 'absent')) !== 'absent')
+          .filter(({ id, present }) => (summaries[id]?.life ?? (present ? 'up' : 'absent')) !== 'absent')
           .map(({ id, glyph }) => (
             <Button
               key={id}
@@ -59,23 +59,23 @@ function NothingSelected() {
 
 function NodePanel({ id }: { id: string }) {
   const details = useInspection(id);
-  const face = useLab((state) => state.faces[id]);
+  const summary = useLab((state) => state.summaries[id]);
   const node = useLab((state) => state.opened?.nodes.find((one) => one.id === id));
   const experiments = (useLab((state) => state.lab?.experiments) ?? NONE).filter((one) =>
     one.nodes?.includes(id),
   );
-  if (!face || !node) return <p className={styles.loading}>Loading…</p>;
+  if (!summary || !node) return <p className={styles.loading}>Loading…</p>;
   return (
     <div className={styles.body}>
       <header className={styles.title}>
         <GlyphMark glyph={node.glyph} size={20} />
         <h2>{id}</h2>
-        <Chip tone={face.life === 'down' ? 'bad' : (face.chip?.tone ?? 'muted')}>
-          {face.life === 'down' ? 'down' : face.paused ? 'paused' : (face.chip?.text ?? node.title)}
+        <Chip tone={summary.life === 'down' ? 'bad' : (summary.chip?.tone ?? 'muted')}>
+          {summary.life === 'down' ? 'down' : summary.paused ? 'paused' : (summary.chip?.text ?? node.title)}
         </Chip>
         <WhyButton ask={{ about: 'node', node: id }} about={`The last change of ${id}`} />
       </header>
-      {face.note !== '' && <p>{face.note}</p>}
+      {summary.note !== '' && <p>{summary.note}</p>}
       {details?.texts?.map((one) => (
         <section key={one.title} className={styles.section}>
           <b>{one.title}</b>
@@ -85,7 +85,7 @@ function NodePanel({ id }: { id: string }) {
       {details && <State details={details} />}
       <Numbers details={details} />
       {details && <Inside details={details} />}
-      <Actions groups={nodeActions(face, details)} />
+      <Actions groups={nodeActions(summary, details)} />
       {experiments.length > 0 && (
         <section className={styles.section}>
           <h3>Try</h3>
@@ -117,16 +117,16 @@ function State({ details }: { details: NodeDetails }) {
 /** The current readings of the node and its totals since the start. */
 function Numbers({ details }: { details: NodeDetails | null }) {
   if (!details) return null;
-  const { face, counters } = details;
+  const { summary, counters } = details;
   return (
     <section>
-      {face.life === 'up' && (
+      {summary.life === 'up' && (
         <p className={styles.row}>
-          <span>{face.headline.help}</span>
-          <span>{headlineWords(face)}</span>
+          <span>{summary.headline.help}</span>
+          <span>{headlineWords(summary)}</span>
         </p>
       )}
-      {face.meters.map((meter) => (
+      {summary.meters.map((meter) => (
         <p key={meter.label} className={styles.row}>
           <span>{meter.label}</span>
           <span>{formatWithUnit(meter.text, meter.unit)}</span>

@@ -156,12 +156,12 @@ function ToolDoor({ id, ...door }: ToolDoorProps) {
 function Selected({ id }: { id: string }) {
   const details = useInspection(id);
   const title = useLab((state) => state.opened?.nodes.find((node) => node.id === id)?.title);
-  const chip = useLab((state) => (state.faces[id]?.life === 'down' ? null : state.faces[id]?.chip));
+  const chip = useLab((state) => (state.summaries[id]?.life === 'down' ? null : state.summaries[id]?.chip));
   if (!details) return <h3 className={styles.name}>{id}</h3>;
-  const { face, counters } = details;
+  const { summary, counters } = details;
   const values = [
-    ...(face.life === 'up' ? [[face.headline.help, headlineWords(face)] as const] : []),
-    ...face.meters.map(({ label, text, unit }) => [label, formatWithUnit(text, unit)] as const),
+    ...(summary.life === 'up' ? [[summary.headline.help, headlineWords(summary)] as const] : []),
+    ...summary.meters.map(({ label, text, unit }) => [label, formatWithUnit(text, unit)] as const),
     ...counters.map(({ name, value }) => [name, formatNumber(value)] as const),
   ];
   return (

@@ -21,7 +21,11 @@ export function wordsOfBreak(lab: Lab, one: Break): string {
   return formatInput(input).replace(/^\S+ /, '');
 }
 
-export function offersOf({ lab, opened, faces }: Pick<LabState, 'lab' | 'opened' | 'faces'>): Offer[] {
+export function offersOf({
+  lab,
+  opened,
+  summaries,
+}: Pick<LabState, 'lab' | 'opened' | 'summaries'>): Offer[] {
   if (!lab || !opened) return [];
   const offer = (one: Break, does = wordsOfBreak(lab, one)): Offer => {
     const actions = opened.nodes.find(({ id }) => one.action === 'do' && id === one.target)?.actions;
@@ -30,7 +34,7 @@ export function offersOf({ lab, opened, faces }: Pick<LabState, 'lab' | 'opened'
       does,
     };
   };
-  const hasLeader = lab.firstBreakRole !== undefined || Object.values(faces).some(({ leads }) => leads);
+  const hasLeader = lab.firstBreakRole !== undefined || Object.values(summaries).some(({ leads }) => leads);
   const roles = [
     { title: 'Crash the leader', does: 'crash the leader' },
     { title: 'Cut off the leader', does: 'isolate the leader' },

@@ -30,7 +30,7 @@ export async function giveInput(does: string): Promise<string | null> {
 }
 
 function canLead(): boolean {
-  return Object.values(useLab.getState().faces).some(({ leads }) => leads !== undefined);
+  return Object.values(useLab.getState().summaries).some(({ leads }) => leads !== undefined);
 }
 
 async function awaitFirstBreak(lab: Lab): Promise<string | null> {

@@ -8,11 +8,11 @@ import styles from './shell.module.css';
 export function ClientsRow() {
   const cards = useShownCards((shown) => shown.cards);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
-  const faces = useLab((state) => state.faces);
+  const summaries = useLab((state) => state.summaries);
   const signals = signalsOfAll(
     nodes
       .filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group))
-      .flatMap(({ id }) => faces[id] ?? []),
+      .flatMap(({ id }) => summaries[id] ?? []),
   );
   if (!signals) return null;
   return (

@@ -1,6 +1,6 @@
 /** All actions on a run. Menus, buttons, the command palette and keys use them. */
 import { labEntries } from '../../../labs/index';
-import type { Act, NodeDetails, ShownFace } from '../../../protocol/messages';
+import type { Act, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
 import { controller } from '../run/controller';
 import { isSource } from '../run/nodes';
@@ -15,11 +15,11 @@ const SPIKE_FACTOR = 10;
 const SPIKE_LASTS_US = 5 * US_PER_S;
 
 /** The faults of a node and the actions that end them. `details` adds the actions of the node's kind. */
-export function nodeActions(face: ShownFace, details: NodeDetails | null): ActionGroup[] {
-  const { id } = face;
-  const down = face.life === 'down' ? `${id} is down.` : null;
+export function nodeActions(summary: SummaryView, details: NodeDetails | null): ActionGroup[] {
+  const { id } = summary;
+  const down = summary.life === 'down' ? `${id} is down.` : null;
   const faults: Action[] = [
-    face.life === 'down'
+    summary.life === 'down'
       ? {
           id: `restart ${id}`,
           title: 'Restart',
@@ -43,7 +43,7 @@ export function nodeActions(face: ShownFace, details: NodeDetails | null): Actio
       refusal: down,
       run: act('kill', id),
     },
-    face.paused
+    summary.paused
       ? { id: `resume ${id}`, title: 'Resume', run: act('resume', id) }
       : { id: `pause ${id}`, title: 'Pause', refusal: down, run: act('pause', id) },
     { id: `slow ${id}`, title: 'Slow ×5', refusal: down, run: act('slow', id, 5) },
@@ -51,13 +51,14 @@ export function nodeActions(face: ShownFace, details: NodeDetails | null): Actio
       id: `isolate ${id}`,
       title: 'Cut off',
       keywords: [`isolate ${id}`, `partition ${id}`],
-      refusal: face.isolated ? `${id} is cut off already.` : null,
+      refusal: summary.isolated ? `${id} is cut off already.` : null,
       run: act('isolate', id),
     },
     { id: `skew ${id}`, title: 'Skew clock +0.5 s', refusal: down, run: act('skew', id, 500_000) },
     { id: `drift ${id}`, title: 'Drift clock ×1.1', refusal: down, run: act('drift', id, 1.1) },
   ];
-  const hurt = face.life === 'down' || openFaults(useLab.getState()).some(({ input }) => input.target === id);
+  const hurt =
+    summary.life === 'down' || openFaults(useLab.getState()).some(({ input }) => input.target === id);
   faults.push({
     id: `heal ${id}`,
     title: `Heal ${id}`,
@@ -202,7 +203,7 @@ export function partition(a: readonly string[], b: readonly string[]): void {
 
 /** Crashes a node, or restarts it if it is down. */
 export function toggleCrash(id: string): void {
-  const face = useLab.getState().faces[id];
-  if (!face) return;
-  act(face.life === 'down' ? 'restart' : 'crash', id)();
+  const summary = useLab.getState().summaries[id];
+  if (!summary) return;
+  act(summary.life === 'down' ? 'restart' : 'crash', id)();
 }

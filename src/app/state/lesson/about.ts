@@ -26,7 +26,7 @@ export function useLessonStepTrouble(ids: readonly string[], apart: readonly str
     const isHit = hit.length > 0 && hit.every((id) => ids.includes(id));
     if (hit.every((id) => apart.includes(id)) && apart.some((id) => !hit.includes(id))) return '';
     // A knob of the clients changes what all of them do, and hits none.
-    if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.faces[id]?.signals))
+    if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.summaries[id]?.signals))
       return '';
     const isOver = inputs.every(({ untilUs }) => untilUs !== null && untilUs <= state.position.us);
     return isHit ? `${isOver ? 'earlier: ' : ''}${troubleOf(lesson, staged)}` : '';

@@ -26,7 +26,7 @@ describe('a lab that is opened', () => {
     controller.leave();
     await settle();
     expect(controller.frames.latest).toBeNull();
-    expect(state()).toMatchObject({ opened: null, faces: {}, position: { us: 0 }, life: 'paused' });
+    expect(state()).toMatchObject({ opened: null, summaries: {}, position: { us: 0 }, life: 'paused' });
   });
 
   it('and left before it is there does not play unseen', async () => {
@@ -70,7 +70,7 @@ describe('a lab that is opened', () => {
     expect(state().spec?.knobs).toEqual({ 'back.workers': 7 });
     expect(state().log?.branches[0]?.inputs).toEqual([]);
     await animate(1);
-    expect(state().faces.back.life).toBe('up');
+    expect(state().summaries.back.life).toBe('up');
   });
 });
 
@@ -105,11 +105,11 @@ describe('time', () => {
     await animate(43);
     controller.pause();
     await settle();
-    const shown = state().faces;
+    const shown = state().summaries;
     const { us } = state().position;
     await done(controller.seek(0));
     await done(controller.seek(us));
-    expect(shown).toEqual(state().faces);
+    expect(shown).toEqual(state().summaries);
   });
 
   it('goes no faster than the worker: one tick at a time, and another only when one was lost', async () => {
@@ -200,7 +200,7 @@ it('shows at once what is done to a run that stands', async () => {
   controller.pause();
   await done(controller.seek(500_000));
   await done(controller.act({ action: 'crash', target: 'back', args: [] }));
-  expect(state().faces.back.life).toBe('down');
+  expect(state().summaries.back.life).toBe('down');
   expect(state().life).toBe('paused');
 });
 

@@ -75,7 +75,7 @@ describe('what was changed', () => {
     expect(controller.frames.latest?.position.us).toBeGreaterThanOrEqual(us);
     await animate(10);
     expect(controller.frames.latest?.position.us).toBeGreaterThan(us);
-    expect(state().faces.back.life).toBe('up');
+    expect(state().summaries.back.life).toBe('up');
   });
 
   it('can be undone after an experiment was started and left, and the experiment is taken up again', async () => {
@@ -103,7 +103,7 @@ describe('what was changed', () => {
     expect({ hash: await hash(), position: state().position }).toEqual(own);
     expect(state().trial).toBeNull();
     await done(undo());
-    expect(state().faces.back.life).toBe('up');
+    expect(state().summaries.back.life).toBe('up');
     for (let i = 0; i < 2; i++) await done(redo());
     expect(state().trial).toMatchObject({ experiment });
   });

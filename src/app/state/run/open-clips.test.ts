@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ShownFace } from '../../../protocol/messages';
+import type { SummaryView } from '../../../protocol/messages';
 import { clipsOf } from '../../../run/history/log';
 import { parseInput } from '../../../scenario/read-input';
 import { faultOn, healRefusal, openClips, openFaults } from './open-clips';
@@ -12,7 +12,7 @@ function after(...texts: string[]) {
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });
-  return { clips: clipsOf(inputs), position: { ...NOWHERE, us: 2_000_000 }, faces: {} };
+  return { clips: clipsOf(inputs), position: { ...NOWHERE, us: 2_000_000 }, summaries: {} };
 }
 
 const NOTHING = 'There is nothing to heal.';
@@ -35,9 +35,9 @@ describe('what can be healed', () => {
   });
 
   it('is a node that is down for whatever reason, until it is healed at this very moment', () => {
-    const faces = { s1: { life: 'down' } as ShownFace };
-    expect(healRefusal({ ...after(), faces })).toBeNull();
-    expect(healRefusal({ ...after('1s crash s1', '2000001us heal'), faces })).toBe(NOTHING);
+    const summaries = { s1: { life: 'down' } as SummaryView };
+    expect(healRefusal({ ...after(), summaries })).toBeNull();
+    expect(healRefusal({ ...after('1s crash s1', '2000001us heal'), summaries })).toBe(NOTHING);
   });
 
   it('is over at once when it is healed while the run stands: no card goes on naming it', () => {

@@ -14,7 +14,7 @@ export function openClips({ clips, position: { us } }: Pick<LabState, 'clips' | 
   );
 }
 
-/** The user's fault on a node that its face does not show, in words; empty for none. */
+/** The user's fault on a node that its summary does not show, in words; empty for none. */
 export function faultOn(state: Pick<LabState, 'clips' | 'position'>, id: string): string {
   const clips = openClips(state).filter(({ input }) => input.target === id);
   const last = clips.at(-1);
@@ -30,9 +30,9 @@ export function openFaults(state: Pick<LabState, 'clips' | 'position'>): Clip[] 
 }
 
 /** The reason why there is nothing to heal; null when there is a fault. */
-export function healRefusal(state: Pick<LabState, 'clips' | 'position' | 'faces'>): string | null {
-  const { clips, faces, position } = state;
+export function healRefusal(state: Pick<LabState, 'clips' | 'position' | 'summaries'>): string | null {
+  const { clips, summaries, position } = state;
   const healed = clips.some(({ input }) => input.action === 'heal' && input.atUs === position.us + 1);
-  const down = !healed && Object.values(faces).some(({ life }) => life === 'down');
+  const down = !healed && Object.values(summaries).some(({ life }) => life === 'down');
   return down || openFaults(state).length > 0 ? null : 'There is nothing to heal.';
 }

@@ -1,17 +1,17 @@
 /** Follows the pinned run at the time of the current run: its frames and the readings of its nodes. */
 import { create } from 'zustand';
-import type { Frame, RunId, ShownFace } from '../../../protocol/messages';
+import type { Frame, RunId, SummaryView } from '../../../protocol/messages';
 import type { WorkerClient } from './client';
 import { FrameBus } from './frame-bus';
 
 interface PinnedRunState {
   /** The playhead of the pinned run. */
   us: number;
-  faces: Readonly<Record<string, ShownFace>>;
+  summaries: Readonly<Record<string, SummaryView>>;
   invariants: Frame['invariants'];
 }
 
-const NOTHING: PinnedRunState = { us: 0, faces: {}, invariants: [] };
+const NOTHING: PinnedRunState = { us: 0, summaries: {}, invariants: [] };
 
 /** The readings and the broken invariants of the pinned run. */
 export const usePinnedRun = create<PinnedRunState>(() => NOTHING);
@@ -40,11 +40,14 @@ export class PinnedRun {
   take(frame: Frame): boolean {
     if (frame.run !== this.run) return false;
     this.frames.emit(frame);
-    const { faces, us } = usePinnedRun.getState();
+    const { summaries, us } = usePinnedRun.getState();
     const change: Partial<PinnedRunState> = {};
     if (frame.position.us !== us) change.us = frame.position.us;
-    if (frame.faces.length > 0) {
-      change.faces = { ...faces, ...Object.fromEntries(frame.faces.map((face) => [face.id, face])) };
+    if (frame.summaries.length > 0) {
+      change.summaries = {
+        ...summaries,
+        ...Object.fromEntries(frame.summaries.map((summary) => [summary.id, summary])),
+      };
     }
     const { invariants } = usePinnedRun.getState();
     if (frame.invariants.some((one, i) => one.brokenAtUs !== invariants[i]?.brokenAtUs)) {

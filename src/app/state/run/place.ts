@@ -41,8 +41,11 @@ export function startOf(
 /** The changes by a frame besides the position. A frame holds only new data. */
 function changesBy(frame: Frame, state: LabState): Partial<LabState> {
   const change: Partial<LabState> = {};
-  if (frame.faces.length > 0) {
-    change.faces = { ...state.faces, ...Object.fromEntries(frame.faces.map((face) => [face.id, face])) };
+  if (frame.summaries.length > 0) {
+    change.summaries = {
+      ...state.summaries,
+      ...Object.fromEntries(frame.summaries.map((summary) => [summary.id, summary])),
+    };
   }
   if (frame.marks.length > 0 || frame.marksFrom < state.marks.length) {
     change.marks = [...state.marks.slice(0, frame.marksFrom), ...frame.marks];

@@ -11,7 +11,7 @@ import type {
   Position,
   RunId,
   RunSpec,
-  ShownFace,
+  SummaryView,
   Narration,
   NarratedStep,
   Divergence,
@@ -100,7 +100,7 @@ export interface LabState {
   headUs: number;
   realSpeed: number;
   detail: Detail;
-  faces: Readonly<Record<string, ShownFace>>;
+  summaries: Readonly<Record<string, SummaryView>>;
   marks: readonly Mark[];
   clips: readonly Clip[];
   log: InputLog | null;
@@ -132,7 +132,7 @@ export const EMPTY_RUN = {
   headUs: 0,
   realSpeed: 0,
   detail: 'single',
-  faces: {},
+  summaries: {},
   marks: [],
   clips: [],
   log: null,

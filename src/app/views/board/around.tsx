@@ -2,7 +2,7 @@
 import { ReactFlowProvider } from '@xyflow/react';
 import { useShallow } from 'zustand/react/shallow';
 import type { BoardFrame } from '../../../nodes/serving/shown';
-import type { ShownFace } from '../../../protocol/messages';
+import type { SummaryView } from '../../../protocol/messages';
 import { PartitionTool } from '../../diagram/canvas/partition';
 import { Drawing } from '../../diagram/inside/drawing';
 import { NONE, useLab } from '../../state/run/store';
@@ -20,9 +20,9 @@ interface Drawn {
 export function Faults({ table: { frame, rows }, layout, side }: Drawn & { side: readonly string[] }) {
   const { left, top, cellW, cellH } = layout;
   // A node with a fault of its own that has no mark in the newest row takes no part either.
-  const isOut = (face: ShownFace | undefined, i: number): boolean =>
-    face?.life === 'down' || (face?.chip?.tone === 'bad' && rows.at(-1)?.marks.at(-1)?.[i] === ' ');
-  const down = useLab(useShallow(({ faces }) => frame.columns.map((id, i) => isOut(faces[id], i))));
+  const isOut = (summary: SummaryView | undefined, i: number): boolean =>
+    summary?.life === 'down' || (summary?.chip?.tone === 'bad' && rows.at(-1)?.marks.at(-1)?.[i] === ' ');
+  const down = useLab(useShallow(({ summaries }) => frame.columns.map((id, i) => isOut(summaries[id], i))));
   const height = top + rows.length * cellH;
   const before = frame.columns.filter((id) => side.includes(id)).length;
   const broken = rows.flatMap(({ edge, inFull }) => (edge?.tone === 'bad' ? [inFull?.name] : []));
@@ -69,11 +69,11 @@ export function Splitter({ table: { frame }, layout: { left, top, cellW, cellH }
 
 export function Verdict({ verdict }: Pick<BoardFrame, 'verdict'>) {
   const { says, tone } = useLab(
-    useShallow(({ opened, faces, step }) =>
+    useShallow(({ opened, summaries, step }) =>
       sayClients(
-        (opened?.nodes ?? NONE).flatMap(({ id, isSource }) => (isSource ? (faces[id] ?? []) : [])),
+        (opened?.nodes ?? NONE).flatMap(({ id, isSource }) => (isSource ? (summaries[id] ?? []) : [])),
         {
-          hasLeader: Object.values(faces).some(({ leads, life }) => leads && life !== 'down'),
+          hasLeader: Object.values(summaries).some(({ leads, life }) => leads && life !== 'down'),
           isStepping: step !== null,
         },
       ),

@@ -80,16 +80,18 @@ function faultMarks(
   const { columns } = table.frame;
   const wallX = left + columns.filter((id) => side.includes(id)).length * cellW;
   const down = columns.flatMap((id, i) => {
-    const face = sight.faces.find((one) => one.id === id && one.life === 'down');
-    return face ? bodyMarks({ x: left + i * cellW + 2, y, width: cellW - 4, height }, 10, face, {}) : [];
+    const summary = sight.summaries.find((one) => one.id === id && one.life === 'down');
+    return summary
+      ? bodyMarks({ x: left + i * cellW + 2, y, width: cellW - 4, height }, 10, summary, {})
+      : [];
   });
   return [...down, ...(wallX > left ? [through([wallX, y, wallX, y + height], WALL)] : [])];
 }
 
 function nameMarks({ sight, table }: Sheet, { left, cellW }: Layout): Mark[] {
   return table.frame.columns.flatMap((id, i) => {
-    const face = sight.faces.find((one) => one.id === id);
-    return face ? headMarks(face, { x: left + (i + 0.5) * cellW, y: 15 }, cellW - 2) : [];
+    const summary = sight.summaries.find((one) => one.id === id);
+    return summary ? headMarks(summary, { x: left + (i + 0.5) * cellW, y: 15 }, cellW - 2) : [];
   });
 }
 
@@ -178,7 +180,7 @@ export const boardStill: ViewStill = (sight, width) => {
     isBold: false,
     ink: frame.isUnsafe ? 'you' : 'ink2',
   });
-  const down = sight.faces.flatMap(({ id, life }) => (life === 'down' ? `${id} is down` : []));
+  const down = sight.summaries.flatMap(({ id, life }) => (life === 'down' ? `${id} is down` : []));
   return {
     marks: [...first, ...second, ...flattened(board, { x: 0, y: top + 10 })],
     says: [frame.title, verdict, note, ...down],

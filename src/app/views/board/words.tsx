@@ -80,10 +80,10 @@ export function Words({ table, layout }: { table: Table; layout: Layout }) {
 /** The nodes whose names matter most: the selected one, then those with a fault. */
 function useNoted(): readonly string[] {
   return useLab(
-    useShallow(({ selection, faces }) => [
+    useShallow(({ selection, summaries }) => [
       ...(selection?.kind === 'node' ? [selection.id] : []),
-      ...Object.values(faces).flatMap((face) =>
-        face.life === 'down' || faultOn(face) !== '' ? [face.id] : [],
+      ...Object.values(summaries).flatMap((summary) =>
+        summary.life === 'down' || faultOn(summary) !== '' ? [summary.id] : [],
       ),
     ]),
   );
@@ -100,10 +100,10 @@ const Name = memo(function Name({
   isRoomy: boolean;
 }) {
   const button = useNodeButton(id);
-  const fault = useLab(({ faces }) => (faces[id]?.life === 'down' ? 'down' : faultOn(faces[id])));
-  const chip = useLab(({ faces }) => faces[id]?.chip);
-  const leads = useLab(({ faces }) => faces[id]?.leads === true);
-  const gone = useLab(({ faces }) => downWord(faces[id]));
+  const fault = useLab(({ summaries }) => (summaries[id]?.life === 'down' ? 'down' : faultOn(summaries[id])));
+  const chip = useLab(({ summaries }) => summaries[id]?.chip);
+  const leads = useLab(({ summaries }) => summaries[id]?.leads === true);
+  const gone = useLab(({ summaries }) => downWord(summaries[id]));
   const role = (fault === 'down' && isRoomy ? gone : fault) || (chip?.text.split(' · ')[0] ?? '');
   // A narrow column has room only for what sets its node apart.
   const isSaid = hasRole && (isRoomy || fault !== '' || chip?.tone !== 'calm');

@@ -1,8 +1,8 @@
 /** The nodes that cannot be asked now. Pure. */
-import type { Clip, ShownFace } from '../../../protocol/messages';
+import type { Clip, SummaryView } from '../../../protocol/messages';
 
 type Fault = Pick<Clip['input'], 'action' | 'target'>;
-type Condition = Pick<ShownFace, 'id' | 'life' | 'paused' | 'isolated'>;
+type Condition = Pick<SummaryView, 'id' | 'life' | 'paused' | 'isolated'>;
 
 /** @param from the node that asks; with null, the largest side of a partition asks */
 export function outOfReach(

@@ -8,7 +8,7 @@ export function useOutOfReach(from: string | null): readonly string[] {
   return useLab(
     useShallow((state) =>
       outOfReach(
-        Object.values(state.faces),
+        Object.values(state.summaries),
         openClips(state).map(({ input }) => input),
         from,
       ),

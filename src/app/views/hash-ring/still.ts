@@ -97,7 +97,7 @@ export const hashRingStill: ViewStill = (sight, width) => {
   if (!router?.picture) return null;
   const { picture } = router;
   const faults = openClips(sight).map(({ input }) => input);
-  const spot = spotOf(picture, outOfReach(sight.faces, faults, router.id));
+  const spot = spotOf(picture, outOfReach(sight.summaries, faults, router.id));
   const [scale, isOff] = [width / 2 / REACH, !picture.points && spot.tone !== 'bad'];
   // The discs of few points stand inside the ring.
   const room = (picture.points?.length ?? 0) > FEW ? width : 110;

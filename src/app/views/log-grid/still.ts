@@ -164,9 +164,9 @@ function gridMarks(sight: Sight, all: Gathered, top: number, width: number): [Ma
       marks.push(...wallMarks(y + WALL_ROOM / 2, width));
       y += WALL_ROOM;
     }
-    const face = sight.faces.find(({ id, life }) => id === log.id && life === 'down');
-    if (face)
-      marks.push(...bodyMarks({ x: 6, y: y + 1.5, width: width - 12, height: PITCH - 3 }, 10, face, {}));
+    const summary = sight.summaries.find(({ id, life }) => id === log.id && life === 'down');
+    if (summary)
+      marks.push(...bodyMarks({ x: 6, y: y + 1.5, width: width - 12, height: PITCH - 3 }, 10, summary, {}));
     const cell = { y: y + (PITCH - CELL.height) / 2, width: pitch - CELL.gap, height: CELL.height };
     marks.push(
       text(log.id, { x: PAD, y: y + PITCH / 2 }, { size: 14, ink: 'ink', isBold: true }),

@@ -20,7 +20,7 @@ interface TailProps {
 /** The words behind a log: the vote of its server, or else its role and how much it has committed. */
 export function Tail({ log, election, sizes, hasVotes, hasGaps }: TailProps) {
   const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
-  const down = useLab(({ faces }) => downWord(faces[id]));
+  const down = useLab(({ summaries }) => downWord(summaries[id]));
   const word = useWords(id).epoch;
   const voter = election?.voters.find((one) => one.id === id);
   if (voter && isUp && !hasVotes && voter.instead?.says !== 'no member') {

@@ -22,9 +22,9 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
   const [first = ''] = ids;
   const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
   const { says, tone } = useLab(
-    useShallow(({ faces, step }) =>
+    useShallow(({ summaries, step }) =>
       sayClients(
-        ids.flatMap((id) => faces[id] ?? []),
+        ids.flatMap((id) => summaries[id] ?? []),
         { hasLeader, isStepping: step !== null },
       ),
     ),
@@ -70,9 +70,9 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
 function Fate({ id, hasLeader }: { id: string; hasLeader: boolean }) {
   const write = useClashes().find(({ told }) => told?.client === id)?.told?.write;
   const { says, tone } = useLab(
-    useShallow(({ faces, step }) =>
+    useShallow(({ summaries, step }) =>
       sayClients(
-        [id].flatMap((one) => faces[one] ?? []),
+        [id].flatMap((one) => summaries[one] ?? []),
         { hasLeader, isStepping: step !== null },
       ),
     ),
@@ -90,8 +90,8 @@ function Client({
   style: CSSProperties | undefined;
   children: ReactNode;
 }) {
-  const fault = useLab(({ faces }) =>
-    faces[id]?.life === 'down' ? downWord(faces[id]) : faultOn(faces[id]),
+  const fault = useLab(({ summaries }) =>
+    summaries[id]?.life === 'down' ? downWord(summaries[id]) : faultOn(summaries[id]),
   );
   return (
     <button type="button" style={style} {...useNodeButton(id)} data-fault={fault !== '' || undefined}>

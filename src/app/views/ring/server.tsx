@@ -36,13 +36,13 @@ export const Server = memo(function Server({
   hasLogs: boolean;
 }) {
   const { id, mode, epoch } = member;
-  const face = useLab((state) => state.faces[id]);
+  const summary = useLab((state) => state.summaries[id]);
   const button = useNodeButton(id);
   const counted = `${useWords(id).epoch} ${String(epoch)}`;
   const next = useLab((state) => state.step?.next?.node === id);
   const sentence = useLab(({ step }) => ['acts', 'sender'][step?.nodes?.indexOf(id) ?? -1]);
-  const down = face?.life === 'down';
-  const fault = faultOn(face);
+  const down = summary?.life === 'down';
+  const fault = faultOn(summary);
   const style: CSSProperties & Record<'--term', string> = {
     left: centre.x - nodeR,
     top: centre.y - nodeR,
@@ -50,7 +50,7 @@ export const Server = memo(function Server({
     height: 2 * nodeR,
     '--term': epochColour(epoch ?? 0),
   };
-  const role = down ? downWord(face) : (mode?.title.toLowerCase() ?? 'not running');
+  const role = down ? downWord(summary) : (mode?.title.toLowerCase() ?? 'not running');
   const hasDots = member.votes.length > 0 && !down;
   const hasTerm = epoch !== null && !down && (hasDots ? nodeR >= LARGE && !hasLogs : nodeR >= ROOMY);
   return (

@@ -1,6 +1,6 @@
 /** The ring in a still picture: each server with its role and term, and the links that still work. Pure. */
 import type { Clash, Membership } from '../../../nodes/serving/shown';
-import type { Glance, ShownFace } from '../../../protocol/messages';
+import type { Glance, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
 import { around, disc, text, type Mark } from '../../diagram/instruments/marks';
 import { cross } from '../../diagram/instruments/signs';
@@ -13,7 +13,7 @@ import { chord, layoutRing } from './layout';
 import { faultOn, sayClients } from './words';
 
 interface Server extends Glance<Membership> {
-  face: ShownFace;
+  summary: SummaryView;
   centre: Point;
 }
 
@@ -25,24 +25,24 @@ export function epochWord({ opened }: Sight): string {
   return opened.nodes.find(({ cluster }) => cluster)?.cluster?.epoch ?? 'term';
 }
 
-function roleOf({ face, mode }: Server): string {
-  return face.life === 'down' ? downWord(face) : faultOn(face) || (mode?.title.toLowerCase() ?? '');
+function roleOf({ summary, mode }: Server): string {
+  return summary.life === 'down' ? downWord(summary) : faultOn(summary) || (mode?.title.toLowerCase() ?? '');
 }
 
 function serverMarks(server: Server, radius: number, word: string): Mark[] {
-  const { id, face, picture, centre } = server;
-  const [isUp, ink] = [face.life === 'up', epochInk(picture?.epoch ?? 0)];
-  const leads = isUp && face.leads === true;
+  const { id, summary, picture, centre } = server;
+  const [isUp, ink] = [summary.life === 'up', epochInk(picture?.epoch ?? 0)];
+  const leads = isUp && summary.leads === true;
   const at = (down: number): Point => ({ x: centre.x, y: centre.y + down });
   const type = {
     size: 12,
     align: 'middle',
     ...(leads && ({ ink: 'on-acc', isBold: true } as const)),
   } as const;
-  const isHit = !isUp || faultOn(face) !== '';
+  const isHit = !isUp || faultOn(summary) !== '';
   const body = leads
     ? [disc(centre, radius, { fill: ink })]
-    : bodyMarks(around(centre, 2 * radius), radius, face, { fill: 'raised', stroke: ink, thick: 2 });
+    : bodyMarks(around(centre, 2 * radius), radius, summary, { fill: 'raised', stroke: ink, thick: 2 });
   return [
     ...body,
     text(id, at(isUp ? -17 : -9), { ink: 'ink', ...type, size: 17, isBold: true }),
@@ -72,7 +72,7 @@ function linkMarks(a: Server, b: Server, radius: number, sides: readonly string[
       ...cross(middle, 4.5, 'you'),
     ];
   }
-  const leader = [a, b].find(({ face }) => face.leads);
+  const leader = [a, b].find(({ summary }) => summary.leads);
   return [
     through(
       places,
@@ -83,17 +83,17 @@ function linkMarks(a: Server, b: Server, radius: number, sides: readonly string[
 
 export const ringStill: ViewStill = (sight, width) => {
   const members = sight.pictures<Membership>('membership', null).flatMap((glance) => {
-    const face = sight.faces.find(({ id, life }) => id === glance.id && life !== 'absent');
-    return face ? [{ ...glance, face }] : [];
+    const summary = sight.summaries.find(({ id, life }) => id === glance.id && life !== 'absent');
+    return summary ? [{ ...glance, summary }] : [];
   });
   if (members.length === 0) return null;
   const height = width < NARROW ? HEIGHT.narrow : HEIGHT.wide;
   const { centres, nodeR } = layoutRing(members.length, width, height);
   const servers = members.map((member, i): Server => ({ ...member, centre: centres[i] ?? { x: 0, y: 0 } }));
   const [radius, word, sides] = [nodeR + 6, epochWord(sight), splitOf(sight)];
-  const hasLeader = servers.some(({ up, face }) => up && face.leads);
+  const hasLeader = servers.some(({ up, summary }) => up && summary.leads);
   const clients = sayClients(
-    sight.faces.filter(({ signals }) => signals),
+    sight.summaries.filter(({ signals }) => signals),
     { hasLeader, isStepping: false },
   );
   const sentences = sight

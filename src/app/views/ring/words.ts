@@ -1,5 +1,5 @@
 /** The words on and beside a ring. Pure. */
-import type { ShownFace } from '../../../protocol/messages';
+import type { SummaryView } from '../../../protocol/messages';
 import { formatNumber } from '../../../ui/format';
 import {
   errorWords,
@@ -9,11 +9,11 @@ import {
 } from '../../diagram/canvas/client-words';
 
 /** The effect of a fault on a node that is up. */
-export function faultOn(face: ShownFace | undefined): string {
-  if (!face || face.life === 'down') return '';
-  if (face.paused) return 'paused';
-  if (face.isolated) return 'cut off';
-  return face.slow > 1 ? `slow ×${formatNumber(face.slow)}` : '';
+export function faultOn(summary: SummaryView | undefined): string {
+  if (!summary || summary.life === 'down') return '';
+  if (summary.paused) return 'paused';
+  if (summary.isolated) return 'cut off';
+  return summary.slow > 1 ? `slow ×${formatNumber(summary.slow)}` : '';
 }
 
 /**
@@ -21,13 +21,13 @@ export function faultOn(face: ShownFace | undefined): string {
  * @param isStepping every open request counts as waiting
  */
 export function sayClients(
-  faces: readonly ShownFace[],
+  summaries: readonly SummaryView[],
   { hasLeader, isStepping }: Record<'hasLeader' | 'isStepping', boolean>,
 ): { says: string; tone: 'calm' | 'warn' | 'bad' } {
-  const sum = (of: (face: ShownFace) => number | undefined): number =>
-    faces.reduce((all, face) => all + (of(face) ?? 0), 0);
+  const sum = (of: (summary: SummaryView) => number | undefined): number =>
+    summaries.reduce((all, summary) => all + (of(summary) ?? 0), 0);
   const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
-  const signals = signalsOfAll(faces);
+  const signals = signalsOfAll(summaries);
   const waiting = hasLeader && !isStepping ? inFlightWhileStuck(signals) : open;
   if (waiting > 0)
     return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };

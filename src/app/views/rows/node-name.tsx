@@ -30,11 +30,11 @@ export function NodeName({ id }: { id: string }) {
   );
 }
 
-function faultOf({ faces }: LabState, id: string): string {
-  const face = faces[id];
-  if (!face) return '';
-  if (face.life === 'down') return downWord(face);
-  if (face.paused) return 'paused';
-  if (face.isolated) return 'cut off';
-  return face.slow > 1 ? 'slow' : '';
+function faultOf({ summaries }: LabState, id: string): string {
+  const summary = summaries[id];
+  if (!summary) return '';
+  if (summary.life === 'down') return downWord(summary);
+  if (summary.paused) return 'paused';
+  if (summary.isolated) return 'cut off';
+  return summary.slow > 1 ? 'slow' : '';
 }

@@ -82,7 +82,7 @@ function FilterMenu() {
   const hiddenNodes = useStage((stage) => stage.nodes);
   const collapsed = useStage((stage) => stage.collapsed);
   const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
-  const faces = useLab((state) => state.faces);
+  const summaries = useLab((state) => state.summaries);
   const types = useMemo(() => (data ? typesIn(data) : []), [data]);
   const left = hidden.size + hiddenNodes.size;
   return (
@@ -113,7 +113,7 @@ function FilterMenu() {
       <fieldset>
         <legend>Nodes</legend>
         {nodes.map(({ id }, i) =>
-          (faces[id]?.life ?? 'absent') === 'absent' ? null : (
+          (summaries[id]?.life ?? 'absent') === 'absent' ? null : (
             <label key={id}>
               <input
                 type="checkbox"

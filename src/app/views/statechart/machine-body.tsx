@@ -100,8 +100,8 @@ function standsNow(chart: ModeChart, live: MachineView | null): string {
 }
 
 /** The reason why a node does not have this machine now. */
-function absence({ id, face }: NodeDetails): string {
-  if (face.life === 'down') return `${id} is down. Its machine starts again after a restart.`;
+function absence({ id, summary }: NodeDetails): string {
+  if (summary.life === 'down') return `${id} is down. Its machine starts again after a restart.`;
   return `${id} does not have this machine at the moment.`;
 }
 

@@ -19,14 +19,14 @@ const useSurvey = create<Survey>(() => ({ of: null, when: '', found: [] }));
  * The conditions that may add or remove machines: settings in force, such as a breaker switched on, and the number of
  * nodes that are up. While they stay the same, the found machines stay valid.
  */
-function whenOf({ log, position, faces }: LabState): string {
+function whenOf({ log, position, summaries }: LabState): string {
   const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? NONE;
   let settings = 0;
   for (const { action, atUs, muted } of inputs) {
     if (action === 'set' && !muted && atUs <= position.us) settings++;
   }
   let up = 0;
-  for (const id in faces) if (faces[id]?.life === 'up') up++;
+  for (const id in summaries) if (summaries[id]?.life === 'up') up++;
   return `${settings} ${up}`;
 }
 
@@ -45,7 +45,7 @@ export function useMachines(): readonly Found[] | null {
         const details = await controller.look('inspect', { node: id });
         if (ended) return;
         // A node that is down reports no machines, so its known machines are kept.
-        const before = known.of === opened && details?.face.life === 'down' ? known.found : NONE;
+        const before = known.of === opened && details?.summary.life === 'down' ? known.found : NONE;
         found.push(
           ...before.filter(({ node }) => node === id),
           ...(details?.machines ?? []).map((machine) => ({ node: id, machine })),

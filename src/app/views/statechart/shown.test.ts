@@ -4,7 +4,7 @@ import type { ModeChange, ModeChart } from '../../../kernel/contract';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { runFor } from '../../../labs/testing/runs';
 import { roleChart } from '../../../patterns/raft/index';
-import { machinesOf } from '../../../run/cards/faces';
+import { machinesOf } from '../../../run/cards/summaries';
 import { inspectNode } from '../../../run/cards/inspecting';
 import { breaksOf } from '../../../scenario/first-break';
 import { sharedArea } from './geometry';

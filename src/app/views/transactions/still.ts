@@ -58,7 +58,11 @@ export const transactionsStill: ViewStill = (sight, width) => {
   const end = trip.blockedSinceUs === undefined ? endOf(trip) : 'waits';
   const label = { size: side > 100 ? 15 : 12, isBold: true, ink: 'ink' } as const;
   const columns = board.nodes.map(({ id, up }, i) => {
-    const [x, cell, face] = [side + (i + 0.5) * gap, trip.cells[i], sight.faces.find((one) => one.id === id)];
+    const [x, cell, summary] = [
+      side + (i + 0.5) * gap,
+      trip.cells[i],
+      sight.summaries.find((one) => one.id === id),
+    ];
     const participant = board.participants.findIndex((one) => one.id === id);
     const [holder] = queueAt(board, participant);
     const lock: Cell = holder
@@ -66,9 +70,9 @@ export const transactionsStill: ViewStill = (sight, width) => {
       : { standing: 'none', says: 'all free' };
     const head = { x: x - gap / 2 - 3, y: 0, width: gap + 6, height: HEAD - 6 };
     const marks = [
-      ...(face && !up ? bodyMarks(head, 10, face, {}) : []),
-      ...(face
-        ? headMarks(up ? { ...face, chip: null, meters: [] } : face, { x, y: up ? 28 : 14 }, gap + 8)
+      ...(summary && !up ? bodyMarks(head, 10, summary, {}) : []),
+      ...(summary
+        ? headMarks(up ? { ...summary, chip: null, meters: [] } : summary, { x, y: up ? 28 : 14 }, gap + 8)
         : []),
       ...(cell?.says ? cellMarks(cell, x, stateY, gap - 4) : []),
       ...(participant >= 0 && up ? cellMarks(lock, x, locksY, gap - 4) : []),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Trace, Traces } from '../../../nodes/telemetry/shown';
 import { lab } from '../../../labs/observability/lab';
 import { runFor } from '../../../labs/testing/runs';
-import { glanceAt } from '../../../run/cards/faces';
+import { glanceAt } from '../../../run/cards/summaries';
 import { failedTrace, journeyOf, sayRow, sayTrace, traceNear } from './trace-words';
 
 /** The slowest trace of a run. */

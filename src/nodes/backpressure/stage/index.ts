@@ -3,7 +3,7 @@
  * stage; the last stage is the sink. Any source or service may send items to a stage.
  */
 import { counter, defineNode, gauge, histogram, US_PER_MS } from '../../../kernel/index';
-import type { CallEnd, Face, Message, Received, Timer, Work } from '../../../kernel/index';
+import type { CallEnd, NodeSummary, Message, Received, Timer, Work } from '../../../kernel/index';
 import { buffered, isLimited } from '../../../patterns/backpressure/index';
 import { timeout } from '../../serving/traits/timeout';
 import { STAGE } from '../kinds';
@@ -80,7 +80,7 @@ const POLICY_WORDS = {
   unbounded: 'has no limit',
 };
 
-function face(state: StageState, params: StageContext['params']): Face {
+function summary(state: StageState, params: StageContext['params']): NodeSummary {
   const waiting = buffered(state.buffer);
   const isBounded = params.policy !== 'unbounded';
   const drawn = isBounded ? Math.min(params.bound, PLACES_DRAWN) : PLACES_DRAWN;
@@ -122,7 +122,10 @@ function face(state: StageState, params: StageContext['params']): Face {
   };
 }
 
-function memoryMeter({ bytes }: StageState, { memoryMb }: StageContext['params']): Face['meters'][number] {
+function memoryMeter(
+  { bytes }: StageState,
+  { memoryMb }: StageContext['params'],
+): NodeSummary['meters'][number] {
   const ratio = bytes / (memoryMb * 1e6);
   return {
     label: 'memory',
@@ -181,7 +184,7 @@ export const kind = defineNode({
   onCancel,
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: (state: StageState) => ({
     buffered: buffered(state.buffer),
     atDoor: state.door.length,

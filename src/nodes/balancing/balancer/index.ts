@@ -18,7 +18,7 @@ import { BALANCER } from '../kinds';
 import type { BalancingMessages } from '../messages';
 import { chooseGroup, chooserOf, routeFor } from './groups';
 import { takeEndpoints } from './endpoints';
-import { face, inspect, machinesOf } from './face';
+import { summary, inspect, machinesOf } from './summary';
 import {
   checkFleet,
   createFleet,
@@ -322,7 +322,7 @@ export const kind = defineNode({
   onOutcome,
   onParams,
   onMembers,
-  face,
+  summary,
   machines: machinesOf,
   inspect,
   narration: {

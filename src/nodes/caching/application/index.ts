@@ -2,7 +2,7 @@
  * An application that reads and writes through a cache and a database, by one of the caching strategies. Each step of
  * the strategy is a call.
  */
-import { counter, defineNode, gauge, histogram, type Face } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, type NodeSummary } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { timeout } from '../../serving/traits/timeout';
 import { APPLICATION } from '../kinds';
@@ -10,7 +10,7 @@ import { applicationParams, LOADING } from './params';
 import type { ApplicationContext, ApplicationState } from './state';
 import { askAgain, begin, onOutcome, warmUp } from './tasks';
 
-type Meter = Face['meters'][number];
+type Meter = NodeSummary['meters'][number];
 
 const WRITE_TIME: Meter = { label: 'write', text: { metric: 'writeTimeMs', stat: 'mean' }, unit: 'ms' };
 
@@ -28,7 +28,7 @@ function loadingMeters(
   return [{ label: 'loading', text: String(loads) }, ...(loading === 'everyone' ? [] : [held])];
 }
 
-function face(state: ApplicationState, params: ApplicationContext['params']): Face {
+function summary(state: ApplicationState, params: ApplicationContext['params']): NodeSummary {
   const { strategy, loading } = params;
   const aside = strategy === 'cacheAside';
   const title =
@@ -86,7 +86,7 @@ export const kind = defineNode({
     },
   },
   onOutcome,
-  face,
+  summary,
   inspect: (state: ApplicationState) => ({
     inProgress: state.tasks.size,
     steps: [...state.tasks.values()].map(({ op, step }) => `${op}: ${step}`),

@@ -3,7 +3,7 @@
  * keys that it does not have. It forwards writes. A crash deletes all copies.
  */
 import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
-import type { Face, Received, Tone } from '../../../kernel/index';
+import type { NodeSummary, Received, Tone } from '../../../kernel/index';
 import { createLevel, forgetAll, resizeLevel } from '../../../patterns/cache-levels/index';
 import { counted } from '../../serving/phrases';
 import { probeForwarder } from '../../serving/routing';
@@ -57,7 +57,7 @@ function onParams(ctx: LevelContext, state: CacheLevelState): void {
 
 const SLOTS_DRAWN = 24;
 
-function face({ level }: CacheLevelState, params: LevelContext['params']): Face {
+function summary({ level }: CacheLevelState, params: LevelContext['params']): NodeSummary {
   const entries = level.copies.size;
   const drawn = Math.min(params.capacity, SLOTS_DRAWN);
   const full = Math.ceil((entries / params.capacity) * drawn);
@@ -127,7 +127,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ level }: CacheLevelState, _params, clockUs) => ({
     entries: level.copies.size,
     copies: [...level.copies]

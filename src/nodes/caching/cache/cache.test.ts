@@ -246,16 +246,16 @@ describe('its face', () => {
   it('marks places that are free, taken, and taken by a write that waits', () => {
     const asks = [set(0, 1, { value: 1 }), behind(1, 2, 1), set(2, 3, { value: 1 }), forget(3, 1)];
     const { state } = runPlan(nodesOf(), asks, { untilMs: 100 });
-    const faceOf = (capacity: number, shadows = '') =>
-      kind.face(state('cache'), { capacity, policy: 'lru', shadows }, new Map());
-    const { slots, meters } = faceOf(20);
+    const summaryOf = (capacity: number, shadows = '') =>
+      kind.summary(state('cache'), { capacity, policy: 'lru', shadows }, new Map());
+    const { slots, meters } = summaryOf(20);
     expect(slots?.tones.slice(0, 4)).toEqual(['muted', 'warn', 'calm', 'muted']);
     expect([slots?.tones.length, slots?.hidden]).toEqual([20, 0]);
     expect(meters.map(({ text }) => text)).toEqual(['2 of 20', '1']);
-    const labels = ['', 'shadows'].map((shadows) => faceOf(20, shadows).meters[1].label);
+    const labels = ['', 'shadows'].map((shadows) => summaryOf(20, shadows).meters[1].label);
     expect(labels).toEqual(['unflushed', 'evicted']);
     // When not all places are drawn, those in use come first.
-    const large = faceOf(30).slots;
+    const large = summaryOf(30).slots;
     expect(large?.tones.slice(0, 4)).toEqual(['warn', 'calm', 'muted', 'muted']);
     expect([large?.tones.length, large?.hidden]).toEqual([24, 6]);
   });
@@ -264,7 +264,7 @@ describe('its face', () => {
     const asks = [1, 2, 3, 4].map((key) => set(key, key, { value: 1 }));
     const inputs = [at(50, 'set', 'cache.capacity', 2)];
     const { state } = runPlan(nodesOf(), asks, { inputs, untilMs: 100 });
-    const { slots } = kind.face(state('cache'), { capacity: 2, policy: 'lru' }, new Map());
+    const { slots } = kind.summary(state('cache'), { capacity: 2, policy: 'lru' }, new Map());
     expect(slots).toMatchObject({ tones: ['calm', 'calm'], hidden: 0 });
   });
 });

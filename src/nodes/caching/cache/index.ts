@@ -30,7 +30,7 @@ import { CACHE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CacheMessages, CacheRequest } from '../messages';
 import { warmKeys } from '../warm';
-import { face, inspect } from './face';
+import { summary, inspect } from './summary';
 import { changeInterval, endFlush, flush, isFlush, onFlushTimer, startFlushing } from './flush';
 import { cacheMetrics } from './metrics';
 import { cacheParams } from './params';
@@ -209,7 +209,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   narration: {
     impact: [

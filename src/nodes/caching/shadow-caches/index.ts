@@ -3,7 +3,7 @@
  * store keys without values, and answer no requests.
  */
 import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
-import type { Context, Face, MetricSpec, Picture, Received } from '../../../kernel/index';
+import type { Context, NodeSummary, MetricSpec, Picture, Received } from '../../../kernel/index';
 import {
   createRace,
   doubtProphecies,
@@ -69,7 +69,7 @@ function titleOf(policy: string): string {
 }
 
 /** The card shows the best and the worst eviction policy, and the optimum, which knows all future reads. */
-function face({ race }: ShadowState): Face {
+function summary({ race }: ShadowState): NodeSummary {
   const ranked = (race?.runners ?? [])
     .filter(({ policy }) => policy !== 'optimum')
     .toSorted((a, b) => b.hits - a.hits);
@@ -126,7 +126,7 @@ export const kind = defineNode({
     if (nowUs - readAtUs > RECENT_US)
       for (const { policy } of race?.runners ?? []) gauge(ratioOf(policy), NaN);
   },
-  face,
+  summary,
   inspect: ({ race, capacity }: ShadowState) => ({
     reads: race?.reads ?? 0,
     capacity,

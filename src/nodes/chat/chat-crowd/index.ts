@@ -3,7 +3,7 @@
  * in the same 100 ms travel as one message.
  */
 import { counter, defineNode, gauge, isAnswered, isClosed, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Context, Ended, Face, Received, Timer } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Received, Timer } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
@@ -151,12 +151,12 @@ function onMessage(ctx: CrowdContext, state: CrowdState, message: Received<ChatM
   }
 }
 
-function chipOf(state: CrowdState): Face['chip'] {
+function chipOf(state: CrowdState): NodeSummary['chip'] {
   if (offlineOf(state) === 0) return { text: 'idle', tone: 'muted' };
   return state.isRefused ? { text: 'refused', tone: 'bad' } : { text: 'reconnecting', tone: 'warn' };
 }
 
-function face(state: CrowdState): Face {
+function summary(state: CrowdState): NodeSummary {
   return {
     headline: {
       value: state.clients - offlineOf(state),
@@ -198,7 +198,7 @@ export const kind = defineNode({
   onKill: (ctx, { shares }) => {
     for (const { gateway, taken } of shares) if (taken > 0) ctx.send(gateway, 'closed');
   },
-  face,
+  summary,
   inspect: (state) => ({
     offline: offlineOf(state),
     connected: Object.fromEntries(state.shares.map(({ gateway, open }) => [gateway, open])),

@@ -125,7 +125,7 @@ export const kind = defineNode({
   onKill: (ctx, { sessions }) => {
     for (const to of new Set(sessions.map(({ gateway }) => gateway))) ctx.send(to, 'closed');
   },
-  face: (state) => {
+  summary: (state) => {
     const offline = offlineOf(state);
     return {
       headline: {

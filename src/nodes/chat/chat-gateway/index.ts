@@ -1,6 +1,6 @@
 /** A gateway holds connections. It sends each message to the server of its room, and pushes numbered ones to devices. */
 import { counter, defineNode, gauge, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Ended, Face, Received, ReceivedNote, Work } from '../../../kernel/index';
+import type { Asked, Ended, NodeSummary, Received, ReceivedNote, Work } from '../../../kernel/index';
 import { createRing, hashOf, walkRing } from '../../../patterns/consistent-hashing/index';
 import { grouped } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
@@ -113,13 +113,13 @@ function tick(ctx: GatewayContext, state: GatewayState): void {
     ctx.call(server, 'probe', null, { policies: 'server', control: true });
 }
 
-function chipOf(state: GatewayState, handshakesPerSec: number): Face['chip'] {
+function chipOf(state: GatewayState, handshakesPerSec: number): NodeSummary['chip'] {
   const limit = `${grouped(handshakesPerSec)} new/s`;
   if (state.isRefusing) return { text: `full: ${limit}`, tone: 'bad' };
   return { text: openCount(state) + state.waiting === 0 ? 'nobody came' : `max ${limit}`, tone: 'muted' };
 }
 
-function face(state: GatewayState, { backlog, handshakesPerSec }: GatewayContext['params']): Face {
+function summary(state: GatewayState, { backlog, handshakesPerSec }: GatewayContext['params']): NodeSummary {
   const { waiting, isRefusing } = state;
   return {
     headline: { value: openCount(state), unit: 'connected', help: 'open connections' },
@@ -202,7 +202,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: (state) => ({
     connections: openCount(state),
     waiting: state.waiting,

@@ -64,7 +64,7 @@ export const kind = defineNode({
   expects: { received: { store: 'line', takeRoom: 'room', rest: 'cursor' } },
   onMessage,
   works: { write },
-  face: ({ durable }, { fences }) => ({
+  summary: ({ durable }, { fences }) => ({
     headline: {
       value: [...durable.values()].reduce((sum, { lines }) => sum + lines.size, 0),
       unit: 'messages',

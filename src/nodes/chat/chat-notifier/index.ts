@@ -81,7 +81,7 @@ export const kind = defineNode({
   state: (): NotifierState => ({ online: new Map(), hasReadLast: true, isBlind: false }),
   expects: { received: { delivery: 'message' } },
   onMessage,
-  face: ({ hasReadLast }) => ({
+  summary: ({ hasReadLast }) => ({
     headline: {
       value: { metric: 'notifications', stat: 'rate' },
       unit: 'sent/s',

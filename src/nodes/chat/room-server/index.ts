@@ -126,7 +126,7 @@ export const kind = defineNode({
   expects: { received: { number: 'draft' }, answers: { takeRoom: 'serials' } },
   onMessage,
   onOutcome,
-  face: ({ id }, _params, _policies, nodes = []) => {
+  summary: ({ id }, _params, _policies, nodes = []) => {
     const rooms = roomsAt(nodes, id);
     return {
       headline: {

@@ -35,7 +35,15 @@ import { COMMIT_COORDINATOR } from '../kinds';
 import { coordinatorSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
 import { coordinatorBack, withoutCoordinator } from '../absence';
-import { coordinatorMetrics, face, inspect, isDecided, machines, picture, undecidedCount } from './face';
+import {
+  coordinatorMetrics,
+  summary,
+  inspect,
+  isDecided,
+  machines,
+  picture,
+  undecidedCount,
+} from './summary';
 import { coordinatorParams, crashPoints } from './params';
 import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
 import { sayBack, sayBegun, sayReaction, sayRecovered, sayUnknown } from './steps';
@@ -300,7 +308,7 @@ export const kind = defineNode({
   onParams: (ctx, state) => {
     rearm(state, ctx.params.crashAt);
   },
-  face,
+  summary,
   inspect,
   mainFields: ['open', 'ended', 'logRecords'],
   pictures: [picture],

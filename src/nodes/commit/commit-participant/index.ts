@@ -39,7 +39,7 @@ import { COMMIT_PARTICIPANT } from '../kinds';
 import { participantSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
 import { withoutParticipant } from '../absence';
-import { countsOf, face, inspect, machines, participantMetrics, picture } from './face';
+import { countsOf, summary, inspect, machines, participantMetrics, picture } from './summary';
 import { claim, release, seeOff, welcome } from './locking';
 import { crashPoints, participantParams } from './params';
 import {
@@ -374,7 +374,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   mainFields: ['transactions', 'locks', 'ended'],
   pictures: [picture],

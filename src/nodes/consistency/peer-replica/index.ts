@@ -3,7 +3,7 @@
  * present, and waits until they are. The copy and its order are in `patterns/consistency`.
  */
 import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Message, Plain, Received } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Message, Plain, Received } from '../../../kernel/index';
 import { accept, beyond, covers, createCopy, heardOf, receive } from '../../../patterns/consistency/index';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
@@ -131,7 +131,7 @@ function onCancel(ctx: ReplicaContext, state: PeerReplicaState, { from, call, at
 /** Number of keys whose values are shown on the card. */
 const KEYS_SHOWN = 3;
 
-function face({ durable, held, waiting }: PeerReplicaState): Face {
+function summary({ durable, held, waiting }: PeerReplicaState): NodeSummary {
   const { latest } = durable.copy;
   const holds = [...held.values()].reduce((sum, writes) => sum + writes.length, 0);
   return {
@@ -202,7 +202,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   narration: {
     explains: ({ count, isGone, it, me }) =>

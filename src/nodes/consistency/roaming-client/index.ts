@@ -3,7 +3,7 @@
  * to all sessions and checks them against every guarantee.
  */
 import { counter, defineNode, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Picture, Plain } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Picture, Plain } from '../../../kernel/index';
 import {
   createToken,
   forgetOthers,
@@ -165,7 +165,7 @@ function titleOf(model: ClientContext['params']['model']): string {
   return roamingClientParams.model.options.find(({ value }) => value === model)?.title ?? model;
 }
 
-function face({ durable, avoided }: RoamingClientState, { model }: ClientContext['params']): Face {
+function summary({ durable, avoided }: RoamingClientState, { model }: ClientContext['params']): NodeSummary {
   const { counts } = durable.findings;
   const broken = GUARANTEES.filter((one) => promises(model, one) && counts[one] > 0).length;
   const title = titleOf(model);
@@ -249,7 +249,7 @@ export const kind = defineNode({
     write: byHand(asks('write'), 'Write', 'Writes a key once.'),
     read: byHand(asks('read'), 'Read', 'Reads a key once.'),
   },
-  face,
+  summary,
   inspect,
   pictures: [picture],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -3,7 +3,7 @@
  * a cache.
  */
 import { counter, defineNode, gauge, namesIn, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Face, Received, SeenNode } from '../../../kernel/index';
+import type { NodeSummary, Received, SeenNode } from '../../../kernel/index';
 import {
   createListing,
   createPlans,
@@ -80,7 +80,7 @@ function endWarmUp(ctx: RegistryContext, state: RegistryState): void {
   afterChange(ctx, state);
 }
 
-function chipOf(state: RegistryState, nodes: readonly SeenNode[]): Face['chip'] {
+function chipOf(state: RegistryState, nodes: readonly SeenNode[]): NodeSummary['chip'] {
   if (state.plans.active === null) return { text: 'empty answer', tone: 'bad' };
   if (state.isWarmingUp) return { text: 'starting', tone: 'warn' };
   if (state.isPreserving) return { text: 'removes nobody', tone: 'warn' };
@@ -88,12 +88,12 @@ function chipOf(state: RegistryState, nodes: readonly SeenNode[]): Face['chip'] 
   return dead && { text: `still lists ${dead.id}`, tone: 'bad' };
 }
 
-function face(
+function summary(
   state: RegistryState,
   params: RegistryParams,
   _policies: unknown,
   nodes: readonly SeenNode[] = [],
-): Face {
+): NodeSummary {
   return {
     headline: { value: state.listing.beats.size, unit: 'listed', help: 'instances in its list' },
     chip: chipOf(state, nodes),
@@ -141,7 +141,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: (state, params, clockUs) => ({
     leases: listedIn(state.listing).map((id) => ({
       id,

@@ -34,7 +34,7 @@ import {
   type GatewayState,
   type Passage,
 } from './state';
-import { drawStatuses, face, gatewayMetrics, narration } from './words';
+import { drawStatuses, summary, gatewayMetrics, narration } from './words';
 
 const ENTRIES_KEPT = 1000;
 
@@ -141,7 +141,7 @@ export const kind = defineNode({
     },
   },
   onParams,
-  face,
+  summary,
   inspect: ({ byAddress, byUser, keys, checkedAtUs, flights, durable }: GatewayState, { order }) => ({
     stages: [...ORDERS[order]],
     checkedAtUs,

@@ -1,6 +1,6 @@
 /** What a gateway says about its answers: on its card, in the narration, and as metrics. */
 import { counter, gauge } from '../../../kernel/index';
-import type { Face, MetricSpec, KindNarration, Tone, Trouble } from '../../../kernel/index';
+import type { NodeSummary, MetricSpec, KindNarration, Tone, Trouble } from '../../../kernel/index';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
 import { counted, listed } from '../../serving/phrases';
 import type { MatrixCell, MatrixPicture } from '../../serving/shown';
@@ -73,7 +73,7 @@ function commonest<T>(things: readonly T[], count: (thing: T) => number): T | un
 const MANY_RECORDS = 25;
 const SLOTS_DRAWN = 12;
 
-function chipOf({ lately, without, durable }: GatewayState, params: GatewayParams): Face['chip'] {
+function chipOf({ lately, without, durable }: GatewayState, params: GatewayParams): NodeSummary['chip'] {
   if (without !== '') return { text: without, tone: without === 'fails open' ? 'bad' : 'warn' };
   const troubles = [...new Set(lately)].filter((one) => one !== 'served');
   const worst = commonest(troubles, (one) => lately.filter((other) => other === one).length);
@@ -83,7 +83,7 @@ function chipOf({ lately, without, durable }: GatewayState, params: GatewayParam
   return { text: counted(durable.records.length, 'record waits', 'records wait'), tone: 'warn' };
 }
 
-export function face(state: GatewayState, params: GatewayParams): Face {
+export function summary(state: GatewayState, params: GatewayParams): NodeSummary {
   const toneOf = (ending: Ending): Tone => (ending === 'served' ? 'calm' : 'bad');
   return {
     headline: {

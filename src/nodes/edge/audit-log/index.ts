@@ -1,6 +1,6 @@
 /** An audit log: it writes what gateways have decided. Of its records it keeps the newest, and the sums of all. */
 import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
-import type { Asked, Context, Face, Picture } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary, Picture } from '../../../kernel/index';
 import type { Matrix } from '../../serving/shown';
 import { busyMeter, createStation } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
@@ -36,7 +36,7 @@ function write(ctx: AuditContext, { durable }: AuditState, message: Asked<AuditM
   ctx.reply(message, 'completed', { confirmed: records.at(-1)?.number ?? 0 });
 }
 
-function face({ durable, station }: AuditState, { workers }: AuditContext['params']): Face {
+function summary({ durable, station }: AuditState, { workers }: AuditContext['params']): NodeSummary {
   return {
     headline: { value: durable.count, unit: 'records', help: 'records written since the start' },
     chip: { text: 'logs requests', tone: 'muted' },
@@ -59,7 +59,7 @@ export const kind = defineNode<typeof params, AuditState, AuditMessages>({
   state: (_ctx, durable) => ({ durable, station: createStation() }),
   expects: { received: { audit: 'records' } },
   onMessage: failEverything,
-  face,
+  summary,
   inspect: ({ durable }: AuditState) => ({
     records: durable.count,
     newest: durable.newest.slice(-5).map(({ number, user, permission, verdict }) => ({

@@ -3,7 +3,7 @@
  * checks share its workers. Its key and its revocations are on disk.
  */
 import { counter, defineNode, failEverything, int, real, US_PER_S } from '../../../kernel/index';
-import type { Context, Face, Picture } from '../../../kernel/index';
+import type { Context, NodeSummary, Picture } from '../../../kernel/index';
 import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '../../../patterns/edge/index';
 import { ALL_CHECKS, encodeBytes, signToken, verifyToken } from '../../../patterns/tokens/index';
 import { endOf } from '../../serving/http';
@@ -93,7 +93,7 @@ function revoke(ctx: AuthContext, { durable }: AuthState, text: string): string 
   return null;
 }
 
-function face({ station, durable }: AuthState, { queueCapacity }: AuthContext['params']): Face {
+function summary({ station, durable }: AuthState, { queueCapacity }: AuthContext['params']): NodeSummary {
   const isFull = queueCapacity > 0 && waitingCount(station) >= 0.75 * queueCapacity;
   const revoked = [...durable.revoked.keys()];
   return {
@@ -139,7 +139,7 @@ export const kind = defineNode({
       run: revoke,
     },
   },
-  face,
+  summary,
   inspect: ({ durable, station, usedAtUs }: AuthState) => ({
     keyFromTheSeed: durable.key,
     tokensIssued: durable.issued,

@@ -1,6 +1,6 @@
 /** A policy engine: it decides for gateways whether a user may do something. It keeps the risk of users on disk. */
 import { counter, defineNode, failEverything } from '../../../kernel/index';
-import type { Asked, Context, Face, NodeAction } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary, NodeAction } from '../../../kernel/index';
 import { decide } from '../../../patterns/access/index';
 import { listed } from '../../serving/phrases';
 import { busyMeter, createStation, QUEUED, waitingCount } from '../../serving/station';
@@ -39,7 +39,7 @@ function riskAction(
   };
 }
 
-function face({ durable, station }: EngineState, { workers }: EngineContext['params']): Face {
+function summary({ durable, station }: EngineState, { workers }: EngineContext['params']): NodeSummary {
   const risky = [...durable.risky];
   return {
     headline: {
@@ -76,7 +76,7 @@ export const kind = defineNode({
     raiseRisk: riskAction(true, 'An alarm says that her account may be in wrong hands. She may do nothing.'),
     lowerRisk: riskAction(false, 'The alarm is over.'),
   },
-  face,
+  summary,
   inspect: ({ durable, station }: EngineState) => ({
     highRisk: [...durable.risky],
     waiting: waitingCount(station),

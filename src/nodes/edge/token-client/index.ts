@@ -3,7 +3,7 @@
  * also plays their enemies: wrong requests, a flood of forged tokens, and a thief with a stolen one.
  */
 import { counter, defineNode, US_PER_S } from '../../../kernel/index';
-import type { Face, NodeAction, Picture, Timer } from '../../../kernel/index';
+import type { NodeSummary, NodeAction, Picture, Timer } from '../../../kernel/index';
 import { signToken } from '../../../patterns/tokens/index';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';
@@ -121,7 +121,7 @@ const actions: Record<string, NodeAction<ClientState, typeof clientParams, HttpM
   ),
 };
 
-function troubleOf({ theft, flood, sessions, sinceForeignPage }: ClientState): Face['chip'] {
+function troubleOf({ theft, flood, sessions, sinceForeignPage }: ClientState): NodeSummary['chip'] {
   if (theft) return { text: 'stolen token', tone: 'bad' };
   if (flood) return { text: 'flooding', tone: 'bad' };
   if (sinceForeignPage < PAGES_TOLD) return { text: 'pages of others', tone: 'bad' };
@@ -129,7 +129,7 @@ function troubleOf({ theft, flood, sessions, sinceForeignPage }: ClientState): F
   return out > 0 ? { text: `${out} logged out`, tone: 'warn' } : undefined;
 }
 
-function face(state: ClientState): Face {
+function summary(state: ClientState): NodeSummary {
   const chip = troubleOf(state);
   return {
     headline: {
@@ -179,7 +179,7 @@ export const kind = defineNode({
   timers: { flood: goOnFlooding },
   onOutcome,
   actions,
-  face,
+  summary,
   inspect: ({ sessions, theft }: ClientState, { firstUser }) => ({
     user: userName(firstUser),
     token: sessions.get(firstUser)?.token ?? '',

@@ -4,7 +4,16 @@
  * missing events and decides again. A crash clears the memory; then accounts are replayed from the store.
  */
 import { defineNode, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Face, Message, Picture, Question, Received, Status, Work } from '../../../kernel/index';
+import type {
+  Ended,
+  NodeSummary,
+  Message,
+  Picture,
+  Question,
+  Received,
+  Status,
+  Work,
+} from '../../../kernel/index';
 import {
   ANY_VERSION,
   apply,
@@ -304,7 +313,7 @@ function answerPast(ctx: ServiceContext, state: AggregateServiceState, work: Wor
   ctx.reply(message, 'completed', answer);
 }
 
-function face(state: AggregateServiceState): Face {
+function summary(state: AggregateServiceState): NodeSummary {
   return {
     headline: {
       value: state.live.size,
@@ -348,7 +357,7 @@ export const kind = defineNode({
   onMessage,
   works: { 'looking back': answerPast, deciding: replayAndDecide },
   onOutcome,
-  face,
+  summary,
   inspect: ({ live, lanes, waiting, questions }: AggregateServiceState) => ({
     inMemory: live.size,
     underWay: lanes.size,

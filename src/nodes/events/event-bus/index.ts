@@ -29,7 +29,7 @@ import type { Ack, Delivery, EventMessages, ReadAll, Subscribe } from '../messag
 import { EVENT_BUS } from '../kinds';
 import { withoutBus } from '../absence';
 import { eventBusParams } from './params';
-import { face, inspect } from './show';
+import { summary, inspect } from './show';
 import type { EventBusState } from './state';
 
 type BusContext = Context<typeof eventBusParams, EventMessages>;
@@ -212,7 +212,7 @@ export const kind = defineNode({
   timers: { poll, resend: overdue },
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect,
   noteMeaning: () => 'news',
   narration: {

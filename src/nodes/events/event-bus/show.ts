@@ -1,5 +1,5 @@
 /** The display of an event bus: the events that each subscriber has not acknowledged. */
-import type { Face, Plain } from '../../../kernel/index';
+import type { NodeSummary, Plain } from '../../../kernel/index';
 import { inFlight, waiting } from '../../../patterns/cqrs/index';
 import { counted } from '../../serving/phrases';
 import type { EventBusState } from './state';
@@ -12,7 +12,7 @@ function owed({ durable: { log, subscriptions } }: EventBusState): [id: string, 
   return [...subscriptions].map(([id, one]) => [id, waiting(one, log.length) + inFlight(one)]);
 }
 
-export function face(state: EventBusState): Face {
+export function summary(state: EventBusState): NodeSummary {
   const debts = owed(state);
   const all = debts.reduce((sum, [, events]) => sum + events, 0);
   const most = Math.max(1, ...debts.map(([, events]) => events));

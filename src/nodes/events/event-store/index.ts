@@ -18,7 +18,7 @@ import { EVENT_STORE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { AllPart, StoreMessages } from '../messages';
 import { eventStoreParams } from './params';
-import { face, inspect, picture, type EventStoreState } from './show';
+import { summary, inspect, picture, type EventStoreState } from './show';
 
 export type { EventStoreState } from './show';
 
@@ -133,7 +133,7 @@ export const kind = defineNode({
   state: (_ctx: StoreContext, durable): EventStoreState => ({ station: createStation(), durable }),
   onStart,
   onMessage,
-  face,
+  summary,
   inspect,
   pictures: [picture],
   steps: {

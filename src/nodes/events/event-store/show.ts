@@ -1,5 +1,5 @@
 /** The display of an event store: its card, the inspector, and the view of a stream. */
-import type { Asked, Face, Picture, Plain } from '../../../kernel/index';
+import type { Asked, NodeSummary, Picture, Plain } from '../../../kernel/index';
 import {
   copyAccount,
   createAccount,
@@ -29,10 +29,10 @@ export type EventStoreState = {
   readers?: Asked<StoreMessages, 'readAll'>[];
 };
 
-export function face(
+export function summary(
   { station, durable }: EventStoreState,
   params: { workers: number; queueCapacity: number },
-): Face {
+): NodeSummary {
   return {
     headline: { value: durable.all.length, unit: 'events', help: 'events in the store' },
     chip: { text: counted(durable.streams.size, 'account'), tone: 'muted' },

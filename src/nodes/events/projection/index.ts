@@ -4,7 +4,16 @@
  * from the store at any time.
  */
 import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Picture, Plain, Received, SeenNode, Work } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  NodeSummary,
+  Picture,
+  Plain,
+  Received,
+  SeenNode,
+  Work,
+} from '../../../kernel/index';
 import { createBalances, follow, type StoredEvent } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
@@ -12,7 +21,7 @@ import type { BalanceAnswer, EventMessages } from '../messages';
 import type { EventStream } from '../shown';
 import { PROJECTION } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
-import { behindFace, sampleLag, storedIn } from '../behind';
+import { behindSummary, sampleLag, storedIn } from '../behind';
 import { projectionParams } from './params';
 import type { ProjectionState, Saved } from './state';
 
@@ -124,14 +133,14 @@ function rebuild(ctx: ProjectionContext, state: ProjectionState): null {
   return null;
 }
 
-function face(
+function summary(
   { durable, head, rebuilding }: ProjectionState,
   _params: unknown,
   _policies: unknown,
   nodes: readonly SeenNode[] = [],
-): Face {
+): NodeSummary {
   const { position } = durable.balances;
-  const { headline, chip } = behindFace(Math.max(head, storedIn(nodes)) - position);
+  const { headline, chip } = behindSummary(Math.max(head, storedIn(nodes)) - position);
   return {
     headline,
     chip: rebuilding ? { text: 'rebuilding', tone: 'warn' } : chip,
@@ -190,7 +199,7 @@ export const kind = defineNode({
       run: rebuild,
     },
   },
-  face,
+  summary,
   inspect: ({ durable: { balances }, head, rebuilding }: ProjectionState) => ({
     position: balances.position,
     newestEvent: head,

@@ -16,7 +16,7 @@ import type { EventStream } from '../shown';
 import { READ_MODEL } from '../kinds';
 import { readModelMetrics } from './metrics';
 import { readModelParams } from './params';
-import { face, inspect, versionsOf } from './show';
+import { summary, inspect, versionsOf } from './show';
 import type { ReadModelState, Question } from './state';
 
 type ModelContext = Context<typeof readModelParams, EventMessages>;
@@ -203,7 +203,7 @@ export const kind = defineNode({
       run: rebuild,
     },
   },
-  face,
+  summary,
   inspect,
   pictures: [picture],
   noteMeaning: () => 'answer',

@@ -1,20 +1,20 @@
 /** The display of a read model. */
-import type { Face, Plain, SeenNode } from '../../../kernel/index';
+import type { NodeSummary, Plain, SeenNode } from '../../../kernel/index';
 import type { Value } from '../../../patterns/cqrs/index';
-import { behindFace, storedIn } from '../behind';
+import { behindSummary, storedIn } from '../behind';
 import type { ReadModelState } from './state';
 
 /** Fewer readers than this wait at any normal time. */
 const SOME = 10;
 
-export function face(
+export function summary(
   state: ReadModelState,
   _params: unknown,
   _policies: unknown,
   nodes: readonly SeenNode[] = [],
-): Face {
+): NodeSummary {
   const { durable, waiting } = state;
-  const { headline, chip } = behindFace(Math.max(state.newest, storedIn(nodes)) - durable.model.taken);
+  const { headline, chip } = behindSummary(Math.max(state.newest, storedIn(nodes)) - durable.model.taken);
   return {
     headline,
     chip: chipOf(state) ?? chip,
@@ -26,7 +26,7 @@ export function face(
   };
 }
 
-function chipOf({ durable: { model, rebuilding } }: ReadModelState): Face['chip'] {
+function chipOf({ durable: { model, rebuilding } }: ReadModelState): NodeSummary['chip'] {
   if (rebuilding) return { text: 'rebuilding', tone: 'warn' };
   return model.early.size > 0 ? { text: 'gap', tone: 'warn' } : undefined;
 }

@@ -22,7 +22,7 @@ import { timeout } from '../../serving/traits/timeout';
 import { GOSSIP_MEMBER } from '../kinds';
 import type { GossipMessages } from '../messages';
 import { step } from './effects';
-import { board, face, inspect, machines } from './face';
+import { board, summary, inspect, machines } from './summary';
 import { metrics, runMetrics } from './metrics';
 import { memberParams } from './params';
 import type { MemberContext, MemberState } from './state';
@@ -141,7 +141,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   machines,
   noteMeaning,

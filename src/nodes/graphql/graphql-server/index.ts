@@ -3,7 +3,7 @@
  * one pool of connections to the database.
  */
 import { counter, defineNode, gauge, histogram } from '../../../kernel/index';
-import type { Face, Received, Timer, Tone, Trouble } from '../../../kernel/index';
+import type { NodeSummary, Received, Timer, Tone, Trouble } from '../../../kernel/index';
 import { createPool } from '../../../patterns/bulkhead/index';
 import { clientFields } from '../../serving/client-fields';
 import { counted } from '../../serving/phrases';
@@ -45,7 +45,7 @@ function onParams(ctx: ServerContext, state: ServerState): void {
 
 const SLOTS_DRAWN = 10;
 
-function chipOf({ pool, last }: ServerState, { batches }: ServerParams): Face['chip'] {
+function chipOf({ pool, last }: ServerState, { batches }: ServerParams): NodeSummary['chip'] {
   if (last?.plan.refusal) return { text: 'over the limit', tone: 'warn' };
   if (last?.error === '' && last.plan.mistakes.length > 0) return { text: 'wrong answers', tone: 'bad' };
   // The queries of one request wait for each other at any time.
@@ -53,7 +53,7 @@ function chipOf({ pool, last }: ServerState, { batches }: ServerParams): Face['c
   return { text: batches ? 'batching' : 'no batching', tone: 'muted' };
 }
 
-function face(state: ServerState, params: ServerParams): Face {
+function summary(state: ServerState, params: ServerParams): NodeSummary {
   const { size, taken, line } = state.pool;
   const drawn = Math.min(size, SLOTS_DRAWN);
   const busy: Tone = line.length > 0 ? 'warn' : 'calm';
@@ -140,7 +140,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ runs, pool, kept, answered }: ServerState) => ({
     requestsInProgress: runs.size,
     busyConnections: pool.taken,

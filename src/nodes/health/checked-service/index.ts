@@ -11,7 +11,7 @@ import { admit, createStation, release, takeWaiting, waitingCount, type Job } fr
 import { ownPool, serviceUs } from '../../serving/traits/worker-pool';
 import { timeout } from '../../serving/traits/timeout';
 import { CHECKED_SERVICE } from '../kinds';
-import { face } from './face';
+import { summary } from './summary';
 import { answerHealth, endCheck, isHealthCheck, listOf } from './health';
 import { checkedServiceParams } from './params';
 import { dependenciesOf, type CheckedContext, type CheckedServiceState } from './state';
@@ -159,7 +159,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ process, report, station, pending }: CheckedServiceState) => ({
     process,
     ready: report === null ? null : `${report.code} ${report.status}`,

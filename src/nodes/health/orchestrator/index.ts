@@ -3,7 +3,7 @@
  * is not ready is removed from the balancer; one that is not alive is restarted.
  */
 import { counter, defineNode, gauge, ignore, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, MachineView, Tone } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, MachineView, Tone } from '../../../kernel/index';
 import {
   createSupervised,
   doubtsItself,
@@ -158,7 +158,7 @@ const TONES: Readonly<Record<SupervisionMode, Tone>> = {
   starting: 'chosen',
 };
 
-function face(state: OrchestratorState, params: OrchestratorContext['params']): Face {
+function summary(state: OrchestratorState, params: OrchestratorContext['params']): NodeSummary {
   const { watched } = state;
   const ready = readyOf(state).length;
   return {
@@ -213,7 +213,7 @@ export const kind = defineNode({
   onMessage: ignore,
   onOutcome,
   onMembers,
-  face,
+  summary,
   machines: machinesOf,
   inspect: ({ watched }: OrchestratorState) =>
     Object.fromEntries(

@@ -1,5 +1,5 @@
 /** A client of the shop's API. Its timeout, retries, breaker and cache read only the status of a response. */
-import { counter, defineNode, type Face, type Picture, type PolicyUse } from '../../../kernel/index';
+import { counter, defineNode, type NodeSummary, type Picture, type PolicyUse } from '../../../kernel/index';
 import { createCache } from '../../../patterns/cache/index';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
 import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/index';
@@ -53,7 +53,7 @@ function ask(ctx: ClientContext, state: ClientState, user: number): void {
   });
 }
 
-function face({ waiting }: ClientState): Face {
+function summary({ waiting }: ClientState): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
@@ -122,7 +122,7 @@ export const kind = defineNode({
       },
     ),
   },
-  face,
+  summary,
   inspect: ({ links, walking, waiting }: ClientState) => ({
     inFlight: waiting,
     products: links?.products ?? null,

@@ -3,7 +3,7 @@
  * database, which gives it its time and its failures.
  */
 import { counter, defineNode, histogram, isGood, murmur3, US_PER_S } from '../../../kernel/index';
-import type { Asked, Context, Ended, Face, Picture, Received, Trouble } from '../../../kernel/index';
+import type { Asked, Context, Ended, NodeSummary, Picture, Received, Trouble } from '../../../kernel/index';
 import { headerOf, isSafe, sentFor, type HttpRequest } from '../../../patterns/edge/index';
 import { contentResponse, errorResponse } from '../../../patterns/http-api/index';
 import { ask, createKeyStore, keepAnswer } from '../../../patterns/idempotency/index';
@@ -119,7 +119,7 @@ function respond(ctx: ApiContext, message: Request, result: Result, route: Route
   else ctx.reply(message, 'failed', response);
 }
 
-function face({ durable, isFailing }: ApiState, { errors }: ApiParams): Face {
+function summary({ durable, isFailing }: ApiState, { errors }: ApiParams): NodeSummary {
   const products = durable.shop.products.size;
   const failing = errors === 'always200' ? 'fails with 200' : 'fails with 503';
   return {
@@ -162,7 +162,7 @@ export const kind = defineNode({
   state: (_ctx: ApiContext, durable): ApiState => ({ durable, isFailing: false, listing: new Map() }),
   onMessage,
   onOutcome,
-  face,
+  summary,
   inspect: ({ durable: { shop, keys } }: ApiState) => ({
     products: shop.products.size,
     changes: shop.changes,

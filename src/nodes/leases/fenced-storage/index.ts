@@ -3,7 +3,7 @@
  * has seen. All data are on its disk.
  */
 import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
-import type { Asked, Context, Face } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary } from '../../../kernel/index';
 import { admitRead, createObject, takeWrite, type FencedObject } from '../../../patterns/lease/index';
 import { counted } from '../../serving/phrases';
 import { stationParams } from '../../serving/station-params';
@@ -90,7 +90,12 @@ function refuse(
 }
 
 /** What went wrong comes first: lost updates, then the old token that was refused last. */
-function chipOf(ignoresTokens: boolean, highest: number, lost: number, refused: number | null): Face['chip'] {
+function chipOf(
+  ignoresTokens: boolean,
+  highest: number,
+  lost: number,
+  refused: number | null,
+): NodeSummary['chip'] {
   if (lost > 0) return { text: `${lost} lost${ignoresTokens ? ' · no fencing' : ''}`, tone: 'bad' };
   if (ignoresTokens) return { text: 'no fencing', tone: 'warn' };
   if (highest === 0) return { text: 'no token yet', tone: 'muted' };
@@ -100,10 +105,10 @@ function chipOf(ignoresTokens: boolean, highest: number, lost: number, refused: 
     : { text: `${token} · refused token ${refused}`, tone: 'good' };
 }
 
-function face(
+function summary(
   { station, note, refused, durable }: FencedStorageState,
   params: StorageContext['params'],
-): Face {
+): NodeSummary {
   const objects = [...durable.objects.values()];
   const lost = objects.reduce((sum, object) => sum + object.lost, 0);
   const highest = objects.reduce((most, object) => Math.max(most, object.highest), 0);
@@ -140,7 +145,7 @@ export const kind = defineNode<typeof storageParams, FencedStorageState, Storage
     durable,
   }),
   onMessage: failEverything,
-  face,
+  summary,
   inspect: ({ station, durable }: FencedStorageState) => ({
     waiting: waitingCount(station),
     objects: Object.fromEntries(

@@ -3,7 +3,7 @@
  * lease. Each job adds one to a number in the storage, with the fencing token of the lease.
  */
 import { counter, defineNode, ignore, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Handler, Timer } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Handler, Timer } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
 import { timeout } from '../../serving/traits/timeout';
 import { termsOf } from '../lease-params';
@@ -146,10 +146,10 @@ function observed<E>(handle: Handler<CandidateContext, CandidateState, E>): type
   };
 }
 
-function face(
+function summary(
   { leasing, done, terms, note }: CandidateState,
   { ignoresClock }: { ignoresClock: boolean },
-): Face {
+): NodeSummary {
   const { mode, token } = leasing.lease;
   const leads = mode === 'holding';
   return {
@@ -205,7 +205,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   machines: ({ leasing }: CandidateState) => leaseMachines(leasing),
   inspect: ({ leasing, terms, done }: CandidateState, _params, clockUs) => ({
     leads: leasing.lease.mode === 'holding',

@@ -23,7 +23,7 @@ import {
 import type { LeaseTerms } from '../leasing';
 import type { LeaseMessages, StorageRequest } from '../messages';
 import { LOCK_CLIENT } from '../kinds';
-import { face } from './face';
+import { summary } from './summary';
 import { lockClientParams } from './params';
 import type { LockClientState } from './state';
 
@@ -227,7 +227,7 @@ export const kind = defineNode({
     },
   },
   narration: { whileSlow: 'it keeps the lock longer, and the other clients wait for it' },
-  face,
+  summary,
   machines: ({ leasing }: LockClientState) => leaseMachines(leasing),
   inspect: ({ leasing, phase, read, done }: LockClientState, _params, clockUs) => ({
     updatesDone: done,

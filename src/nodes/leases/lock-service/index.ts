@@ -11,7 +11,7 @@ import {
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Asked, Context, Face, Timer } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary, Timer } from '../../../kernel/index';
 import {
   acquire,
   createLockTable,
@@ -113,7 +113,7 @@ function nameOf(owner: string): string {
   return owner.split('#')[0];
 }
 
-function leaseFace({ locks }: LockTable, clockUs: number): Face {
+function leaseSummary({ locks }: LockTable, clockUs: number): NodeSummary {
   const lock = [...locks.values()].at(0);
   const leftSec = lock ? Math.max(0, lock.untilUs - clockUs) / US_PER_S : 0;
   return {
@@ -127,7 +127,7 @@ function leaseFace({ locks }: LockTable, clockUs: number): Face {
   };
 }
 
-function face({ station, durable }: LockServiceState, params: ServiceContext['params']): Face {
+function summary({ station, durable }: LockServiceState, params: ServiceContext['params']): NodeSummary {
   const held = [...durable.locks.values()];
   const [lock] = held;
   return {
@@ -182,8 +182,8 @@ export const kind = defineNode({
       },
     },
   },
-  face: (state: LockServiceState, params, _policies, _nodes, clockUs = 0) =>
-    params.showsLease ? leaseFace(state.durable, clockUs) : face(state, params),
+  summary: (state: LockServiceState, params, _policies, _nodes, clockUs = 0) =>
+    params.showsLease ? leaseSummary(state.durable, clockUs) : summary(state, params),
   narration: {
     whileGone: ({ gone }) =>
       gone.params.showsLease === true

@@ -14,7 +14,7 @@ import {
 import type {
   Context,
   Ended,
-  Face,
+  NodeSummary,
   Message,
   Question,
   Received,
@@ -204,12 +204,12 @@ function onParams(ctx: GatewayContext, state: GatewayState): void {
   useSettings(state.limiters, settingsOf(ctx));
 }
 
-function face(
+function summary(
   { deciding, held }: GatewayState,
   params: GatewayContext['params'],
   _policies: unknown,
   nodes: readonly SeenNode[] = [],
-): Face {
+): NodeSummary {
   const { limiter, limiterAlgorithm, readsThenWrites } = params;
   const title = limiterParams.algorithm.options.find(({ value }) => value === limiterAlgorithm)?.title ?? '';
   const queues = limiter && limiterAlgorithm === 'leakyBucket';
@@ -256,7 +256,7 @@ export const kind = defineNode({
   onOutcome,
   timers: { release },
   onParams,
-  face,
+  summary,
   inspect: ({ limiters, deciding, held }: GatewayState) => ({
     held,
     keys: limiters.byKey.size,

@@ -22,7 +22,7 @@ import { every } from '../../serving/traits/every';
 import { CONTROL_PLANE } from '../kinds';
 import { beliefs } from './beliefs';
 import { certificateFor, configFor, routesOf, servicesOf, updateRoutes } from './config';
-import { face, inspect, machines } from './face';
+import { summary, inspect, machines } from './summary';
 import { controlParams } from './params';
 import type { ControlContext, ControlState, Mesh } from './state';
 import { narration } from './narration';
@@ -166,7 +166,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   machines,
   pictures: [beliefs],

@@ -3,7 +3,7 @@
  * report how each order has ended, and clients ask for that status.
  */
 import { counter, defineNode, gauge, histogram, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Asked, CallEnd, Face, Received, Work } from '../../../kernel/index';
+import type { Asked, CallEnd, NodeSummary, Received, Work } from '../../../kernel/index';
 import { createOutboxStore } from '../../../patterns/outbox/index';
 import { counted } from '../../serving/phrases';
 import { forward } from '../../serving/routing';
@@ -88,7 +88,7 @@ function writeDown(ctx: DeskContext, { durable }: DeskState, order: number, stat
 /** From so many open orders on, they pile up. */
 const PILE = 15;
 
-function chipOf({ durable, hasFailed }: DeskState, hasOutbox: boolean): Face['chip'] {
+function chipOf({ durable, hasFailed }: DeskState, hasOutbox: boolean): NodeSummary['chip'] {
   const held = durable.store.outbox.size;
   if (hasFailed || held >= PILE) return { text: `${held} in outbox`, tone: 'warn' };
   if (durable.declined > 0) return { text: `${durable.declined} declined late`, tone: 'warn' };
@@ -118,7 +118,7 @@ export const kind = defineNode({
   works: { checking: takeOrder },
   onOutcome,
   timers: { again: sendAgain },
-  face: (state, { outbox }) => ({
+  summary: (state, { outbox }) => ({
     headline: {
       value: state.durable.open,
       unit: 'not done yet',

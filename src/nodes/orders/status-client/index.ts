@@ -118,7 +118,7 @@ export const kind = defineNode({
   expects: { answers: { status: 'is' } },
   timers: { check },
   onOutcome,
-  face: ({ open }) => ({
+  summary: ({ open }) => ({
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'orders per second' },
     meters: [
       { label: 'answered after', text: { metric: 'answeredMs', stat: 'mean' }, unit: 'ms' },

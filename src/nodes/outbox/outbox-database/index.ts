@@ -3,7 +3,7 @@
  * time, or follow the log, which informs them itself. Committed data survive a crash; other data leave no trace.
  */
 import { counter, defineNode, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Context, Face, Received, Work } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary, Received, Work } from '../../../kernel/index';
 import {
   commit,
   createOutboxStore,
@@ -161,7 +161,10 @@ function onParams(ctx: DatabaseContext, state: OutboxDatabaseState): void {
 const PLACES_DRAWN = 12;
 const CROWDED = 50;
 
-function face({ station, durable }: OutboxDatabaseState, { workers }: DatabaseContext['params']): Face {
+function summary(
+  { station, durable }: OutboxDatabaseState,
+  { workers }: DatabaseContext['params'],
+): NodeSummary {
   const { changes, outbox } = durable;
   const tone = outbox.size > CROWDED ? 'warn' : 'calm';
   return {
@@ -211,7 +214,7 @@ export const kind = defineNode({
   works: { commit: answer, readTable: answer, tickOff: answer },
   timers: { 'nothing new': tellFollowers },
   onParams,
-  face,
+  summary,
   inspect: ({ station, durable }: OutboxDatabaseState) => ({
     committed: durable.changes.size,
     waiting: waitingCount(station),

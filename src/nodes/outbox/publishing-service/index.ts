@@ -3,7 +3,7 @@
  * writes to the database and the broker separately, in a selectable order, and may crash in between.
  */
 import { counter, defineNode, gauge, isGood } from '../../../kernel/index';
-import type { CallEnd, Context, Face, Message, Work } from '../../../kernel/index';
+import type { CallEnd, Context, NodeSummary, Message, Work } from '../../../kernel/index';
 import { plans, type Change, type PlanName } from '../../../patterns/outbox/index';
 import { timeUs } from '../../serving/distribution-params';
 import { policy as retryPolicy } from '../../serving/policies/retry/index';
@@ -81,14 +81,14 @@ function finish(ctx: ServiceContext, state: PublishingState, id: number, task: T
   ctx.gauge('inHand', state.hand.size);
 }
 
-const CHIPS: Readonly<Record<PlanName, Face['chip']>> = {
+const CHIPS: Readonly<Record<PlanName, NodeSummary['chip']>> = {
   outbox: { text: 'outbox', tone: 'good' },
   after: { text: 'no outbox', tone: 'warn' },
   before: { text: 'no outbox', tone: 'warn' },
   together: { text: 'no outbox', tone: 'warn' },
 };
 
-function face({ hand, note }: PublishingState, { events }: ServiceContext['params']): Face {
+function summary({ hand, note }: PublishingState, { events }: ServiceContext['params']): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
@@ -131,7 +131,7 @@ export const kind = defineNode({
   onMessage,
   works: { store, publish },
   onOutcome,
-  face,
+  summary,
   inspect: ({ hand }: PublishingState) => ({
     inHand: [...hand.values()].slice(0, 10).map(({ key, plan, stage }) => ({
       request: key,

@@ -3,7 +3,7 @@
  * acknowledged. It stores nothing. After a crash it reads all other events again, so some are published twice.
  */
 import { counter, defineNode, gauge, histogram, ignore, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Face, Timer } from '../../../kernel/index';
+import type { Ended, NodeSummary, Timer } from '../../../kernel/index';
 import { createReading } from '../../../patterns/outbox/index';
 import { timeout } from '../../serving/traits/timeout';
 import { RELAY } from '../kinds';
@@ -75,7 +75,7 @@ function onParams(ctx: RelayContext, state: RelayState): void {
   beginAnew(ctx, state);
 }
 
-function face({ hand }: RelayState, { reads }: RelayContext['params']): Face {
+function summary({ hand }: RelayState, { reads }: RelayContext['params']): NodeSummary {
   return {
     headline: {
       value: { metric: 'published', stat: 'rate' },
@@ -116,7 +116,7 @@ export const kind = defineNode({
   timers: { read: readAgain },
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: ({ reading, hand }: RelayState) => ({
     read: reading.rows.length,
     published: reading.published.size,

@@ -17,7 +17,7 @@ import type { Program } from '../guest/program';
 import { CLIENTS, envelopeIn, type Envelope } from '../messages';
 import { noteMeaning } from '../words';
 import { carryOut } from './effects';
-import { face, inspect, texts } from './look';
+import { summary, inspect, texts } from './look';
 import { spend } from './spending';
 import { OWN_NODE, TO_ITSELF, type OwnState, type OwnTimer } from './state';
 import { sayEvent, sayStopped, steps, type Came } from './steps';
@@ -141,7 +141,7 @@ export const kind = defineNode({
       handle(ctx, state, 'm', (data as Envelope).json);
     },
   },
-  face,
+  summary,
   inspect,
   texts,
   steps,

@@ -1,5 +1,12 @@
 /** What a closed card and *Inspect* show of an own node. */
-import { diskOf, stateOf, US_PER_S, type Face, type Plain, type SeenNode } from '../../../kernel/index';
+import {
+  diskOf,
+  stateOf,
+  US_PER_S,
+  type NodeSummary,
+  type Plain,
+  type SeenNode,
+} from '../../../kernel/index';
 import { shownBy } from '../guest/past';
 import { inLines, isNested, oneLine, parsed } from '../words';
 import { OWN_NODE, type OwnState } from './state';
@@ -18,7 +25,7 @@ export function diskFields(node: SeenNode): Field[] {
 }
 
 /** The first number of `node.show`, or the size of its first collection. */
-function headlineOf(state: OwnState): Face['headline'] {
+function headlineOf(state: OwnState): NodeSummary['headline'] {
   const [name, value] = shownFields(state).find(([, one]) => typeof one === 'number' || isNested(one)) ?? [];
   if (name === undefined)
     return { value: state.handled, unit: 'events', help: 'messages and timers since its start' };
@@ -29,12 +36,12 @@ function headlineOf(state: OwnState): Face['headline'] {
 /** Among more nodes, what each one sends matters most. */
 const FEW_NODES = 5;
 
-export function face(
+export function summary(
   state: OwnState,
   _params: unknown,
   _policies: unknown,
   nodes: readonly SeenNode[] = [],
-): Face {
+): NodeSummary {
   const isCrowd = nodes.filter(({ kind }) => kind === OWN_NODE).length > FEW_NODES;
   const { role, bug } = state;
   return {

@@ -19,7 +19,7 @@ import { every } from '../../serving/traits/every';
 import { GROUP_COORDINATOR } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { BeatAnswer, JoinAnswer, LogMessages } from '../messages';
-import { face, inspect, metrics, picture } from './face';
+import { summary, inspect, metrics, picture } from './summary';
 import { coordinatorParams } from './params';
 import { rulesOf, type CoordinatorContext, type CoordinatorState, type JoinRequest } from './state';
 
@@ -303,7 +303,7 @@ export const kind = defineNode({
       run: replay,
     },
   },
-  face,
+  summary,
   inspect,
   pictures: [picture],
   narration: {

@@ -11,7 +11,7 @@ import { MESSAGE_NAMES } from '../message-names';
 import type { FetchRequest, LogMessages, ProduceMessage } from '../messages';
 import { withoutBroker } from '../absence';
 import { adopt } from './adopting';
-import { face, inspect, metrics, picture } from './face';
+import { summary, inspect, metrics, picture } from './summary';
 import { follow, noteFetched, writeCopied, type Copied } from './following';
 import { checkFollowers, noteAsked } from './in-sync';
 import { answerFetch, handOut, receiveFetch, receiveRecords, storeRecords } from './leading';
@@ -161,7 +161,7 @@ export const kind = defineNode({
   },
   onMessage,
   onOutcome,
-  face,
+  summary,
   narration: { whileGone: withoutBroker, spare: 'other brokers have copies' },
   inspect,
   pictures: [picture],

@@ -3,7 +3,7 @@
  * commits its offsets.
  */
 import { counter, defineNode, gauge, ignore, isGood } from '../../../kernel/index';
-import type { Ended, Face, Picture } from '../../../kernel/index';
+import type { Ended, NodeSummary, Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { every } from '../../serving/traits/every';
 import { finding, noteFound } from '../log-broker/finding';
@@ -80,7 +80,7 @@ function onOutcome(ctx: LogConsumerContext, state: LogConsumerState, end: Ended<
   }
 }
 
-function face({ readings, generation, hangs, givesUp }: LogConsumerState): Face {
+function summary({ readings, generation, hangs, givesUp }: LogConsumerState): NodeSummary {
   const names = readings.map(({ partition }) => `p${partition}`);
   const held = readings.reduce((sum, { buffered }) => sum + buffered, 0);
   const idle = generation < 0 || givesUp ? 'joining' : 'idle';
@@ -144,7 +144,7 @@ export const kind = defineNode({
   onMessage: ignore,
   onOutcome,
   onParams: goOn,
-  face,
+  summary,
   inspect: ({ generation, readings, poll }: LogConsumerState) => ({
     generation,
     worksOn: poll === null ? 'nothing' : `p${poll.partition}, offsets ${poll.from} to ${poll.upTo - 1}`,

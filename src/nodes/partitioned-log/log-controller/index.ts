@@ -3,7 +3,16 @@
  * replicas of each topic partition, and informs all brokers. Its decisions are on its disk.
  */
 import { counter, defineNode, gauge, int, onOff, real, ref, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Context, Face, NodeId, Picture, Received, Sampling, Timer } from '../../../kernel/index';
+import type {
+  Asked,
+  Context,
+  NodeSummary,
+  NodeId,
+  Picture,
+  Received,
+  Sampling,
+  Timer,
+} from '../../../kernel/index';
 import {
   firstMap,
   withAlive,
@@ -217,7 +226,7 @@ function onMembers(ctx: ControllerContext, state: ControllerState): void {
   }
 }
 
-function face({ durable, alive, note }: ControllerState): Face {
+function summary({ durable, alive, note }: ControllerState): NodeSummary {
   const { partitions } = durable.map;
   const led = partitions.filter(({ leader }) => leader !== '').length;
   const missing = missingIn(durable.map);
@@ -268,7 +277,7 @@ export const kind = defineNode({
   expects: { received: { alive: 'ends', inSync: 'inSync' } },
   onMessage,
   onMembers,
-  face,
+  summary,
   inspect: ({ durable, alive }: ControllerState) => ({
     map: durable.map.version,
     alive: [...alive],

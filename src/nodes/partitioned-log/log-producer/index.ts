@@ -12,7 +12,7 @@ import {
   US_PER_S,
   zipfTable,
 } from '../../../kernel/index';
-import type { Ended, Face, Timer } from '../../../kernel/index';
+import type { Ended, NodeSummary, Timer } from '../../../kernel/index';
 import { ASKING } from '../../serving/step-words';
 import { createFinder, finding, noteFound } from '../log-broker/finding';
 import { LOG_PRODUCER } from '../kinds';
@@ -153,7 +153,7 @@ function onParams(ctx: ProducerContext, state: ProducerState): void {
 
 const ACKS = { none: 'acks 0', leader: 'acks 1', all: 'acks all' } as const;
 
-function face({ durable: { open } }: ProducerState, { acks }: ProducerContext['params']): Face {
+function summary({ durable: { open } }: ProducerState, { acks }: ProducerContext['params']): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
@@ -188,7 +188,7 @@ export const kind = defineNode({
   expects: { answers: { map: 'partitions' }, refusals: { produce: 'why' } },
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: ({ durable: { made, open, failed }, lanes }: ProducerState) => ({
     made,
     withoutAnswer: open.size,

@@ -3,7 +3,7 @@
  * can distinguish new, repeated and misplaced records.
  */
 import { counter, defineNode, histogram, real, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Context, Face, Picture, Received, Work } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary, Picture, Received, Work } from '../../../kernel/index';
 import {
   arrive,
   arrivedCount,
@@ -142,7 +142,7 @@ function takeIn(
   }
 }
 
-function face({ durable, note }: ResultsState): Face {
+function summary({ durable, note }: ResultsState): NodeSummary {
   const all = [...durable.producers.values()];
   const sum = (of: (arrivals: Arrivals) => number): number =>
     all.reduce((total, { arrivals }) => total + of(arrivals), 0);
@@ -197,7 +197,7 @@ export const kind = defineNode({
     if (message.type === 'effect') ctx.work('writing', ctx.params.writeTimeMs * US_PER_MS, message);
     else if (message.role !== 'note') ctx.reply(message, 'failed');
   },
-  face,
+  summary,
   inspect: ({ durable }: ResultsState) => ({
     producers: [...durable.producers].map(([producer, { arrivals, newest }]) => ({
       producer,

@@ -17,7 +17,7 @@ import { createDisk, onWritten } from '../../serving/disk';
 import { PAXOS_SERVER } from '../kinds';
 import type { PaxosMessages } from '../messages';
 import { carryOut, happen, isFromServer } from './effects';
-import { answers, cluster, face, inspect, log, machines, member } from './face';
+import { answers, cluster, summary, inspect, log, machines, member } from './summary';
 import { steps } from './letters';
 import { params, settingsOf } from './params';
 import type { PaxosContext, PaxosNodeState } from './state';
@@ -129,7 +129,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   mainFields: ['role', 'promised', 'leader', 'slotsLearnt', 'lastVote'],
   machines,

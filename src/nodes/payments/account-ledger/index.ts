@@ -2,7 +2,7 @@
  * An account ledger: charges customers, one entry after the other. On request it stores the idempotency key of a
  * payment in the same transaction as the charge. A crash loses waiting requests, but no written entry.
  */
-import { counter, defineNode, gauge, type Context, type Face } from '../../../kernel/index';
+import { counter, defineNode, gauge, type Context, type NodeSummary } from '../../../kernel/index';
 import { ask, createKeyStore, keepAnswer } from '../../../patterns/idempotency/index';
 import { counted } from '../../serving/phrases';
 import { busyMeter, createStation, queueSlots, waitingCount } from '../../serving/station';
@@ -80,7 +80,7 @@ function charge(ctx: LedgerContext, state: AccountLedgerState, payment: Payment)
   return { $shared: true, number: ++durable.entries, order, cents };
 }
 
-function face({ station, durable }: AccountLedgerState, params: LedgerContext['params']): Face {
+function summary({ station, durable }: AccountLedgerState, params: LedgerContext['params']): NodeSummary {
   const { entries, orders, tooMany, tooManyCents } = durable;
   const perOrder = orders.size === 0 ? 1 : entries / orders.size;
   return {
@@ -138,7 +138,7 @@ export const kind = defineNode({
   }),
   onStart,
   actions: { makeWritable },
-  face,
+  summary,
   inspect: ({ station, latest, durable }: AccountLedgerState) => ({
     orders: durable.orders.size,
     charges: durable.entries,

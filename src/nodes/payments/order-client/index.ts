@@ -3,7 +3,7 @@
  * attempts, even after a crash: key and order are on the client's disk.
  */
 import { counter, defineNode, gauge, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Shared, Status } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Shared, Status } from '../../../kernel/index';
 import { collisionChance, drawKey } from '../../../patterns/idempotency/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
@@ -165,7 +165,7 @@ function onParams(ctx: ClientContext, state: OrderClientState): void {
   for (let i = 0; i < heldBack; i++) think(ctx, state);
 }
 
-function face({ underway }: OrderClientState, { users }: ClientContext['params']): Face {
+function summary({ underway }: OrderClientState, { users }: ClientContext['params']): NodeSummary {
   return {
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'orders per second' },
     chip: { text: counted(users, 'customer'), tone: 'muted' },
@@ -211,7 +211,7 @@ export const kind = defineNode({
   },
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: ({ underway, durable }: OrderClientState, { keyBits }: ClientContext['params']) => ({
     waitingForPayment: underway.size,
     keysDrawn: durable.keysDrawn,

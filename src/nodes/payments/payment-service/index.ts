@@ -3,7 +3,15 @@
  * payment by its idempotency key. The place of that key decides what a lost answer or a crash can cause.
  */
 import { counter, defineNode, gauge, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Context, Ended, Face, Received, Shared, Status, Unaffected } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  NodeSummary,
+  Received,
+  Shared,
+  Status,
+  Unaffected,
+} from '../../../kernel/index';
 import {
   ask,
   createKeyStore,
@@ -204,14 +212,14 @@ function answer(
   ctx.reply(message, STATUS_OF[code], body);
 }
 
-const CHIPS: Readonly<Record<ServiceContext['params']['keys'], Face['chip']>> = {
+const CHIPS: Readonly<Record<ServiceContext['params']['keys'], NodeSummary['chip']>> = {
   none: { text: 'no keys', tone: 'bad' },
   memory: { text: 'keys in memory', tone: 'warn' },
   disk: { text: 'keys on disk', tone: 'warn' },
   ledger: { text: 'knows retries by key', tone: 'calm' },
 };
 
-function face({ underway, note }: PaymentServiceState, { keys }: ServiceContext['params']): Face {
+function summary({ underway, note }: PaymentServiceState, { keys }: ServiceContext['params']): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
@@ -282,7 +290,7 @@ export const kind = defineNode({
   },
   onOutcome,
   actions: { restoreBalances },
-  face,
+  summary,
   inspect: ({ underway, memory, durable }: PaymentServiceState) => ({
     inFlight: underway,
     keysInMemory: memory.records.size,

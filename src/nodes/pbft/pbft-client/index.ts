@@ -1,6 +1,6 @@
 /** A client of a PBFT cluster. It asks the primary, after a timeout everybody, and believes f + 1 equal replies. */
 import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Face, Picture, Received, Status, Timer } from '../../../kernel/index';
+import type { Context, NodeSummary, Picture, Received, Status, Timer } from '../../../kernel/index';
 import { countReply, primaryOf, repliesNeeded, type Reply, type Request } from '../../../patterns/pbft/index';
 import { counted } from '../../serving/phrases';
 import type { Answers } from '../../serving/shown';
@@ -97,7 +97,7 @@ function end(ctx: ClientContext, state: ClientState, open: Open, sum: number | n
   if (user !== BY_HAND) goOn(ctx, state, user);
 }
 
-function face(state: ClientState, { believesFirst }: ClientContext['params']): Face {
+function summary(state: ClientState, { believesFirst }: ClientContext['params']): NodeSummary {
   const { durable, view, waiting, last } = state;
   const primary = durable.replicas.length > 0 ? primaryOf(durable.replicas, view) : 'nobody';
   return {
@@ -180,7 +180,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ view, open, last }) => ({
     view,
     underWay: [...open.values()].slice(0, REQUESTS_LISTED).map(({ request, replies }) => ({

@@ -5,7 +5,7 @@ import { createReplica, emptyDisk, type Durable, type TimerName } from '../../..
 import { PBFT_REPLICA } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { happen } from './effects';
-import { answers, cluster, face, inspect, machines, member } from './face';
+import { answers, cluster, summary, inspect, machines, member } from './summary';
 import { FIELDS, steps } from './letters';
 import { params, settingsOf } from './params';
 import type { ReplicaContext, ReplicaState } from './state';
@@ -103,7 +103,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   mainFields: ['role', 'view', 'primary', 'executed', 'waitingRequests'],
   machines,

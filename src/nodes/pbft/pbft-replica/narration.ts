@@ -3,7 +3,7 @@ import { stateOf, type Absence, type Acted, type KindNarration } from '../../../
 import { primaryOf, quorumOf, type Behaviour } from '../../../patterns/pbft/index';
 import { counted, linked } from '../../serving/phrases';
 import { PBFT_REPLICA } from '../kinds';
-import { isBehind } from './face';
+import { isBehind } from './summary';
 import type { ReplicaState } from './state';
 
 function whileGone({ gone, nodes, count }: Absence): string | null {

@@ -10,7 +10,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { createRecorder } from '../../../kernel/trace';
 import { nodeOf, type SimNode } from '../../../kernel/world';
 import { createPlacement, holdersOf } from '../../../patterns/consistent-hashing/index';
-import { glanceAt, showFace } from '../../../run/cards/faces';
+import { glanceAt, viewOfSummary } from '../../../run/cards/summaries';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
@@ -248,7 +248,7 @@ describe('what it shows', () => {
       inputs: ['2s crash n2'],
       seconds: 4,
     });
-    const shown = showFace(sim, node, sim.world.nowUs);
+    const shown = viewOfSummary(sim, node, sim.world.nowUs);
     expect(shown.chip?.text).toBe('by ring');
     expect(shown.meters[0]).toMatchObject({ text: '4 of 5', tone: 'warn' });
     expect(shown.meters[2].text).toMatch(/^\d+ %$/);

@@ -6,7 +6,7 @@ import { counter, defineNode, gauge, type Timer } from '../../../kernel/index';
 import { timeout } from '../../serving/traits/timeout';
 import { HASH_ROUTER } from '../kinds';
 import { enrol, rearrange, showShares } from './arrange';
-import { face, inspect, picture } from './face';
+import { summary, inspect, picture } from './summary';
 import { layOut } from './layout';
 import { hashRouterParams } from './params';
 import { endRequest, NODE, passOn } from './requests';
@@ -70,7 +70,7 @@ export const kind = defineNode({
     enrol(ctx, state);
     rearrange(ctx, state);
   },
-  face,
+  summary,
   inspect,
   pictures: [picture],
   narration: {

@@ -3,7 +3,7 @@
  * a call, and its answer is the acknowledgement.
  */
 import { defineNode, isClosed, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, CallEnd, Context, Face, Message, Received } from '../../../kernel/index';
+import type { Asked, CallEnd, Context, NodeSummary, Message, Received } from '../../../kernel/index';
 import {
   acknowledge,
   createTopic,
@@ -188,7 +188,7 @@ function endSilentSessions(ctx: BrokerContext, state: BrokerState): void {
     if (ctx.nowUs - (heardAtUs.get(subscriber) ?? 0) >= silentUs) lose(ctx, state, subscriber);
 }
 
-function face({ durable }: BrokerState): Face {
+function summary({ durable }: BrokerState): NodeSummary {
   const all = [...durable.subscriptions.values()];
   const there = all.filter(({ connected }) => connected).length;
   const waiting = all.reduce((sum, one) => sum + waitingFor(one), 0);
@@ -227,7 +227,7 @@ export const kind = defineNode({
   onOutcome,
   onKill,
   onParams: settle,
-  face,
+  summary,
   inspect: ({ durable }: BrokerState) => ({
     published: Object.fromEntries(
       [...durable.topic.numbers].map(([subject, n]) => [`subject ${subject}`, n]),

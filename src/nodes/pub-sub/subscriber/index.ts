@@ -3,7 +3,7 @@
  * whether one is missing.
  */
 import { counter, defineNode, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Received } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Received } from '../../../kernel/index';
 import { passes } from '../../../patterns/pub-sub/index';
 import type { NewsBody, SubscribeBody } from '../../serving/messages';
 import {
@@ -131,15 +131,15 @@ function see(
   ctx.stateChanged();
 }
 
-function chipOf(subscription: string, missed: number): Face['chip'] {
+function chipOf(subscription: string, missed: number): NodeSummary['chip'] {
   if (missed === 0) return { text: subscription, tone: 'muted' };
   return { text: `${missed} missed · ${subscription}`, tone: 'bad' };
 }
 
-function face(
+function summary(
   { station, connected, durable, note }: SubscriberState,
   { subscription }: SubscriberContext['params'],
-): Face {
+): NodeSummary {
   const { missed } = durable;
   return {
     headline: {
@@ -196,7 +196,7 @@ export const kind = defineNode({
   onKill: (ctx, { connected }) => {
     if (connected) ctx.send(ctx.params.broker, 'closed');
   },
-  face,
+  summary,
   inspect: ({ station, connected, durable }: SubscriberState) => ({
     connected,
     waiting: station.queue.length - station.head,

@@ -33,7 +33,7 @@ export const kind = defineNode({
       state.passedOn++;
     }
   },
-  face: () => ({
+  summary: () => ({
     headline: {
       value: { metric: 'published', stat: 'rate' },
       unit: 'changes/s',

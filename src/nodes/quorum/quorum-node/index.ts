@@ -10,7 +10,7 @@ import type { QuorumMessages } from '../messages';
 import { beginCompare, onCompare, onCompareEnd, onExchange, onExchangeEnd } from './anti-entropy';
 import { hasHeard, REPLICA, trust } from './coordinate';
 import { forgetDeletes, planAnew, planToForget } from './deletes';
-import { explains, face, inspect } from './face';
+import { explains, summary, inspect } from './summary';
 import { handOver, onHandOffEnd } from './handoff';
 import { quorumNodeParams } from './params';
 import { beginRead, noteOwnRepair, onGetEnd, onRepairEnd } from './reading';
@@ -205,7 +205,7 @@ export const kind = defineNode({
     findConflicts(ctx, state);
     planAnew(ctx, state);
   },
-  face,
+  summary,
   inspect,
   narration: {
     spare: 'enough copies are left',

@@ -302,7 +302,7 @@ describe('what it shows', () => {
   it('quorums, hints, and whom it takes for down', () => {
     const run = runStore({ asks: [write(10, 's1', 1)] }, [during(5, 5_000, 'crash', 's3')]);
     const { params } = run.sim.model.nodes[0];
-    expect(kind.face(run.node('s1'), params, new Map())).toMatchObject({
+    expect(kind.summary(run.node('s1'), params, new Map())).toMatchObject({
       chip: { text: 'reads 2 copies', tone: 'muted' },
       note: 'treats s3 as down',
     });

@@ -28,7 +28,7 @@ import { askable } from '../../serving/routing';
 import { timeout } from '../../serving/traits/timeout';
 import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
 import { STORE_CLIENT } from '../kinds';
-import { face, inspect } from './face';
+import { summary, inspect } from './summary';
 import { allHistories, countWrongAnswers, observedOf, storeAsked } from './observed';
 import { storeClientParams } from './params';
 import { goOnByScript, purposeIn } from './script';
@@ -266,7 +266,7 @@ export const kind = defineNode({
     read: { ...byHand(asks('read'), 'Read', 'Reads a key once.'), offered: freely },
     delete: { ...byHand(asks('delete'), 'Delete', 'Deletes a key once.'), offered: freely },
   },
-  face,
+  summary,
   inspect,
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
 });

@@ -171,6 +171,6 @@ describe('siblings', () => {
 
 it('shows what it does', () => {
   const run = runStore(BY_HAND, [at(10, 'do', 'c1', 'write')], 500);
-  expect(kind.face(run.client('c1'), {}, new Map())).toMatchObject({ chip: { text: 'uses any node' } });
+  expect(kind.summary(run.client('c1'), {}, new Map())).toMatchObject({ chip: { text: 'uses any node' } });
   expect(kind.inspect(run.client('c1'), {}, 0)).toMatchObject({ operations: 1, avoids: [] });
 });

@@ -3,7 +3,7 @@
  * leader answers. All operations are recorded as a history for the invariants about clients.
  */
 import { counter, defineNode, isClosed, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Face, Picture, Plain } from '../../../kernel/index';
+import type { Ended, NodeSummary, Picture, Plain } from '../../../kernel/index';
 import type { Operation } from '../../../patterns/raft/index';
 import { closeOperation, createClientHistory, inspectHistory } from '../../serving/client-history';
 import { commandLetter, type CommandAnswer } from '../../serving/commands';
@@ -137,7 +137,7 @@ function giveUp(ctx: ClientContext, state: ClientState, place: number): void {
   think(ctx, state, place);
 }
 
-function face(state: ClientState): Face {
+function summary(state: ClientState): NodeSummary {
   const { open, history } = state.durable;
   return {
     headline: { value: { metric: 'answered', stat: 'rate' }, unit: '/s', help: 'operations answered' },
@@ -200,7 +200,7 @@ export const kind = defineNode({
       'Writes a key if it still has the value that the client saw last.',
     ),
   },
-  face,
+  summary,
   inspect,
   pictures: [ownServer],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

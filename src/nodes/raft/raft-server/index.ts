@@ -14,7 +14,7 @@ import { actions } from './actions';
 import { clash } from './clash';
 import { askServer, happen, isFromServer, onDisk } from './effects';
 import { firstDisk } from './first-logs';
-import { dial, face, inspect, log, machinesOf, member } from './face';
+import { dial, summary, inspect, log, machinesOf, member } from './summary';
 import { steps } from './letters';
 import { raftServerParams, raftSettings } from './params';
 import type { RaftContext, RaftNodeState } from './state';
@@ -121,7 +121,7 @@ export const kind = defineNode({
   onMessage,
   onParams,
   actions,
-  face,
+  summary,
   inspect,
   mainFields: ['role', 'term', 'votedFor', 'commitIndex', 'lastEntry'],
   machines: machinesOf,

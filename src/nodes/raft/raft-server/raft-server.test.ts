@@ -237,19 +237,19 @@ describe('what a server shows', () => {
   const { params } = clusterModel(BASELINE).nodes[0];
 
   it('role, term and how far its log is committed', () => {
-    const leader = kind.face(state('s1', 200), params, new Map());
+    const leader = kind.summary(state('s1', 200), params, new Map());
     expect(leader).toMatchObject({
       headline: { value: 'term 1' },
       chip: { text: 'leader', tone: 'good' },
       meters: [{ label: 'committed', text: '2 of 2', ratio: 1 }],
       slots: { tones: ['good', 'good'], hidden: 0 },
     });
-    const candidate = kind.face(state('s1', 12), params, new Map());
+    const candidate = kind.summary(state('s1', 12), params, new Map());
     expect(candidate).toMatchObject({
       chip: { text: 'candidate' },
       meters: [{ label: 'committed' }, { label: 'votes', text: '1 of 5' }],
     });
-    const follower = kind.face(state('s2', 200), params, new Map());
+    const follower = kind.summary(state('s2', 200), params, new Map());
     expect(follower.meters[1]).toEqual({ label: 'leader', text: 's1' });
   });
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../kernel/message';
 import { AT, slotOf, STRIDE } from '../../../kernel/queue';
 import { at, during, entriesOf, MS } from '../../../kernel/testing/tiny';
-import { log, member } from './face';
+import { log, member } from './summary';
 import { kind } from './index';
 import { clusterModel, runCluster, serverIds, type ClusterParts, type ClusterRun } from './testing/cluster';
 

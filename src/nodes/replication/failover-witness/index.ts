@@ -7,7 +7,7 @@ import type {
   Context,
   Ended,
   EventHandle,
-  Face,
+  NodeSummary,
   ModeChange,
   NodeId,
   Received,
@@ -248,8 +248,8 @@ function isUnused(replicas: string, nodes: readonly SeenNode[]): boolean {
   );
 }
 
-function face({ durable, mode, outage, note }: WitnessState): Face {
-  const part = (label: string, us: number): Face['meters'][number] => ({ label, text: seconds(us) });
+function summary({ durable, mode, outage, note }: WitnessState): NodeSummary {
+  const part = (label: string, us: number): NodeSummary['meters'][number] => ({ label, text: seconds(us) });
   return {
     headline: {
       value: (mode !== 'leaderless' && durable.primary) || 'nobody',
@@ -316,10 +316,10 @@ export const kind = defineNode({
       run: (ctx, state) => failOver(ctx, state, 'stop'),
     },
   },
-  face: (state, { replicas }, _policies, nodes = []) =>
+  summary: (state, { replicas }, _policies, nodes = []) =>
     isUnused(replicas, nodes)
       ? { headline: { value: 'unused', unit: '', help: 'no region asks the witness' }, meters: [] }
-      : face(state),
+      : summary(state),
   inspect: ({ durable, mode, candidates, outage }: WitnessState) => ({
     term: durable.term,
     primary: durable.primary,

@@ -3,7 +3,7 @@
  * failover, and names the new leader as soon as that takes writes.
  */
 import { counter, defineNode, int, isAnswered, ref, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Received } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Received } from '../../../kernel/index';
 import { createServerHealth, probeEnded, type HealthRules } from '../../../patterns/health/index';
 import { addressFor } from '../../../patterns/regions/index';
 import { counted } from '../../serving/phrases';
@@ -153,7 +153,7 @@ function healthOf(state: NameServiceState, id: string): { text: string; tone: 'c
     : { text: 'healthy', tone: 'calm' };
 }
 
-function face(state: NameServiceState): Face {
+function summary(state: NameServiceState): NodeSummary {
   const meters = [...state.regions.keys()].slice(0, 3).map((id) => ({ label: id, ...healthOf(state, id) }));
   const { leader } = state.durable;
   const worst = meters.find(({ tone }) => tone !== 'calm');
@@ -185,7 +185,7 @@ export const kind = defineNode({
   state: createState,
   onMessage,
   onOutcome,
-  face,
+  summary,
   inspect: (state) => ({
     ...state.durable,
     regions: Object.fromEntries([...state.regions.keys()].map((id) => [id, healthOf(state, id).text])),

@@ -12,7 +12,7 @@ import {
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Context, Ended, Face, Timer } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Timer } from '../../../kernel/index';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
 import { sourceParams } from '../../serving/traffic-source/params';
@@ -128,7 +128,7 @@ function byRegion({ addresses }: RegionUsersState): [string, number][] {
   return regions.map((id) => [id, addresses.filter((one) => one === id).length]);
 }
 
-function face(state: RegionUsersState): Face {
+function summary(state: RegionUsersState): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
@@ -168,7 +168,7 @@ export const kind = defineNode({
   timers: { lookup: lookUp, arrival: ask },
   onOutcome,
   onParams: planArrival,
-  face,
+  summary,
   inspect: (state) => ({ usersAt: Object.fromEntries(byRegion(state)) }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival', 'lookup'],

@@ -15,13 +15,13 @@ import { MESSAGE_NAMES } from '../message-names';
 import { stampOf, type ClientRequest, type RegionStatus, type ReplicationMessages } from '../messages';
 import { rebuild } from '../replica/copying';
 import { shipAll, shipEveryUs } from '../replica/shipping';
-import { inspect, log, machines, member, replicaRunMetrics } from '../replica/face';
+import { inspect, log, machines, member, replicaRunMetrics } from '../replica/summary';
 import { REPLICA_EVENTS } from '../replica/handlers';
 import { extendLease, hearOf, noteRenewal, renew, takeOver, WITNESS } from '../replica/leading';
 import { refuse, settle } from '../replica/serving';
 import { become, createState, emptyDisk, othersOf } from '../replica/state';
 import { actions, countDeleted, showRows } from './deleting';
-import { face, regionMetrics, narration } from './face';
+import { summary, regionMetrics, narration } from './summary';
 import { accept, askDatabase, finish, FORWARD, GROWING, resize, scale, SERVING } from './front';
 import { asksWitness, hasPrimary, regionParams } from './params';
 import type { RegionContext, RegionState } from './state';
@@ -220,7 +220,7 @@ export const kind = defineNode({
     if (hasPrimary(ctx.params)) database.onMembers(ctx, state);
   },
   actions: { ...actions, rebuild },
-  face,
+  summary,
   narration,
   inspect: (state, params, clockUs) => ({
     servers: state.servers,

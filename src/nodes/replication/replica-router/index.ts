@@ -11,7 +11,7 @@ import {
   isUnanswered,
   US_PER_MS,
 } from '../../../kernel/index';
-import type { Context, Face, Status } from '../../../kernel/index';
+import type { Context, NodeSummary, Status } from '../../../kernel/index';
 import { isTooLate } from '../../../patterns/retrying/index';
 import { living } from '../../serving/routing';
 import { skippingDead } from '../../serving/traits/skipping-dead';
@@ -245,7 +245,7 @@ function end(
   else ctx.reply(message, status, answer);
 }
 
-function face({ lead, note: problem }: ReplicaRouterState): Face {
+function summary({ lead, note: problem }: ReplicaRouterState): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
@@ -287,7 +287,7 @@ export const kind = defineNode({
   onCancel: cancelPassed,
   onOutcome,
   narration: { retries: true },
-  face,
+  summary,
   inspect: ({ lead, avoided, open, note: problem }: ReplicaRouterState) => ({
     primary: lead.primary,
     term: lead.term,

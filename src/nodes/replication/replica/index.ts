@@ -8,7 +8,7 @@ import { timeout } from '../../serving/traits/timeout';
 import { REPLICA } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import { rebuild } from './copying';
-import { face, inspect, log, machines, member, replicaMetrics, replicaRunMetrics } from './face';
+import { summary, inspect, log, machines, member, replicaMetrics, replicaRunMetrics } from './summary';
 import {
   firstDisk,
   noteMeaning,
@@ -59,7 +59,7 @@ export const kind = defineNode({
   onParams: settle,
   onMembers,
   actions: { rebuild },
-  face,
+  summary,
   narration: {
     spare: 'the other copies do its work',
     impact: [

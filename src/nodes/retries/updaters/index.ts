@@ -4,7 +4,7 @@
  * as in the contest of Marc Brooker, *Exponential Backoff And Jitter* (AWS Architecture Blog, 2015).
  */
 import { counter, defineNode, gauge, histogram, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Context, Ended, Face } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import type { Row } from '../../serving/messages';
@@ -99,7 +99,7 @@ function nextRound(ctx: UpdatersContext, state: UpdatersState): void {
   else startRound(ctx, state);
 }
 
-function face(state: UpdatersState, params: UpdatersContext['params']): Face {
+function summary(state: UpdatersState, params: UpdatersContext['params']): NodeSummary {
   return {
     headline: { value: state.left, unit: 'to go', help: 'updaters whose write was not accepted yet' },
     chip: { text: `round ${state.round}`, tone: 'muted' },
@@ -151,7 +151,7 @@ export const kind = defineNode({
     },
   },
   onOutcome,
-  face,
+  summary,
   inspect: ({ round, left, writes, acknowledged, updaters }: UpdatersState) => ({
     round,
     left,

@@ -22,7 +22,7 @@ import { orderOf, waitUs } from '../ordering';
 import { SAGA_ORCHESTRATOR } from '../kinds';
 import { orchestratorIsBack, withoutOrchestrator } from '../absence';
 import { placeOf } from '../wording';
-import { face, inspect, machines, orchestratorMetrics, picture, sayLeft } from './face';
+import { summary, inspect, machines, orchestratorMetrics, picture, sayLeft } from './summary';
 import { orchestratorParams } from './params';
 import {
   applyEntry,
@@ -287,7 +287,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   mainFields: ['underWay', 'needPerson', 'ended'],
   pictures: [picture],

@@ -5,7 +5,7 @@ import { findImpurities } from '../../../kernel/plain';
 import { nodeOf } from '../../../kernel/world';
 import { lab } from '../../../labs/saga/lab';
 import { problemsOf, runFor, type RunParts } from '../../../labs/testing/runs';
-import { glanceAt } from '../../../run/cards/faces';
+import { glanceAt } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
 import type { ParticipantState } from '../saga-participant/state';
 import type { Sagas } from '../shown';

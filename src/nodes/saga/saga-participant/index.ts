@@ -20,7 +20,7 @@ import { orderOf } from '../ordering';
 import { SAGA_PARTICIPANT } from '../kinds';
 import { withoutService } from '../absence';
 import { observeEnd, onEventEnd, sayNews, sendAgain, sendAll, sendParked, tell, EVENT } from './events';
-import { face, inspect, participantMetrics, picture } from './face';
+import { summary, inspect, participantMetrics, picture } from './summary';
 import { participantParams } from './params';
 import { firstDisk, showBooks, type ParticipantContext, type ParticipantState } from './state';
 import { sayArrived, sayBooked, sayFails, sayRead, steps } from './steps';
@@ -201,7 +201,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   mainFields: ['available', 'held', 'taken', 'waiting', 'needPerson'],
   pictures: [picture],

@@ -4,7 +4,7 @@
  * what it has.
  */
 import { counter, defineNode, gauge, ignore, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Timer } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Timer } from '../../../kernel/index';
 import {
   changeOfWorkers,
   noteLook,
@@ -265,7 +265,7 @@ function onMembers(ctx: ScalerContext, state: ScalerState): void {
   ctx.gauge('consumers', state.present);
 }
 
-function face(state: ScalerState, params: ScalerContext['params']): Face {
+function summary(state: ScalerState, params: ScalerContext['params']): NodeSummary {
   const { backlog, utilisation, wanted, present, coming, retiring } = state;
   const byBacklog = params.rule === 'backlog';
   const word = byBacklog ? 'consumer' : 'server';
@@ -326,7 +326,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ backlog, utilisation, wanted, present, coming, retiring, waits }: ScalerState, params) => ({
     ...(params.rule === 'backlog' ? { backlog } : { utilisation }),
     wanted,

@@ -13,7 +13,7 @@ import {
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Context, Ended, Face, MetricSpec } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, MetricSpec } from '../../../kernel/index';
 import { bestServers, phasesOf, speedUp as lawOf } from '../../../patterns/batch-job/index';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
@@ -133,7 +133,7 @@ function figuresOf(where: string): Record<'jobs' | 'speedUp', MetricSpec> {
   };
 }
 
-function face({ systems }: BatchJobState, params: JobContext['params']): Face {
+function summary({ systems }: BatchJobState, params: JobContext['params']): NodeSummary {
   const { done = null, servers = 0 } = systems.at(0) ?? {};
   const targets = [params.to, params.alsoTo];
   const isRunning = systems.some(({ run, isDue }) => isDue || run !== null);
@@ -195,7 +195,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ systems }: BatchJobState, params) => ({
     fastestWith:
       params.exchangeRatio > 0 ? `${bestServers(params).toFixed(1)} servers` : 'as many as there are',

@@ -2,7 +2,7 @@
  * A cost meter: what two groups of machines cost, by the hour. A machine is paid for as long as it is there, whether
  * it works, idles or lies crashed.
  */
-import { defineNode, gauge, ignore, real, ref, type Context, type Face } from '../../../kernel/index';
+import { defineNode, gauge, ignore, real, ref, type Context, type NodeSummary } from '../../../kernel/index';
 
 function price(title: string, help: string, usual: number) {
   return real({
@@ -53,7 +53,7 @@ function cents(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-function face({ first, second }: MeterState, params: MeterContext['params']): Face {
+function summary({ first, second }: MeterState, params: MeterContext['params']): NodeSummary {
   const most = Math.max(first, second, 1);
   return {
     headline: { value: cents(first + second), unit: '¢/h', help: 'price of all running machines' },
@@ -78,7 +78,7 @@ export const kind = defineNode({
   onMessage: ignore,
   onParams: addUp,
   onMembers: addUp,
-  face,
+  summary,
   inspect: ({ first, second }: MeterState, params) => ({ [params.first]: first, [params.second]: second }),
   narration: { neededOnly: 'to add up the bill' },
   unaffectedBy: {

@@ -14,7 +14,7 @@ import {
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Context, Ended, EventHandle, Face, MetricSpec, Timer } from '../../../kernel/index';
+import type { Context, Ended, EventHandle, NodeSummary, MetricSpec, Timer } from '../../../kernel/index';
 import { ASKING } from '../../serving/step-words';
 import { timeout } from '../../serving/traits/timeout';
 import { noArrivals } from '../../serving/traits/arrivals';
@@ -105,7 +105,7 @@ function beginArrivals(ctx: ClientsContext, state: ClientsState): void {
   state.arrival = state.nextUs < Infinity ? ctx.setTimer('arrival', dueInUs(ctx, state)) : NO_EVENT;
 }
 
-function face({ inFlight }: ClientsState, { alsoTo }: ClientsContext['params']): Face {
+function summary({ inFlight }: ClientsState, { alsoTo }: ClientsContext['params']): NodeSummary {
   const twice = alsoTo !== '';
   return {
     headline: {
@@ -157,7 +157,7 @@ export const kind = defineNode({
   timers: { arrival: arrive },
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: ({ inFlight, rate, loggedIn }: ClientsState) => ({
     inFlight,
     ratePerSec: rate,

@@ -4,7 +4,7 @@
  * jobs, which need no session. A faster server does the same work in less time.
  */
 import { defineNode, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Context, Face, Probe, Work } from '../../../kernel/index';
+import type { Context, NodeSummary, Probe, Work } from '../../../kernel/index';
 import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import {
@@ -189,7 +189,7 @@ function onParams(ctx: ServerContext, state: SessionServerState): void {
   takeWaiting(ctx, state);
 }
 
-function face({ station, sessions }: SessionServerState, params: ServerContext['params']): Face {
+function summary({ station, sessions }: SessionServerState, params: ServerContext['params']): NodeSummary {
   const speed = `speed ${params.speed}`;
   return {
     headline: {
@@ -220,7 +220,7 @@ export const kind = defineNode({
   onProbe,
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: ({ station, sessions, asking }: SessionServerState) => ({
     busyWorkers: station.busy,
     waiting: waitingCount(station),

@@ -3,7 +3,7 @@
  * the scheduler with the highest token.
  */
 import { choice, counter, defineNode, failEverything, int, onOff } from '../../../kernel/index';
-import type { Asked, Context, Face } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary } from '../../../kernel/index';
 import {
   AUTUMN_DAY,
   clockText,
@@ -135,7 +135,7 @@ function write(
   ctx.stateChanged();
 }
 
-function face({ station, durable }: JobStoreState, { workers }: StoreContext['params']): Face {
+function summary({ station, durable }: JobStoreState, { workers }: StoreContext['params']): NodeSummary {
   const { missed, notes } = durable;
   return {
     headline: {
@@ -167,7 +167,7 @@ export const kind = defineNode({
   disk: firstDisk,
   state: (_ctx, durable): JobStoreState => ({ station: createStation(), durable }),
   onMessage: failEverything,
-  face,
+  summary,
   inspect: ({ durable: { highest, notes } }: JobStoreState) => ({
     highestToken: highest,
     jobs: Object.fromEntries(

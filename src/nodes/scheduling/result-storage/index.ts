@@ -1,6 +1,6 @@
 /** The storage in which runs take effect. Every other request is a read of the newest result. */
 import { counter, defineNode, gauge, histogram, onOff, US_PER_S } from '../../../kernel/index';
-import type { Context, Face, Received } from '../../../kernel/index';
+import type { Context, NodeSummary, Received } from '../../../kernel/index';
 import { admitRead, takeWrite } from '../../../patterns/lease/index';
 import { runName } from '../../../patterns/scheduling/index';
 import { counted } from '../../serving/phrases';
@@ -134,7 +134,7 @@ function answer(ctx: StorageContext, state: ResultStorageState, message: Receive
   }
 }
 
-function chipOf({ durable, readAgeMin }: ResultStorageState, ignoresTokens: boolean): Face['chip'] {
+function chipOf({ durable, readAgeMin }: ResultStorageState, ignoresTokens: boolean): NodeSummary['chip'] {
   const { doubles, refused } = durable;
   if (doubles > 0) return { text: `${doubles} ran twice`, tone: 'bad' };
   if (readAgeMin >= STALE_MIN) return { text: `stale · ${Math.floor(readAgeMin)} min old`, tone: 'warn' };
@@ -177,7 +177,7 @@ export const kind = defineNode({
   onMessage: (ctx: StorageContext, state: ResultStorageState, message: Received<ResultMessages>) => {
     if (message.role !== 'note') pool.take(ctx, state, message);
   },
-  face: (state: ResultStorageState, { workers, ignoresTokens }) => ({
+  summary: (state: ResultStorageState, { workers, ignoresTokens }) => ({
     headline: {
       value: state.durable.effects,
       unit: 'runs done',

@@ -3,7 +3,7 @@
  * due. A second of its clock is a minute of the schedule.
  */
 import { counter, defineNode, ignore, isAnswered, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, Face, Timer } from '../../../kernel/index';
+import type { Ended, NodeSummary, Timer } from '../../../kernel/index';
 import { termsOf } from '../../leases/lease-params';
 import {
   createLeasing,
@@ -98,7 +98,7 @@ function onJobs(ctx: SchedulerContext, state: SchedulerState, end: Ended<JobStor
   work(ctx, state);
 }
 
-function face({ leasing, launches }: SchedulerState): Face {
+function summary({ leasing, launches }: SchedulerState): NodeSummary {
   const { mode, token } = leasing.lease;
   const leads = mode === 'holding';
   return {
@@ -140,7 +140,7 @@ export const kind = defineNode({
   },
   onMessage: ignore,
   onOutcome,
-  face,
+  summary,
   machines: ({ leasing }: SchedulerState) => leaseMachines(leasing),
   inspect: ({ leasing, lanes }: SchedulerState, _params, clockUs) => ({
     lease: inspectLease(leasing, clockUs),

@@ -13,7 +13,7 @@ import {
   logItem,
   US_PER_MS,
 } from '../../../kernel/index';
-import type { AppendLog, Asked, Context, Face, Plain, Received } from '../../../kernel/index';
+import type { AppendLog, Asked, Context, NodeSummary, Plain, Received } from '../../../kernel/index';
 import { bytesIn } from '../sizes';
 import { clientFields } from '../client-fields';
 import type { Row as Answer, StoreMessages, Write } from '../messages';
@@ -136,7 +136,7 @@ function takeEffect(
   return row;
 }
 
-function face(state: DatabaseState, params: DatabaseContext['params']): Face {
+function summary(state: DatabaseState, params: DatabaseContext['params']): NodeSummary {
   const { station } = state;
   const rows = state.durable.table.size;
   return {
@@ -182,7 +182,7 @@ export const kind = defineNode({
   state: (_ctx, durable): DatabaseState => ({ station: createStation(), durable }),
   onMessage,
   onCancel: dropCancelled,
-  face,
+  summary,
   inspect: (state: DatabaseState) => {
     const { log, table } = state.durable;
     const newest: Plain[] = [];

@@ -63,7 +63,7 @@ type Part<T> = (seen: T) => Instrument | readonly Instrument[] | null;
 
 export interface KindInside<S = unknown, P = unknown> {
   kind: KindName<S>;
-  /** The words at the top of the card. Without a number, the card has that of its face. */
+  /** The words at the top of the card. Without a number, the card has that of its summary. */
   head?: (seen: Seen<S, P>) => Omit<Inside, 'instruments'>;
   /** By name. A card shows those that its lab names, or else the first two that apply. */
   parts?: Readonly<Record<string, Part<Seen<S, P>>>>;

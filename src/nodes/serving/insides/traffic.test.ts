@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab } from '../../../labs/testing/open-lab';
 import { play } from '../../../run/lesson/play';
-import { showFace } from '../../../run/cards/faces';
+import { viewOfSummary } from '../../../run/cards/summaries';
 import { showInsides, type Instrument } from '../../../run/cards/insides';
 import { countOf } from '../../../run/metrics/metrics-of';
 import { lessonStepsOf } from '../../../scenario/lesson';
@@ -34,7 +34,9 @@ async function cardAt(
       instruments.filter((one): one is Extract<Instrument, { is: N }> => one.is === is),
     count: (metric: string, overSec: number) =>
       countOf(model, sim.world.metrics, metric, nowUs - overSec * 1e6, nowUs, nowUs),
-    face: sim.world.nodes.filter((node) => node.id === id).map((node) => showFace(sim, node, nowUs))[0],
+    summary: sim.world.nodes
+      .filter((node) => node.id === id)
+      .map((node) => viewOfSummary(sim, node, nowUs))[0],
   };
 }
 
@@ -106,9 +108,9 @@ describe('the insides of the labs about traffic', () => {
   });
 
   it('draw an empty bucket empty and under the name of its sender, opened or closed', async () => {
-    const { all, face } = await cardAt('rate-limiting', 'cure', 'store', 4);
+    const { all, summary } = await cardAt('rate-limiting', 'cure', 'store', 4);
     expect(all('vessel')[0]).toMatchObject({ name: 'bot', level: 0, limit: 20 });
-    expect(face.slots).toMatchObject({ label: 'bot: 0 of 20 left', tones: Array(20).fill('muted') });
+    expect(summary.slots).toMatchObject({ label: 'bot: 0 of 20 left', tones: Array(20).fill('muted') });
   });
 
   it('pile up as many lost jobs as the queue has counted', async () => {

@@ -21,7 +21,7 @@ import { handOutCores } from './cores';
 import { useDependencies } from './dependencies';
 import { callingOthers, giveUp, onOutcome } from './steps';
 import { cancelWaiting, onPatience, onProbe, onRequest } from './door';
-import { face } from './face';
+import { summary } from './summary';
 import { isFetched, loseTopic, takingMessages } from './feed';
 import { loading } from './loading';
 import { serviceMetrics } from './metrics';
@@ -133,7 +133,7 @@ export const kind = defineNode({
   onOutcome,
   onShutDown: (ctx, state) => (state.registration || state.sidecar ? shutDown(ctx, state) : 0),
   actions: serviceActions,
-  face,
+  summary,
   inspect: (state: ServiceState) => ({
     draining: state.draining,
     busyWorkers: state.station.busy,

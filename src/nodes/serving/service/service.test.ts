@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../../kernel/params';
 import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
-import { showFace } from '../../../run/cards/faces';
+import { viewOfSummary } from '../../../run/cards/summaries';
 import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
@@ -77,10 +77,10 @@ describe('limits of a service', () => {
 });
 
 describe('the face of a service', () => {
-  const faceOf = (knobs: Readonly<Record<string, ParamValue>>) => {
+  const summaryOf = (knobs: Readonly<Record<string, ParamValue>>) => {
     const { sim, playheadUs } = run(knobs);
     const back = nodeOf(sim.world, 'back');
-    return back ? showFace(sim, back, playheadUs) : null;
+    return back ? viewOfSummary(sim, back, playheadUs) : null;
   };
 
   it.each([
@@ -90,12 +90,12 @@ describe('the face of a service', () => {
     [{ 'back.failureRatio': 0.001 }, 'fails 1 %'],
     [{ 'back.hangRatio': 1, 'back.failureRatio': 0.3 }, 'hangs'],
   ])('shows what it was told to suffer from: %j', (knobs, text) => {
-    expect(faceOf(knobs)?.chip?.text ?? null).toBe(text);
+    expect(summaryOf(knobs)?.chip?.text ?? null).toBe(text);
   });
 
   it('draws a place taken for each request that waits, and counts those beyond', () => {
     const slow = { 'back.workers': 1, 'back.serviceTimeMs': 5000, 'back.queueCapacity': 500 };
-    const slots = faceOf(slow)?.slots;
+    const slots = summaryOf(slow)?.slots;
     const waiting = Number(/^queue (\d+) of 500$/.exec(slots?.label ?? '')?.[1]);
     expect(waiting).toBeGreaterThan(12);
     expect(slots?.tones.filter((tone) => tone !== 'muted').length).toBe(12);

@@ -1,5 +1,5 @@
 /** What the card, the inspector and the narration say of a sidecar. */
-import { US_PER_S, type Face, type Impact, type Plain } from '../../../kernel/index';
+import { US_PER_S, type NodeSummary, type Impact, type Plain } from '../../../kernel/index';
 import { canServe, type Sidecar } from './sidecar';
 
 /** Why requests fail here: a chip, and a sentence. */
@@ -16,7 +16,7 @@ function troubleOf(sidecar: Sidecar | null): readonly [chip: string, says: strin
   return sidecar.leftUs === 0 ? ['no certificate', 'the certificate of {me} has run out'] : null;
 }
 
-export function sidecarChip(sidecar: Sidecar | null): Face['chip'] {
+export function sidecarChip(sidecar: Sidecar | null): NodeSummary['chip'] {
   const trouble = troubleOf(sidecar);
   if (trouble) return { text: trouble[0], tone: 'bad' };
   if (sidecar?.isAlone) return { text: `${Math.ceil(sidecar.leftUs / US_PER_S)} s left`, tone: 'warn' };

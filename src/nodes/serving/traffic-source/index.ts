@@ -19,7 +19,7 @@ import type {
   Context,
   Ended,
   EventHandle,
-  Face,
+  NodeSummary,
   Operation,
   Shape,
   Sizes,
@@ -234,13 +234,13 @@ function onMembers(ctx: SourceContext, state: SourceState): void {
   state.sizes = sizesOf(ctx);
 }
 
-const RETRIES_METER: Face['meters'][number] = {
+const RETRIES_METER: NodeSummary['meters'][number] = {
   label: 'retries',
   text: { metric: 'retries', stat: 'rate' },
   unit: '/s',
 };
 
-function face(state: SourceState, params: SourceContext['params']): Face {
+function summary(state: SourceState, params: SourceContext['params']): NodeSummary {
   const open = params.mode === 'open';
   return {
     headline: {
@@ -296,7 +296,7 @@ export const kind = defineNode({
   onOutcome,
   onParams,
   onMembers,
-  face,
+  summary,
   inspect: (state: SourceState) => ({ inFlight: state.inFlight, users: state.users, ratePerSec: state.rate }),
   noteMeaning: () => 'refusal',
   narration: {

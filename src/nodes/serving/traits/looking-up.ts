@@ -6,7 +6,7 @@ import type {
   Context,
   Ended,
   EventHandle,
-  Face,
+  NodeSummary,
   SeenNode,
   Timer,
   Trait,
@@ -182,7 +182,7 @@ function onLookupOutcome(ctx: LookupContext, lookup: Lookup | null, outcome: Cal
 }
 
 /** A chip for a copy that is missing, wrong or old. */
-export function lookupChip(lookup: Lookup | null, nodes: readonly SeenNode[]): Face['chip'] {
+export function lookupChip(lookup: Lookup | null, nodes: readonly SeenNode[]): NodeSummary['chip'] {
   if (!lookup) return undefined;
   const { instances, lastFetch } = lookup;
   if (!instances?.length) return { text: instances ? 'empty list' : 'no list', tone: 'bad' };

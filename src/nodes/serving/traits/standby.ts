@@ -6,7 +6,7 @@ import { US_PER_MS } from '../../../kernel/index';
 import type {
   CallEnd,
   Context,
-  Face,
+  NodeSummary,
   Message,
   NoteMeaning,
   ParamsOf,
@@ -84,11 +84,11 @@ export function hasOverslept({ nowUs, params }: Own, { standby }: Copying): bool
   return standby?.isPrimary === true && nowUs - standby.beatAtUs > params.failoverMs * US_PER_MS;
 }
 
-export function roleChip({ standby }: Copying): Face['chip'] {
+export function roleChip({ standby }: Copying): NodeSummary['chip'] {
   return standby ? { text: standby.isPrimary ? 'primary' : 'standby', tone: 'muted' } : undefined;
 }
 
-export function standbyHeadline(state: Copying, held: number): Face['headline'] | undefined {
+export function standbyHeadline(state: Copying, held: number): NodeSummary['headline'] | undefined {
   return standsBy(state)
     ? { value: held, unit: 'on standby', help: 'what it has copied from the primary' }
     : undefined;

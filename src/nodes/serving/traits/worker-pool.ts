@@ -1,6 +1,6 @@
 /** Workers with a bounded queue in front of them. Each request takes a worker for a time, and is then answered. */
-import { requestsFace } from '../../../kernel/index';
-import type { Context, Face, Message, ParamsOf, Trait, WithParams, Work } from '../../../kernel/index';
+import { requestsSummary } from '../../../kernel/index';
+import type { Context, NodeSummary, Message, ParamsOf, Trait, WithParams, Work } from '../../../kernel/index';
 import { timeUs } from '../distribution-params';
 import {
   admit,
@@ -112,7 +112,7 @@ export const ownPool: Trait<Server, Pooled> = {
   onProbe: (ctx, state, probe) => {
     probeStation(withPool(ctx), state, probe);
   },
-  face,
+  summary,
   inspect: ({ station }) => ({ station: { busy: station.busy, waiting: waitingCount(station) } }),
   inside: 'worker-pool',
 };
@@ -121,10 +121,10 @@ function resize(ctx: Server, { station }: Pooled): void {
   resizeStation(station, withPool(ctx).params.workers);
 }
 
-function face({ station }: Pooled, params: object): Face {
+function summary({ station }: Pooled, params: object): NodeSummary {
   const { workers, queueCapacity } = params as PoolParams;
   return {
-    ...requestsFace(),
+    ...requestsSummary(),
     meters: [busyMeter(station, workers)],
     slots: queueSlots(station, queueCapacity),
   };

@@ -9,7 +9,7 @@ import { every } from '../../serving/traits/every';
 import { SHARD_PLANNER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { MoveMessages, ShardLoad, ShardMessages } from '../messages';
-import { plannerMetrics, face, inspect, machines, picture } from './face';
+import { plannerMetrics, summary, inspect, machines, picture } from './summary';
 import { goOn, noteStep, STEP } from './moving';
 import { plannerParams } from './params';
 import { byLoad, isHere, letGo } from './plan';
@@ -157,7 +157,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   pictures: [picture],
   machines,

@@ -3,7 +3,7 @@
  * owners of its keys. A shard that refuses a request sends the newer map.
  */
 import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Face, Plain } from '../../../kernel/index';
+import type { NodeSummary, Plain } from '../../../kernel/index';
 import { cancelPassed, passingOn } from '../../serving/passing-on';
 import type { RouterEnd } from '../messages';
 import { shardRouterParams } from './params';
@@ -30,7 +30,7 @@ function onOutcome(ctx: RouterContext, state: RouterState, end: RouterEnd): void
   else if (state.map === null) ctx.setTimer('begin', ctx.params.retryMs * US_PER_MS);
 }
 
-function face({ map, note }: RouterState): Face {
+function summary({ map, note }: RouterState): NodeSummary {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
@@ -95,7 +95,7 @@ export const kind = defineNode({
   },
   onCancel: cancelPassed,
   onOutcome,
-  face,
+  summary,
   inspect,
   pictures: [{ name: 'shard-map', role: 'router', draw: () => ({ role: 'router' }) }],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -10,7 +10,7 @@ import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
 import { SHARD } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { MoveRequest, ShardMessages } from '../messages';
-import { face, inspect, picture } from './face';
+import { summary, inspect, picture } from './summary';
 import { doAsAsked, loadOf, rowsOfWork } from './handover';
 import { shardParams } from './params';
 import { answer, isAboutKeys, refusalOf, refuse, standingOfAll } from './serve';
@@ -96,7 +96,7 @@ export const kind = defineNode({
       run: wish('retire'),
     },
   },
-  face,
+  summary,
   inspect,
   pictures: [picture],
   narration: {

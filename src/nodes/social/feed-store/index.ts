@@ -93,7 +93,7 @@ export const kind = defineNode({
   expects: { received: { append: 'ranges', progress: 'upToUs' }, answers: { fetch: 'shown' } },
   onMessage,
   onOutcome,
-  face: ({ station, isOld }, { workers }) => ({
+  summary: ({ station, isOld }, { workers }) => ({
     headline: { value: { metric: 'looks', stat: 'rate' }, unit: 'reads/s', help: 'feeds read in a second' },
     chip: isOld ? { text: 'out of date', tone: 'warn' } : undefined,
     meters: [busyMeter(station, workers)],

@@ -4,7 +4,7 @@
  * copy must confirm each batch.
  */
 import { defineNode, isAnswered, isGood, real, ref, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { CallEnd, Context, Ended, Face } from '../../../kernel/index';
+import type { CallEnd, Context, Ended, NodeSummary } from '../../../kernel/index';
 import { confirm, heldUp, resume, takeBatch, withSpreads, writesIn } from '../../../patterns/feed/backlog';
 import type { Waiting } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
@@ -130,9 +130,9 @@ function finishBatch(ctx: Ctx, state: FeedWriterState): void {
   state.sent = [];
 }
 
-function face({ durable: { backlog }, isLate }: FeedWriterState): Face {
+function summary({ durable: { backlog }, isLate }: FeedWriterState): NodeSummary {
   const burst = backlog.find(isBurst);
-  const late: Face['chip'] = isLate ? { text: 'is late', tone: 'warn' } : undefined;
+  const late: NodeSummary['chip'] = isLate ? { text: 'is late', tone: 'warn' } : undefined;
   const percent = burst ? Math.floor((100 * burst.written) / burst.spread.audience.count) : 0;
   return {
     headline: {
@@ -184,7 +184,7 @@ export const kind = defineNode({
       send(ctx, state, data as string);
     },
   },
-  face,
+  summary,
   inspect: ({ durable: { backlog }, open }) => ({
     waitsFor: [...open],
     oldest: backlog

@@ -59,7 +59,7 @@ export const kind = defineNode({
   expects: { received: { upload: 'photo' } },
   onMessage,
   works: { upload: storeOriginal },
-  face: () => ({
+  summary: () => ({
     headline: {
       value: { metric: 'stored', stat: 'rate' },
       unit: 'photos/s',

@@ -67,7 +67,7 @@ export const kind = defineNode({
     state.rules = rulesOf(ctx.params);
   },
   actions,
-  face: ({ station }, { way, workers }) => ({
+  summary: ({ station }, { way, workers }) => ({
     headline: {
       value: { metric: 'ready', stat: 'rate' },
       unit: 'posts/s',

@@ -108,7 +108,7 @@ export const kind = defineNode({
     },
   },
   onOutcome,
-  face: ({ troubled }, { transactions }) => ({
+  summary: ({ troubled }, { transactions }) => ({
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
       unit: 'trips/s',

@@ -104,7 +104,7 @@ export const kind = defineNode<typeof params, StoreShardState, ShardMessages>({
     durable,
   }),
   expects: { received: { fetch: 'read', change: 'change', settle: 'open' } },
-  face: ({ station }, { workers }) => ({
+  summary: ({ station }, { workers }) => ({
     headline: { value: { metric: 'rowsRead', stat: 'rate' }, unit: 'rows/s', help: 'rows read per second' },
     meters: [busyMeter(station, workers)],
   }),

@@ -196,7 +196,7 @@ export const kind = defineNode({
   onStart,
   expects: { answers: { hello: 'rules', query: 'rules' } },
   onOutcome,
-  face: ({ waiting }) => ({
+  summary: ({ waiting }) => ({
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'tasks per second' },
     meters: [{ label: 'under way', text: String(waiting) }],
   }),

@@ -6,7 +6,7 @@ import { counter, defineNode, gauge, histogram, isGood, US_PER_MS } from '../../
 import type {
   Context,
   Ended,
-  Face,
+  NodeSummary,
   Message,
   NodeId,
   PolicyUse,
@@ -148,7 +148,7 @@ function findHolders(ctx: FanOutContext, state: FanOutState): void {
   state.holders = holdersOf(ctx);
 }
 
-function face({ asked }: FanOutState, params: FanOutContext['params']): Face {
+function summary({ asked }: FanOutState, params: FanOutContext['params']): NodeSummary {
   const { parts, goodEnough, enough, hedge, tied } = params;
   const wanted = goodEnough ? Math.min(parts, enough) : parts;
   const way = hedge ? (tied ? 'tied' : 'hedged') : '';
@@ -167,7 +167,7 @@ function face({ asked }: FanOutState, params: FanOutContext['params']): Face {
   };
 }
 
-const COPIES_METER: Face['meters'][number] = {
+const COPIES_METER: NodeSummary['meters'][number] = {
   label: 'hedged',
   text: { metric: 'copies', stat: 'rate' },
   unit: '/s',
@@ -196,7 +196,7 @@ export const kind = defineNode({
   onOutcome,
   onParams: findHolders,
   onMembers: findHolders,
-  face,
+  summary,
   inspect: ({ asked, copies }: FanOutState) => ({
     copies,
     gathering: [...asked.values()].slice(0, 20).map(({ message, arrivedAtUs, gathering }) => ({

@@ -3,7 +3,7 @@
  * others. A leaf stops work on a cancelled request, and drops a tied request that another leaf has started.
  */
 import { counter, defineNode, histogram, US_PER_MS } from '../../../kernel/index';
-import type { Context, Face, Message, Received, Work } from '../../../kernel/index';
+import type { Context, NodeSummary, Message, Received, Work } from '../../../kernel/index';
 import { forgetsCopy, noteBegun, type Copy } from '../../../patterns/tail-tolerance/index';
 import { SERVING } from '../../serving/step-words';
 import {
@@ -130,7 +130,10 @@ function goOn(ctx: LeafContext, state: LeafState): void {
   });
 }
 
-function face({ station, slow }: LeafState, { workers, queueCapacity }: LeafContext['params']): Face {
+function summary(
+  { station, slow }: LeafState,
+  { workers, queueCapacity }: LeafContext['params'],
+): NodeSummary {
   return {
     headline: {
       value: { metric: 'responseTimeMs', stat: 'mean' },
@@ -158,7 +161,7 @@ export const kind = defineNode({
   onMessage,
   onCancel,
   onParams: goOn,
-  face,
+  summary,
   inspect: ({ station, slow }: LeafState) => ({
     busyWorkers: station.busy,
     hiccups: slow.size,

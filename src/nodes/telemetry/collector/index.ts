@@ -130,7 +130,7 @@ export const kind = defineNode({
   expects: { received: { span: 'traceId' } },
   onMessage,
   timers: { decision: decide },
-  face: ({ undecided }, { samplesTail }) => ({
+  summary: ({ undecided }, { samplesTail }) => ({
     headline: { value: { metric: 'kept', stat: 'rate' }, unit: 'traces/s', help: 'traces kept per second' },
     chip: { text: samplesTail ? 'tail sampling' : 'keeps all it gets', tone: 'muted' },
     meters: [

@@ -9,7 +9,7 @@ import type { RegistryMessages, TelemetryMessages } from '../../serving/messages
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import { METRICS_STORE } from '../kinds';
-import { alertWords, face, monitoring, table } from './face';
+import { alertWords, summary, monitoring, table } from './summary';
 import { storeParams } from './params';
 import {
   isAlerting,
@@ -141,7 +141,7 @@ export const kind = defineNode({
   expects: { answers: { scrape: 'buckets', lookup: 'instances' } },
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: ({ burn, isBurning: burnAlert, silent, lookup }) => ({
     burn,
     burnAlert,

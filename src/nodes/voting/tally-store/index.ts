@@ -66,7 +66,7 @@ export const kind = defineNode({
     state.waiting = Number.isNaN(waiting) ? [] : waitingIn(state);
     ctx.gauge('votesWaiting', waiting);
   },
-  face: ({ reports }) => ({
+  summary: ({ reports }) => ({
     headline: {
       value: total([...reports.values()].flatMap(({ votes }) => votes)),
       unit: 'votes stored',

@@ -51,7 +51,7 @@ export const kind = defineNode({
     for (const [i, name] of OPTIONS.entries()) ctx.gauge(`shown${name}`, votes[i]);
     ctx.gauge('final', statusOf(state).tone === 'good' ? 1 : 0);
   },
-  face: (state) => ({
+  summary: (state) => ({
     headline: { value: total(shownVotes(state)), unit: 'votes shown', help: 'the sum over all options' },
     chip: statusOf(state),
     meters: [],

@@ -3,7 +3,7 @@
  * After the close it ends every partition with a close mark.
  */
 import { choice, counter, defineNode, real, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Picture, Timer } from '../../../kernel/index';
+import type { Context, Ended, NodeSummary, Picture, Timer } from '../../../kernel/index';
 import { CLOSE_MARK, noVotes, OPTIONS, partitionFor, recordOf, voteOf } from '../../../patterns/tally/index';
 import { createFinder, finding, noteFound } from '../../partitioned-log/log-broker/finding';
 import { addRecord, createLane, noteAnswer, writerTimers } from '../../partitioned-log/log-producer/lanes';
@@ -104,7 +104,7 @@ function seal(ctx: IntakeContext, state: IntakeState, timer: Timer): void {
   if (open.length > 0 || lanes.length === 0) ctx.repeatTimer(timer, MARK_AGAIN_US);
 }
 
-function face({ durable, waiting }: IntakeState): Face {
+function summary({ durable, waiting }: IntakeState): NodeSummary {
   return {
     headline: {
       value: { metric: 'accepted', stat: 'rate' },
@@ -175,7 +175,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ durable: { accepted, closedAtUs, marked }, waiting }) => ({
     accepted,
     waiting: waiting.size,

@@ -1,6 +1,6 @@
 /** A tally server: it counts the votes of its partitions in memory, saves snapshots, and reports to the store. */
 import { counter, defineNode, US_PER_MS } from '../../../kernel/index';
-import type { Face, Picture, Timer, Unaffected } from '../../../kernel/index';
+import type { NodeSummary, Picture, Timer, Unaffected } from '../../../kernel/index';
 import { save } from '../../../patterns/tally/index';
 import { askForMap, createFinder, finding, noteFound } from '../../partitioned-log/log-broker/finding';
 import type { TopicPartitions } from '../../partitioned-log/shown';
@@ -32,7 +32,7 @@ function report(ctx: TallyContext, state: TallyState, timer: Timer): void {
   if (reports.length > 0 && ctx.params.store !== '') ctx.send(ctx.params.store, 'tallied', { reports });
 }
 
-function face({ readings, durable }: TallyState): Face {
+function summary({ readings, durable }: TallyState): NodeSummary {
   const twice = total([...durable.values()].map((saved) => saved.twice));
   const text = readings.size > 0 ? `counts ${namesOf([...readings.keys()])}` : 'no partition';
   return {
@@ -109,7 +109,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: ({ readings, durable }) =>
     [...readings].map(([partition, { tally }]) => ({
       partition,

@@ -104,7 +104,7 @@ export const kind = defineNode({
   onMessage,
   timers: { try: tryAttack },
   actions: Object.fromEntries(ATTACKS.map((attack) => [attack, actionOf(attack)])),
-  face: ({ left, tries }) => ({
+  summary: ({ left, tries }) => ({
     headline: { value: tries, unit: 'tries', help: 'tries of all attacks so far' },
     chip: left.size > 0 ? { text: 'attacks', tone: 'bad' } : { text: 'waits', tone: 'muted' },
     meters: [],

@@ -51,7 +51,7 @@ export const kind = defineNode({
   onOutcome: (ctx, _state, { data, status, answer, by }) => {
     ctx.reply(data as Message, by === '' ? status : 'failed', answer);
   },
-  face: (_state, { filters }) => ({
+  summary: (_state, { filters }) => ({
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
       unit: 'requests/s',

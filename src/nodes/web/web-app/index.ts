@@ -1,6 +1,6 @@
 /** A small shop with a search, comments, orders, payments and a login. Each of its defences can be switched off. */
 import { counter, defineNode, isGood, US_PER_S } from '../../../kernel/index';
-import type { CallEnd, Face, Message } from '../../../kernel/index';
+import type { CallEnd, NodeSummary, Message } from '../../../kernel/index';
 import { isSafe, problemResponse, sentFor, type HttpResponse } from '../../../patterns/edge/index';
 import { createLimiters, useSettings, type LimiterSettings } from '../../../patterns/rate-limiting/index';
 import { POLICIES } from '../../../patterns/web-defences/index';
@@ -66,7 +66,7 @@ function onOutcome(ctx: WebAppContext, state: WebAppState, { data, status }: Cal
   respond(ctx, message, response);
 }
 
-function face({ durable }: WebAppState, { csp }: WebAppContext['params']): Face {
+function summary({ durable }: WebAppState, { csp }: WebAppContext['params']): NodeSummary {
   const damage = Object.values(durable.harm).reduce((sum, count) => sum + count, 0);
   // The switch in the matrix is off for this policy, so the card shows it.
   const weak = csp === 'unsafeInline' ? ({ text: 'unsafe-inline', tone: 'warn' } as const) : undefined;
@@ -99,7 +99,7 @@ export const kind = defineNode({
   onParams: (ctx, { logins }) => {
     useSettings(logins, loginLimit(ctx));
   },
-  face,
+  summary,
   inspect: ({ durable }) => ({ unreadComments: durable.newComments.length, harmDone: { ...durable.harm } }),
   narration: {
     explains: ({ it, isGone, count }) => {

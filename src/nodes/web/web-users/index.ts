@@ -103,7 +103,7 @@ export const kind = defineNode({
     durable,
   }),
   onOutcome,
-  face: ({ waiting, durable }) => ({
+  summary: ({ waiting, durable }) => ({
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
       unit: '/s',

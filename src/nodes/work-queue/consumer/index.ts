@@ -17,7 +17,7 @@ import type {
   Context,
   Ended,
   EventHandle,
-  Face,
+  NodeSummary,
   Received,
   Status,
   Timer,
@@ -208,7 +208,7 @@ function onParams(ctx: ConsumerContext, state: ConsumerState): void {
   if (state.running) ask(ctx, state);
 }
 
-function face({ station, running }: ConsumerState, params: ConsumerContext['params']): Face {
+function summary({ station, running }: ConsumerState, params: ConsumerContext['params']): NodeSummary {
   return {
     headline: {
       value: { metric: 'handled', stat: 'rate' },
@@ -262,7 +262,7 @@ export const kind = defineNode({
   works: { handling: handle },
   onOutcome,
   onParams,
-  face,
+  summary,
   inspect: ({ station, running }: ConsumerState) => ({
     running,
     busyWorkers: station.busy,

@@ -3,7 +3,7 @@
  * booked as often as it comes. What was booked survives a crash, what waits to be booked does not.
  */
 import { counter, defineNode, failEverything } from '../../../kernel/index';
-import type { Asked, Context, Face } from '../../../kernel/index';
+import type { Asked, Context, NodeSummary } from '../../../kernel/index';
 import { markSeen, takeEffect } from '../../../patterns/outbox/index';
 import { counted } from '../../serving/phrases';
 import { busyMeter, createStation, queueSlots, waitingCount } from '../../serving/station';
@@ -54,7 +54,7 @@ function book(ctx: LedgerContext, state: LedgerState, entry: Entry): Booking {
   return state.latest;
 }
 
-function face({ station, durable }: LedgerState, params: LedgerContext['params']): Face {
+function summary({ station, durable }: LedgerState, params: LedgerContext['params']): NodeSummary {
   const { times, twice } = durable;
   return {
     headline: { value: times.size + twice, unit: 'booked', help: 'bookings, repeated ones too' },
@@ -82,7 +82,7 @@ export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>(
   disk: () => ({ times: new Map(), twice: 0, seen: new Set() }),
   state: (_ctx, durable) => ({ station: createStation(), latest: null, durable }),
   onMessage: failEverything,
-  face,
+  summary,
   inspect: ({ station, latest, durable }: LedgerState) => ({
     booked: durable.times.size,
     bookedTwice: durable.twice,

@@ -33,7 +33,7 @@ import {
 import { noteDelivered } from '../jobs';
 import { QUEUE } from '../kinds';
 import type { QueueMessages } from '../messages';
-import { face } from './face';
+import { summary } from './summary';
 import { queueMetrics } from './metrics';
 import { queueParams } from './params';
 import {
@@ -346,7 +346,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect: (state: QueueState, { order }, clockUs) => inspectQueue(state, order === 'groups', clockUs),
   narration: {
     impact: [

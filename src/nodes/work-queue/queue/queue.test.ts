@@ -203,7 +203,7 @@ describe('what it shows', () => {
       inFlight: { 'message 2': 'c1, 3.5 s left' },
       dead: { 'message 1': 'tried 1×, poison' },
     });
-    expect(kind.face(node.state, node.params, new Map())).toMatchObject({
+    expect(kind.summary(node.state, node.params, new Map())).toMatchObject({
       headline: { value: 1 },
       chip: { text: '1 dead', tone: 'bad' },
       meters: [{ text: '1' }, { text: '0' }, { label: 'dead', text: '1', tone: 'bad' }],

@@ -7,7 +7,7 @@ import { conflicts } from '../../serving/conflicts';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabMessages } from '../messages';
 import { happen } from './effects';
-import { clash, cluster, dial, face, inspect, log, machines, member } from './face';
+import { clash, cluster, dial, summary, inspect, log, machines, member } from './summary';
 import { isFromServer, steps } from './letters';
 import { zabServerParams, zabSettings } from './params';
 import type { ZabContext, ZabNodeState } from './state';
@@ -101,7 +101,7 @@ export const kind = defineNode({
       },
     },
   },
-  face,
+  summary,
   inspect,
   mainFields: ['role', 'votesFor', 'leader', 'currentEpoch', 'lastZxid', 'deliveredZxid'],
   machines,

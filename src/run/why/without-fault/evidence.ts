@@ -1,7 +1,7 @@
 /** What is known about the nodes of a run while its failed requests are followed. */
 import type { ModelNode } from '../../../kernel/model';
 import { isCall, wiresOf, type Wire } from '../../../scenario/wiring';
-import { machinesOf } from '../../cards/faces';
+import { machinesOf } from '../../cards/summaries';
 import { countOf, hasMetric } from '../../metrics/metrics-of';
 import { nodeOf } from '../acts';
 import type { Scan } from '../scan';

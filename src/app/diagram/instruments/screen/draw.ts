@@ -1,5 +1,5 @@
 /** Screen: the phone of one person, with a few items and one verdict. Without room it is a strip. */
-import type { ClientSignals, ShownFace } from '../../../../protocol/messages';
+import type { ClientSignals, SummaryView } from '../../../../protocol/messages';
 import { signalWordings } from '../../canvas/client-words';
 import type { Box } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
@@ -102,7 +102,7 @@ function signalsLine(signals: ClientSignals, whose: string, x: number, y: number
 }
 
 /** The card is the frame, and its lower edge says whose phone it is. */
-function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }: ShownFace): Mark[] {
+function asPhone(screen: Screen, { width, height }: Size, { id: name, signals }: SummaryView): Mark[] {
   const y = height - (signals ? 40 : 34);
   const edge = line(
     [

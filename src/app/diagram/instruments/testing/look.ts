@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { InsidesAsk } from '../../../../protocol/messages';
 import { drawRun, ROOMS, type DrawnRun } from '../../../../build/stories/picture';
-import { showFace } from '../../../../run/cards/faces';
+import { viewOfSummary } from '../../../../run/cards/summaries';
 import type { Session } from '../../../../run/session';
 import type { Lab, OpenedCard } from '../../../../scenario/types';
 import { insidesOf } from '../../../../worker/insides';
 import { openedOf } from '../../../../worker/opened';
-import { cardFace } from '../../canvas/group-face';
+import { cardSummary } from '../../canvas/group-summary';
 import { sceneOf } from '../../canvas/scene';
 import { SvgPen } from '../../../features/export/svg-pen';
 import { openedNodes, pictureNodes, placeWished } from '../../layout/first';
@@ -51,23 +51,23 @@ export async function lookAt(lab: Lab, session: Session) {
   const { opening = {} } = lab;
   const { nodes, links } = openedOf(model, []);
   const insides = await insidesAt(session, askOf(lab, session, opening.opened ?? []));
-  const faces = sim.world.nodes.map((node) => showFace(sim, node, playheadUs));
+  const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
   const wish = {
     cards: opening.cards ?? null,
     opening,
     opened: opening.opened ?? [],
-    absent: faces.flatMap(({ id, life }) => (life === 'absent' ? [id] : [])),
+    absent: summaries.flatMap(({ id, life }) => (life === 'absent' ? [id] : [])),
   };
   return (room: Room) => {
     const picture = placeWished(lab, pictureNodes(lab, nodes, wish), links, room, opening);
     const scene = sceneOf(links, picture);
     const inCards = picture.cards.flatMap((card) => {
-      const face = cardFace(
+      const summary = cardSummary(
         card.id,
-        faces.filter(({ id }) => card.nodes.includes(id) && card.level === 'opened'),
+        summaries.filter(({ id }) => card.nodes.includes(id) && card.level === 'opened'),
       );
-      return face
-        ? flawsOfMarks(drawInside({ ...card, face, fault: '', insides }), card).map(
+      return summary
+        ? flawsOfMarks(drawInside({ ...card, summary, fault: '', insides }), card).map(
             (flaw) => `${card.id}: ${flaw}`,
           )
         : [];
@@ -106,7 +106,7 @@ export async function stillAt(lab: Lab, session: Session, room: keyof typeof ROO
         mark.is === 'text' && mark.text.split(' ').at(-1) === id && dead.some((body) => holds(body, mark)),
     );
   const isHit = session.sim.world.nodes.some(
-    (node) => (node.present && !node.up) || showFace(session.sim, node, session.playheadUs).isolated,
+    (node) => (node.present && !node.up) || viewOfSummary(session.sim, node, session.playheadUs).isolated,
   );
   const flaws = [
     ...flawsOfMarks(marks, still),

@@ -1,0 +1,78 @@
+/** The summary of a folded group: the sum of its members, and the worst that is to be said of one. */
+import type { SummaryView } from '../../../protocol/messages';
+import { signalsOfAll } from './client-words';
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+/** A share is the mean of the members, a time that of the slowest one, and all else their sum, which needs every part. */
+function combined(summaries: readonly SummaryView[], first: SummaryView): SummaryView['headline'] {
+  const { unit, help } = first.headline;
+  const parts = summaries
+    .filter(({ headline }) => headline.unit === unit)
+    .flatMap(({ headline: { value } }) => (typeof value === 'number' ? [value] : []));
+  const values = parts.filter((value) => Number.isFinite(value));
+  if (values.length === 0) return first.headline;
+  const lookups = sum(summaries.map(({ headline }) => headline.lookups ?? 0));
+  if (lookups > 0) {
+    const hits = sum(summaries.map(({ headline }) => Number(headline.value) * (headline.lookups ?? 0) || 0));
+    return { value: hits / lookups, unit, help: `${help}, of all members together` };
+  }
+  if (unit.startsWith('%'))
+    return { value: sum(values) / values.length, unit, help: `${help}, as the mean of all members` };
+  if (/^m?s\b/.test(unit))
+    return { value: Math.max(...values), unit, help: `${help}, of the slowest member` };
+  return { value: sum(parts), unit, help: `${help}, of all members together` };
+}
+
+function troubleOf({ life, paused, isolated, slow }: SummaryView): string {
+  if (life === 'down') return 'down';
+  if (paused) return 'paused';
+  if (isolated) return 'cut off';
+  return slow > 1 ? 'slow' : '';
+}
+
+/** The member to look at first: one with a fault, else one with a warning, else the first. */
+export function worstOf(summaries: readonly SummaryView[]): SummaryView | undefined {
+  return (
+    summaries.find((summary) => troubleOf(summary) !== '') ??
+    summaries.find(({ chip }) => chip?.tone === 'bad') ??
+    summaries.find(({ chip }) => chip?.tone === 'warn') ??
+    summaries[0]
+  );
+}
+
+function chipOf(summaries: readonly SummaryView[], worst: SummaryView): SummaryView['chip'] {
+  const trouble = troubleOf(worst);
+  if (trouble !== '') {
+    const alike = summaries.filter((summary) => troubleOf(summary) === trouble).length;
+    return { text: `${alike} ${trouble}`, tone: 'bad' };
+  }
+  const { chip } = worst;
+  return chip?.tone === 'bad' || chip?.tone === 'warn'
+    ? chip
+    : { text: `×${summaries.length}`, tone: 'muted' };
+}
+
+/** @param summaries those of the nodes that a card stands for */
+export function cardSummary(id: string, summaries: readonly SummaryView[]): SummaryView | undefined {
+  const working = summaries.filter(({ life }) => life === 'up');
+  const [first, worst] = [working[0], worstOf(summaries)];
+  if (!first || !worst || summaries.length === 1) return worst;
+  // A member that is down counts too, as in the charts: its requests were lost.
+  const signals = signalsOfAll(summaries);
+  return {
+    id,
+    life: 'up',
+    died: '',
+    sinceUs: 0,
+    paused: false,
+    slow: 1,
+    isolated: false,
+    headline: combined(working, first),
+    chip: chipOf(summaries, worst),
+    meters: [],
+    slots: null,
+    note: '',
+    ...(signals && { signals }),
+  };
+}

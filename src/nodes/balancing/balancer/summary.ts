@@ -1,0 +1,73 @@
+/** The display of a balancer and its servers. */
+import type { NodeSummary, MachineView, Plain, SeenNode } from '../../../kernel/index';
+import { healthChart } from '../../../patterns/health/index';
+import { inspectLookup, lookupChip } from '../../serving/traits/looking-up';
+import { usableCount, type BalancerContext, type Fleet } from './fleet';
+import { balancerParams } from './params';
+import { lineLength, type WaitingLine } from './waiting';
+
+type Shown = {
+  fleet: Fleet;
+  line: WaitingLine;
+};
+
+function titleOf(strategy: string): string {
+  return balancerParams.strategy.options.find(({ value }) => value === strategy)?.title ?? strategy;
+}
+
+export function summary(
+  { fleet, line }: Shown,
+  params: BalancerContext['params'],
+  _policies: unknown,
+  nodes: readonly SeenNode[] = [],
+): NodeSummary {
+  const all = fleet.health.length;
+  const usable = usableCount(fleet);
+  return {
+    headline: { value: usable, unit: `of ${all} in use`, help: 'servers that get requests' },
+    chip: fleet.panic
+      ? { text: 'panic: uses all servers', tone: 'bad' }
+      : (lookupChip(fleet.lookup, nodes) ?? { text: titleOf(params.strategy), tone: 'muted' }),
+    meters: [
+      { label: 'forwarded', text: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s' },
+      { label: 'in flight', text: String(fleet.inFlight) },
+      ...(params.atOnce > 0 ? [waitingMeter(line)] : []),
+    ],
+  };
+}
+
+function waitingMeter(line: WaitingLine): NodeSummary['meters'][number] {
+  const waiting = lineLength(line);
+  return { label: 'waiting', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
+}
+
+export function machinesOf({ fleet: { candidates, health, servers } }: Shown): MachineView[] {
+  return candidates.map(({ id }, i) => ({
+    id,
+    title: `Health of ${id}`,
+    chart: healthChart,
+    mode: health[i].mode,
+    sinceUs: health[i].sinceUs,
+    last: servers[i].lastChange,
+  }));
+}
+
+export function inspect({ fleet, line }: Shown): Plain {
+  const { candidates, health, servers, panic, departed } = fleet;
+  return {
+    waiting: lineLength(line),
+    ...(panic && { panic }),
+    ...inspectLookup(fleet.lookup),
+    servers: candidates.map(({ id, weight }, i) => ({
+      id,
+      health: health[i].mode,
+      weight,
+      inFlight: servers[i].inFlight,
+      reportedLoad: servers[i].reportedLoad,
+      failedProbes: health[i].probesFailed,
+    })),
+    ...(departed.size > 0 && {
+      left: [...departed].map(([id, { inFlight }]) => ({ id, inFlight })),
+    }),
+  };
+}

@@ -1,0 +1,125 @@
+/** The display of a coordinator. */
+import { counter, gauge, histogram } from '../../../kernel/index';
+import type { NodeSummary, MachineView, ParamValues, Picture, Plain } from '../../../kernel/index';
+import {
+  compiledCoordinator,
+  countOf,
+  votesNeeded,
+  type CoordinatorMode,
+} from '../../../patterns/two-phase-commit/index';
+import { optionsOn } from '../../../patterns/machine/index';
+import { lastEntries, machineOf, type CommitDisk } from '../committing';
+import { hopsIn } from '../hops';
+import type { CoordinatorPicture, Transactions } from '../shown';
+import type { CoordinatorContext, CoordinatorState } from './state';
+
+export const coordinatorMetrics = {
+  begun: counter('transactions', 'transactions started'),
+  committed: counter('transactions', 'transactions that all participants agreed to', 'more'),
+  aborted: counter('transactions', 'transactions that a participant refused or did not answer', 'less'),
+  messages: counter('messages', 'messages sent for transactions', 'less'),
+  forcedWrites: counter('writes', 'log records written with a forced write', 'less'),
+  decisionMs: histogram('ms', 'time from the start of a transaction to its decision', 'less'),
+  undecided: gauge('transactions', 'transactions without a decision', 'less', 'knowledge'),
+};
+
+const DECIDED: ReadonlySet<CoordinatorMode> = new Set(['committed', 'aborted', 'forgotten']);
+
+export function isDecided(mode: CoordinatorMode): boolean {
+  return DECIDED.has(mode);
+}
+
+export function undecidedCount({ open }: CoordinatorState): number {
+  let count = 0;
+  for (const { coordination } of open.values()) if (!isDecided(coordination.mode)) count++;
+  return count;
+}
+
+export function summary(state: CoordinatorState, params: CoordinatorContext['params']): NodeSummary {
+  const undecided = undecidedCount(state);
+  const telling = state.open.size - undecided;
+  const chip = (): NodeSummary['chip'] => {
+    if (params.majority) return { text: 'majority', tone: 'warn' };
+    if (!params.logsFirst) return { text: 'tells before logging', tone: 'warn' };
+    return params.protocol === 'threePhase'
+      ? { text: 'three-phase', tone: 'calm' }
+      : { text: 'decides for all', tone: 'muted' };
+  };
+  return {
+    headline: {
+      value: { metric: 'committed', stat: 'rate' },
+      unit: 'commits a second',
+      help: 'transactions that all participants have agreed to',
+    },
+    chip: chip(),
+    meters: [
+      { label: 'asking', text: String(undecided) },
+      { label: 'telling', text: String(telling), tone: telling > 3 ? 'warn' : 'calm' },
+      { label: 'aborted', text: { metric: 'aborted', stat: 'rate' }, unit: '/s' },
+    ],
+    note: state.note === '' ? undefined : state.note,
+  };
+}
+
+export function inspect({ open, durable }: CoordinatorState): Plain {
+  return {
+    logRecords: durable.log.length,
+    ended: durable.ended.length,
+    open: Object.fromEntries(
+      [...open.values()].slice(0, 12).map(({ id, coordination }) => [`T${id}`, coordination.mode]),
+    ),
+  };
+}
+
+/** The most ended transactions that a view gets. */
+const TOLD = 40;
+
+export const picture: Picture<
+  Transactions,
+  CoordinatorState | { durable: CommitDisk },
+  CoordinatorContext['params']
+> = {
+  name: 'transactions',
+  draw: (state, params, _ask, world) => ({
+    ...drawTransactions(state),
+    hasPreCommit: params.protocol === 'threePhase',
+    ...(world && { hops: hopsIn(world, params.participants) }),
+  }),
+};
+
+/** The data for the view of transactions. While the node is down, only its disk is available. */
+function drawTransactions(state: CoordinatorState | { durable: CommitDisk }): CoordinatorPicture {
+  const { durable } = state;
+  const { ended } = durable;
+  const open = 'open' in state ? [...state.open.values()] : [];
+  return {
+    role: 'coordinator',
+    ended: ended.items.slice(Math.max(0, ended.length - TOLD), ended.length).map((one) => ({ ...one })),
+    transactions: open.map(({ id, coordination, terms, rules, beganAtUs }) => ({
+      id,
+      row: terms.row,
+      mode: coordination.mode,
+      sinceUs: beganAtUs,
+      blocked: false,
+      votes: [countOf(coordination.yes), votesNeeded(rules)],
+    })),
+    log: [...lastEntries(durable).values()].slice(-TOLD).map(({ transaction, record, terms, atUs }) => ({
+      transaction,
+      record,
+      row: terms.row,
+      atUs,
+    })),
+  };
+}
+
+export function machines(
+  { followed }: CoordinatorState,
+  { protocol, presumesAbort }: Readonly<ParamValues>,
+): MachineView[] {
+  const options = optionsOn({
+    threePhase: protocol === 'threePhase',
+    presumedAbort: presumesAbort === true,
+    loggedAbort: presumesAbort === false,
+  });
+  return machineOf(followed, 'One transaction', compiledCoordinator.chart, options);
+}

@@ -1,0 +1,44 @@
+import type { NodeSummary, Tone } from '../../../kernel/index';
+import type { CheckResult, HealthStatus } from '../../../patterns/health-checks/index';
+import { busyMeter } from '../../serving/station';
+import type { CheckedContext, CheckedServiceState } from './state';
+
+const TONES: Readonly<Record<HealthStatus, Tone>> = { healthy: 'good', degraded: 'warn', unhealthy: 'bad' };
+
+/** The health that the service reports, and its checks, critical ones first. */
+export function summary(state: CheckedServiceState, params: CheckedContext['params']): NodeSummary {
+  const { station, report } = state;
+  return {
+    headline: {
+      value: { metric: 'requests.completed', stat: 'rate' },
+      unit: 'answers/s',
+      help: 'successful answers per second',
+    },
+    chip: chipOf(state),
+    meters: [busyMeter(station, params.workers), ...(report?.checks ?? []).slice(0, 2).map(checkMeter)],
+    note: noteOf(state),
+  };
+}
+
+function chipOf({ process, report }: CheckedServiceState): NodeSummary['chip'] {
+  if (process === 'starting') return { text: 'starting', tone: 'warn' };
+  if (process === 'stuck') return { text: 'stuck', tone: 'bad' };
+  if (report === null) return undefined;
+  return { text: report.status, tone: TONES[report.status] };
+}
+
+function checkMeter({ name, critical, outcome, tookUs }: CheckResult): NodeSummary['meters'][number] {
+  const up = outcome === 'up';
+  return {
+    label: name,
+    text: up ? String(Math.round(tookUs / 1000)) : outcome,
+    unit: up ? 'ms' : '',
+    ratio: 1,
+    tone: up ? 'good' : critical ? 'bad' : 'warn',
+  };
+}
+
+function noteOf({ process }: CheckedServiceState): string | undefined {
+  if (process === 'starting') return 'a new process starts';
+  return process === 'stuck' ? 'answers no requests until it is restarted' : undefined;
+}

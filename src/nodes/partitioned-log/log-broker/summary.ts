@@ -1,0 +1,66 @@
+/** The display of a broker: its card, the inspector, and the view of partitions. */
+import {
+  counter,
+  gauge,
+  type NodeSummary,
+  type MetricSpec,
+  type Picture,
+  type Plain,
+} from '../../../kernel/index';
+import { recordsIn } from '../../../patterns/partitioned-log/index';
+import type { TopicPartitions } from '../shown';
+import type { BrokerContext, BrokerState } from './state';
+
+export const metrics: Readonly<Record<string, MetricSpec>> = {
+  leads: gauge('partitions', 'topic partitions that this broker leads', 'neither', 'memory'),
+  written: counter('records', 'records written as the leader', 'more'),
+  repeatsKeptOut: counter('records', 'repeated records that were not written again'),
+  refusedTooFew: counter('batches', 'writes refused because too few replicas are in sync', 'less'),
+  cutOff: counter('records', 'records deleted because the new leader does not have them', 'less'),
+  acknowledgedLost: counter('records', 'deleted records that were acknowledged to a producer', 'less'),
+  expired: counter('records', 'records deleted because of their age'),
+  compacted: counter('records', 'records deleted because their key has a newer record'),
+};
+
+export function summary({ map, durable, note }: BrokerState, _params: BrokerContext['params']): NodeSummary {
+  const partitions = map?.partitions ?? [];
+  const kept = durable.logs.reduce((sum, { start, end }) => sum + end - start, 0);
+  return {
+    headline: {
+      value: { metric: 'written', stat: 'rate' },
+      unit: 'writes a second',
+      help: 'records per second written as the leader',
+    },
+    chip: { text: 'broker', tone: 'muted' },
+    meters: [
+      { label: 'leads', text: { metric: 'leads', stat: 'last' }, unit: `of ${partitions.length}` },
+      { label: 'keeps', text: String(kept), unit: 'records' },
+    ],
+    note: note === '' ? undefined : note,
+  };
+}
+
+export function inspect({ map, durable }: BrokerState): Plain {
+  return {
+    map: map?.version ?? 0,
+    partitions: durable.logs.map((log, place) => ({
+      leader: map?.partitions[place]?.leader ?? '',
+      epoch: map?.partitions[place]?.epoch ?? 0,
+      offsets: `${log.start} to ${log.end}`,
+      records: recordsIn(log),
+      everywhereUpTo: durable.marks[place],
+    })),
+  };
+}
+
+/** The offsets of its copies. */
+export const picture: Picture<TopicPartitions, Pick<BrokerState, 'durable'>> = {
+  name: 'topic-partitions',
+  role: 'broker',
+  draw: ({ durable: { logs, marks } }) => ({
+    role: 'broker',
+    starts: logs.map(({ start }) => start),
+    ends: logs.map(({ end }) => end),
+    marks: [...marks],
+  }),
+};

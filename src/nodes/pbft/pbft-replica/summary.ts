@@ -1,0 +1,173 @@
+/** The display of a replica. */
+import { diskOf } from '../../../kernel/index';
+import type { ClusterWords, NodeSummary, MachineView, Picture, Plain } from '../../../kernel/index';
+import {
+  isOutvoted,
+  liarsOf,
+  phaseMachine,
+  primaryOf,
+  quorumOf,
+  roleMachine,
+} from '../../../patterns/pbft/index';
+import type { Behaviour, Phase, Role } from '../../../patterns/pbft/index';
+import type { Answers, Membership } from '../../serving/shown';
+import { PBFT_REPLICA } from '../kinds';
+import { caseOf, requestText } from '../words';
+import type { ReplicaState } from './state';
+
+type Chip = NonNullable<NodeSummary['chip']>;
+
+const ROLES: Readonly<Record<Role, Chip>> = {
+  stopped: { text: 'no member', tone: 'muted' },
+  backup: { text: 'backup', tone: 'calm' },
+  changing: { text: 'view change', tone: 'warn' },
+  primary: { text: 'primary', tone: 'good' },
+};
+
+const LIARS: Readonly<Record<Exclude<Behaviour, 'honest'>, string>> = {
+  silent: 'silent',
+  equivocating: 'two-faced',
+  accomplice: 'accomplice',
+  'wrong-replies': 'false replies',
+  slow: 'stalls',
+};
+
+export const cluster: ClusterWords = {
+  epoch: 'view',
+  leader: 'primary',
+  roles: {
+    backup: { look: 'follower', says: 'backup' },
+    changing: { look: 'candidate', says: 'view change: wants the next primary' },
+    primary: { look: 'leader', says: 'primary' },
+    stopped: { look: 'stopped', says: 'no member' },
+  },
+  arc: {
+    title: 'The arc is the view timeout',
+    text: 'It runs only while a client waits in vain. When it runs out, the replica asks for the next primary.',
+  },
+};
+
+/** It cannot execute its next number, although later ones are committed or its own request has lost. */
+export function isBehind(state: Readonly<ReplicaState>): boolean {
+  const { slots, store } = state.durable;
+  const next = slots.get(store.seq + 1);
+  if (next && isOutvoted(state, next)) return true;
+  return [...slots].some(([seq, { phase }]) => seq > store.seq && phase === 'committed');
+}
+
+function chipOf(state: ReplicaState): Chip {
+  const { role, settings, liesOnce, durable } = state;
+  const { behaviour } = settings;
+  if (role === 'stopped') return ROLES.stopped;
+  if (behaviour !== 'honest') return { text: LIARS[behaviour], tone: 'bad' };
+  if (role === 'changing') return ROLES.changing;
+  if (liesOnce || durable.hasLied) return { text: liesOnce ? 'will lie' : 'has lied', tone: 'bad' };
+  return role === 'backup' && isBehind(state) ? { text: 'behind', tone: 'warn' } : ROLES[role];
+}
+
+export function summary(state: ReplicaState): NodeSummary {
+  const { view, store, stable } = state.durable;
+  return {
+    headline: { value: store.seq, unit: 'executed', help: 'the last number that it has executed' },
+    chip: chipOf(state),
+    leads: state.role === 'primary',
+    meters: [
+      { label: 'view', text: String(view) },
+      { label: 'sum', text: String(store.sum) },
+      { label: 'checkpoint', text: String(stable.seq) },
+    ],
+  };
+}
+
+export function machines({ role, roleStep, phaseStep }: ReplicaState): MachineView[] {
+  const { seq, ...step } = phaseStep;
+  const phase = step.last?.to ?? ('empty' satisfies Phase);
+  return [
+    { id: 'role', title: 'Role', chart: roleMachine.chart, mode: role, ...roleStep },
+    { id: 'phase', title: `Number ${seq}`, chart: phaseMachine.chart, mode: phase, ...step },
+  ];
+}
+
+const NUMBERS_LISTED = 8;
+
+export function inspect(state: ReplicaState): Plain {
+  const { members, view, store, stable, slots } = state.durable;
+  const newest = [...slots].sort(([a], [b]) => b - a).slice(0, NUMBERS_LISTED);
+  return {
+    role: state.role,
+    view,
+    members: [...members],
+    ...(members.length > 0 && {
+      primary: primaryOf(members, view),
+      liarsTolerated: liarsOf(state),
+      quorum: quorumOf(state),
+    }),
+    executed: store.seq,
+    sum: store.sum,
+    stableCheckpoint: stable.seq,
+    waitingRequests: state.waiting.size,
+    numbers: newest.map(([seq, { phase, proposal }]) => ({
+      seq,
+      phase,
+      request: proposal && requestText(proposal.request),
+    })),
+  };
+}
+
+export const answers: Picture<Answers, ReplicaState | Pick<ReplicaState, 'durable'>> = {
+  name: 'answers',
+  draw(state, _params, of, world) {
+    if (!('role' in state) || state.role === 'stopped') return null;
+    const { members, view, slots } = state.durable;
+    const primary = primaryOf(members, view);
+    const all = { voters: members.length, needs: quorumOf(state), rank: Number(state.id === primary) };
+    if (state.role === 'changing') {
+      const from = [...state.changes.values()].filter((one) => one.view === view).map(({ by }) => by);
+      return {
+        ...all,
+        title: `View ${view}`,
+        noun: ['view change', 'view changes'],
+        from,
+        letter: 'View-change',
+      };
+    }
+    // A backup that was lied to has another request under the number that the primary has given to the case.
+    const source = world?.nodes.find(({ id }) => id === primary);
+    const numbers = [...((source && diskOf(source, PBFT_REPLICA)?.slots) ?? []), ...slots];
+    const [number = 0] =
+      numbers.find(([, { proposal }]) => proposal?.view === view && caseOf(proposal.request) === of) ?? [];
+    const slot = slots.get(number);
+    if (!slot?.proposal) return null;
+    const { request } = slot.proposal;
+    const { prepare = [], commit = [] } = slot.tallies.find(({ id }) => id === request.id) ?? {};
+    const what = `${requestText(request)}, as number ${number}`;
+    return slot.phase === 'proposed'
+      ? {
+          ...all,
+          title: `Prepare: ${what}`,
+          noun: ['signature', 'signatures'],
+          from: [primary, ...prepare],
+          letter: 'Prepare',
+        }
+      : {
+          ...all,
+          title: `Commit: ${what}`,
+          noun: ['commit', 'commits'],
+          from: [...commit],
+          letter: 'Commit',
+        };
+  },
+};
+
+/** Of a replica that is down, only the disk is there. */
+export const member: Picture<Membership, Pick<ReplicaState, 'durable'> & Partial<ReplicaState>> = {
+  name: 'membership',
+  draw({ role, changes, durable: { view, members } }) {
+    const voters = role === 'changing' ? members : [];
+    const wants = (voter: string): boolean => changes?.get(voter)?.view === view;
+    return {
+      epoch: view,
+      votes: voters.map((voter) => ({ voter, vote: wants(voter) ? 'granted' : 'asked' })),
+    };
+  },
+};

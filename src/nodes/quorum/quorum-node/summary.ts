@@ -1,0 +1,107 @@
+import type { NodeSummary, Plain, Tone, Trouble } from '../../../kernel/index';
+import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
+import type { Taken } from '../../../patterns/partition-detector/index';
+import { counted } from '../../serving/phrases';
+import { takenNow } from './splitting';
+import { needsOf, replicaCount, type QuorumNodeState, type QuorumParams } from './state';
+
+export function summary(state: QuorumNodeState, params: QuorumParams): NodeSummary {
+  const { durable, suspects, siblings, tombstones, split } = state;
+  const n = replicaCount(state, params);
+  const { read, write } = needsOf(params, n);
+  const hints = hintCount(durable.hints);
+  return {
+    headline: {
+      value: { metric: 'coordinated', stat: 'rate' },
+      unit: 'requests/s',
+      help: 'reads and writes coordinated per second',
+    },
+    chip: splitChip(state, params) ?? {
+      text:
+        read === write ? `reads ${read} ${read === 1 ? 'copy' : 'copies'}` : `reads ${read}, writes ${write}`,
+      tone: read + write > n || split !== null ? 'muted' : 'warn',
+    },
+    meters: [
+      {
+        label: params.conflicts === 'vectorClocks' ? 'siblings' : 'keys',
+        text: String(params.conflicts === 'vectorClocks' ? siblings : durable.store.size - tombstones),
+        tone: siblings > 0 ? 'warn' : 'calm',
+      },
+      { label: 'hints', text: String(hints), tone: hints > 0 ? 'warn' : 'calm' },
+      lastMeter(state, params),
+    ],
+    ...(suspects.size > 0 && { note: `treats ${[...suspects.keys()].join(', ')} as down` }),
+  };
+}
+
+const TAKES: Readonly<Record<Taken, { says: string; tone: Tone }>> = {
+  all: { says: 'answers', tone: 'calm' },
+  markedReads: { says: 'reads only', tone: 'warn' },
+  nothing: { says: 'refuses', tone: 'bad' },
+};
+
+/** The behaviour of this side during a partition; null without a partition, or without detection. */
+function splitChip(state: QuorumNodeState, params: QuorumParams): NodeSummary['chip'] | null {
+  const { split } = state;
+  if (split === null || split.standing === 'whole') return null;
+  const { says, tone } = TAKES[takenNow(state, params)];
+  return { text: split.side.length === 1 ? `alone, ${says}` : says, tone };
+}
+
+function lastMeter(
+  { disk, conflicts, split }: QuorumNodeState,
+  { settlesConflicts }: QuorumParams,
+): NodeSummary['meters'][number] {
+  if (settlesConflicts) {
+    const waiting = conflicts.length;
+    return { label: 'conflicts', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
+  }
+  if (split !== null) return { label: 'refused', text: { metric: 'refusedSplit', stat: 'rate' }, unit: '/s' };
+  return { label: 'disk queue', text: String(disk.queue.length) };
+}
+
+/** Keys shown by the inspector. */
+const KEYS_SHOWN = 12;
+
+function shown(version: Version): Plain {
+  const { value, deleted, stampUs } = version;
+  return { value: deleted ? 'deleted' : value, stampUs, clock: showClock(clockOf(version)) };
+}
+
+export function inspect(
+  { durable, suspects, operations, ring, split, conflicts }: QuorumNodeState,
+  params: QuorumParams,
+): Plain {
+  const n = replicaCount({ ring }, params);
+  const keys = [...durable.store].sort(([a], [b]) => a - b).slice(0, KEYS_SHOWN);
+  return {
+    waitsFor: { ...needsOf(params, n), replicas: n },
+    underWay: operations.size,
+    takesForDown: [...suspects.keys()],
+    ...(split && { onItsSide: split.side.slice(), standing: split.standing }),
+    ...(params.settlesConflicts && { conflicts: conflicts.map((key) => `key ${key}`) }),
+    hints: Object.fromEntries(
+      [...durable.hints].map(([owner, kept]) => [owner, [...kept.keys()].map((key) => `key ${key}`)]),
+    ),
+    keys: Object.fromEntries(keys.map(([key, versions]) => [`key ${key}`, versions.map(shown)])),
+  };
+}
+
+/** Why a node goes on alone, or the store without one node as long as no other is silent. */
+export function explains({
+  state,
+  params,
+  it,
+  isGone,
+  facesClients,
+}: Trouble<QuorumNodeState, QuorumParams>): string | null {
+  if (state?.split?.side.length === 1 && takenNow(state, params) === 'all')
+    return '{me} answers alone, with old data';
+  if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;
+  const n = replicaCount(state, params);
+  const { read, write } = needsOf(params, n);
+  const needed = Math.max(read, write);
+  return needed < n
+    ? `${facesClients ? 'clients' : 'callers'} still try {it} now and then; all other servers answer, since ${needed} of ${counted(n, 'copy is', 'copies are')} enough`
+    : null;
+}

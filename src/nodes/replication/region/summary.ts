@@ -1,0 +1,123 @@
+/** The card of a region, its metrics, and its words for the line. */
+import { counter, gauge, NO_EVENT, stateOf } from '../../../kernel/index';
+import type { Absence, NodeSummary, KindNarration } from '../../../kernel/index';
+import type { Role } from '../../../patterns/replication/index';
+import { counted } from '../../serving/phrases';
+import { waitingCount } from '../../serving/station';
+import { NAME_SERVICE, REGION } from '../kinds';
+import { failedChecks, isHealthy, isOffered, percentAt } from '../name-service/record';
+import { usersAt } from '../region-users/addresses';
+import { replicaMetrics } from '../replica/summary';
+import { hasPrimary } from './params';
+import type { RegionContext, RegionState } from './state';
+
+export const regionMetrics = {
+  ...replicaMetrics,
+  load: counter('%', 'work that arrives, in per cent of what the running servers can do in a second'),
+  overloaded: counter('requests', 'requests refused for lack of servers', 'less'),
+  droppedWrites: counter('writes', 'writes of this region that lost to a later timestamp', 'less'),
+  runningServers: gauge('servers', 'servers that run', 'neither', 'memory'),
+  busyServers: gauge('servers', 'servers that work on a request', 'neither', 'memory'),
+  waitingForServers: gauge('requests', 'requests that wait for a server', 'less', 'memory'),
+  rows: gauge('rows', 'rows that readers find', 'neither', 'disk'),
+  deletedRows: gauge('rows', 'rows that are deleted', 'less', 'disk'),
+  rowsDeleted: counter('rows', 'rows deleted by mistake', 'less'),
+  rowsRestored: counter('rows', 'rows written again from a backup'),
+  rowsNotInBackup: counter('rows', 'deleted rows whose last write no backup has', 'less'),
+};
+
+const CHIPS: Readonly<Record<Role, NodeSummary['chip']>> = {
+  replica: { text: 'standby', tone: 'calm' },
+  warmingUp: { text: 'takes over', tone: 'warn' },
+  primary: { text: 'primary', tone: 'good' },
+  fenced: { text: 'refuses writes', tone: 'bad' },
+  leaving: { text: 'hands over', tone: 'warn' },
+};
+
+function isOverloaded({ front }: Readonly<RegionState>): boolean {
+  return waitingCount(front) > 2;
+}
+
+function chipOf(state: RegionState, params: RegionContext['params']): NodeSummary['chip'] {
+  const { role, deleted } = state;
+  if (role !== 'primary' && role !== 'replica') return CHIPS[role];
+  if (deleted > 0) return { text: `${counted(deleted, 'row')} deleted`, tone: 'bad' };
+  if (isOverloaded(state)) return { text: 'overloaded', tone: 'warn' };
+  if (!hasPrimary(params)) return { text: 'takes writes', tone: 'good' };
+  return role === 'replica' && params.readiness === 'activeActive'
+    ? { text: 'active copy', tone: 'calm' }
+    : CHIPS[role];
+}
+
+export function summary(state: RegionState, params: RegionContext['params']): NodeSummary {
+  const { role, servers, growing, note } = state;
+  return {
+    headline: {
+      value: { metric: 'load', stat: 'rate' },
+      unit: `% load on ${counted(servers, 'server').replace(' ', '\u00a0')}`,
+      help: 'work that arrives, in per cent of what the running servers can do',
+    },
+    leads: role === 'primary',
+    chip: chipOf(state, params),
+    meters: [
+      {
+        label: 'servers',
+        text: `${servers} of ${params.servers}`,
+        ratio: Math.min(1, servers / params.servers),
+        tone: growing === NO_EVENT ? 'calm' : 'warn',
+      },
+      { label: 'rows', text: { metric: 'rows', stat: 'last' } },
+    ],
+    note: note === '' ? undefined : note,
+  };
+}
+
+/** The step of the recovery that users wait for. */
+function whileGone({ gone, nodes, count }: Absence): string | null {
+  const names = nodes.find(({ id }) => id === gone.params.names);
+  const record = names && stateOf(names, NAME_SERVICE);
+  if (!record) return null;
+  const { leader } = record.durable;
+  if (isOffered(record, gone.id)) {
+    if (!isHealthy(record, gone.id))
+      return `{${names.id}} has noticed it, but moves the users only when a standby is ready`;
+    const [failed, needed] = [failedChecks(record, gone.id), Number(names.params.failedChecks)];
+    const sent = `${percentAt(record, gone.id)} % of the users`;
+    if (failed === 0) return `${sent} still go there: no health check has failed yet`;
+    const checks = `${failed} of ${counted(needed, 'check')} ${failed === 1 ? 'has' : 'have'} failed`;
+    return `{${names.id}} still sends ${sent} there: only ${checks}`;
+  }
+  const hasSwitched = count(names, 'switches') > 0;
+  const news = hasSwitched ? `{${leader}} has taken over` : `{${names.id}} has given it up`;
+  if (usersAt(nodes, gone.id) > 0) return `${news}, but some users keep the old address`;
+  const next = nodes.find(({ id }) => id === leader);
+  const state = next && stateOf(next, REGION);
+  if (!state) return null;
+  if (state.growing !== NO_EVENT)
+    return `${news}, but only ${state.servers} of its ${counted(Number(next.params.servers), 'server')} run`;
+  if (gone.params.writesAt === 'home')
+    return `{${leader}} has all users, but cannot write the keys of {${gone.id}}`;
+  return hasSwitched && !isOverloaded(state) ? `${news}, and serves all users now` : null;
+}
+
+export const narration: KindNarration<RegionState, RegionContext['params']> = {
+  spare: 'the other region serves the users',
+  impact: [
+    {
+      metric: 'lostWrites',
+      one: 'acknowledged write was lost',
+      many: 'acknowledged writes were lost',
+      stays: true,
+    },
+    { metric: 'droppedWrites', one: 'write was dropped', many: 'writes were dropped', stays: true },
+    { metric: 'deletedRows', one: 'row is deleted', many: 'rows are deleted' },
+  ],
+  leads: { mode: 'primary', says: 'takes the writes', risks: 'primary-has-acknowledged-writes' },
+  answers: { fenced: '{me} takes no more writes' },
+  explains: ({ state, count }) => {
+    if (state?.role === 'fenced') return '{me} refuses writes: it has no lease from the witness';
+    const refused = count('overloaded');
+    return refused > 0 ? `{me} refused ${counted(refused, 'request')} while all its servers were busy` : null;
+  },
+  whileGone,
+};

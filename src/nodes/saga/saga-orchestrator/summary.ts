@@ -1,0 +1,118 @@
+/** The display of an orchestrator. */
+import { counter, gauge, histogram } from '../../../kernel/index';
+import type { NodeSummary, MachineView, Picture, Plain } from '../../../kernel/index';
+import { leftOf, ORDER_SAGA, sagaChart, type Saga } from '../../../patterns/saga/index';
+import type { OrchestratorPicture, Sagas } from '../shown';
+import { createState, needingPerson, type OrchestratorContext, type OrchestratorState } from './state';
+
+export const orchestratorMetrics = {
+  sagasBegun: counter('sagas', 'sagas started'),
+  sagasDone: counter('sagas', 'sagas that completed all steps', 'more'),
+  sagasCompensated: counter('sagas', 'sagas that were compensated', 'less'),
+  sagasToPerson: counter('sagas', 'sagas handed over to a person', 'less'),
+  abandoned: counter('orders', 'orders that were given up, and whose steps nobody undoes', 'less'),
+  sagasResumed: counter('sagas', 'sagas continued after a crash'),
+  retries: counter('attempts', 'steps requested again because of a failure or a missing answer'),
+  sagaMs: histogram('ms', 'time from the start of a saga to its end', 'less'),
+  underway: gauge('sagas', 'sagas that have not ended', 'less', 'disk'),
+  needPerson: gauge('sagas', 'sagas that need a person', 'less', 'disk'),
+};
+
+/** The remaining work of a saga that needs a person, in words: `undo hold`. */
+export function sayLeft(saga: Saga): string[] {
+  return leftOf(saga, ORDER_SAGA).map(({ step, todo }) => `${todo} ${ORDER_SAGA[step].id}`);
+}
+
+export function summary(state: OrchestratorState, params: OrchestratorContext['params']): NodeSummary {
+  const { sagas, persons, note } = state;
+  let compensating = 0;
+  for (const { mode } of sagas.values()) if (mode === 'compensating') compensating++;
+  return {
+    headline: { value: sagas.size - persons, unit: 'open orders', help: 'sagas that have not ended' },
+    chip:
+      persons > 0
+        ? { text: `${persons} need a person`, tone: 'bad' }
+        : params.memoryOnly
+          ? { text: 'no log', tone: 'warn' }
+          : { text: 'calls each step', tone: 'muted' },
+    meters: [
+      { label: 'done a second', text: { metric: 'sagasDone', stat: 'rate' } },
+      {
+        label: params.compensates ? 'compensating' : 'left half done',
+        text: String(compensating),
+        tone: compensating > 0 ? 'warn' : 'calm',
+      },
+      { label: 'need a person', text: String(persons), tone: persons > 0 ? 'bad' : 'calm' },
+    ],
+    note: note === '' ? undefined : note,
+  };
+}
+
+export function inspect(state: OrchestratorState): Plain {
+  const { durable, sagas, ended } = state;
+  return {
+    entriesLogged: durable?.log.length ?? 0,
+    ended: ended.length,
+    underWay: Object.fromEntries(
+      [...sagas.values()]
+        .filter(({ mode }) => mode !== 'needsPerson')
+        .slice(0, 10)
+        .map(({ id, mode, at }) => [`order ${id}`, `${mode}, ${ORDER_SAGA[at].id}`]),
+    ),
+    needPerson: Object.fromEntries(
+      needingPerson(state)
+        .slice(0, 20)
+        .map((saga) => [`order ${saga.id}`, sayLeft(saga).join(', ')]),
+    ),
+  };
+}
+
+/** The most ended sagas that a view gets. */
+const TOLD = 300;
+
+type OrchestratorDisk = OrchestratorState | Pick<OrchestratorState, 'durable'>;
+
+export const picture: Picture<Sagas, OrchestratorDisk, OrchestratorContext['params']> = {
+  name: 'sagas',
+  role: 'orchestrator',
+  draw: drawSagas,
+};
+
+/** The data for the view of sagas. While the node is down, they come from its log. */
+function drawSagas(
+  given: OrchestratorDisk,
+  { compensates }: OrchestratorContext['params'],
+): OrchestratorPicture {
+  const state = 'sagas' in given ? given : createState(given.durable?.log ?? null);
+  const { sagas, ended } = state;
+  const shown = ended.items.slice(Math.max(0, ended.length - TOLD), ended.length);
+  return {
+    role: 'orchestrator',
+    ...(!compensates && { abandons: true }),
+    plan: ORDER_SAGA.map((step) => ({ ...step })),
+    sagas: [...shown, ...sagas.values()].map((saga) => ({
+      id: saga.id,
+      mode: saga.mode,
+      steps: [...saga.steps],
+      stepAtUs: [...saga.stepAtUs],
+      beganAtUs: saga.beganAtUs,
+      endedAtUs: saga.endedAtUs,
+      left: sayLeft(saga),
+    })),
+  };
+}
+
+/** The machine of the saga that is shown. */
+export function machines(state: OrchestratorState): MachineView[] {
+  const { followedMode, followedSinceUs, lastChange } = state;
+  return [
+    {
+      id: 'saga',
+      title: 'One saga',
+      chart: sagaChart,
+      mode: followedMode,
+      sinceUs: followedSinceUs,
+      last: lastChange,
+    },
+  ];
+}

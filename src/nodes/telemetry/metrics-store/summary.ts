@@ -1,0 +1,110 @@
+/** What a metrics store shows: its card, its alerts in words, and a table of its targets. */
+import { US_PER_S, type NodeSummary, type Picture } from '../../../kernel/index';
+import { bucketQuantile } from '../../../patterns/telemetry/index';
+import { listed } from '../../serving/phrases';
+import type { Matrix, MatrixCell } from '../../serving/shown';
+import type { Monitoring } from '../shown';
+import {
+  isAlerting,
+  isBlind,
+  RECENT_SEC,
+  recentOf,
+  type StoreParams,
+  type StoreState,
+  type Target,
+} from './state';
+
+const PERCENTILES = [50, 90, 99];
+
+export function summary(state: StoreState): NodeSummary {
+  const answering = [...state.targets.values()].filter(
+    ({ silentSinceUs }) => silentSinceUs === Infinity,
+  ).length;
+  const quiet: NodeSummary['chip'] = isBlind(state)
+    ? { text: 'sees nothing', tone: 'warn' }
+    : { text: 'no alert', tone: 'muted' };
+  return {
+    headline: {
+      value: `${answering} of ${state.targets.size}`,
+      unit: 'seen',
+      help: 'services that give their counts',
+    },
+    chip: isAlerting(state)
+      ? { text: state.isBurning ? 'alert · errors' : 'alert · no data', tone: 'bad' }
+      : quiet,
+    meters: [
+      { label: 'burn rate', text: { metric: 'burnRate', stat: 'last' }, unit: '×' },
+      { label: 'in the short window', text: { metric: 'shortBurnRate', stat: 'last' }, unit: '×' },
+    ],
+  };
+}
+
+/** The reason for the alert that fires; null when none does. */
+export function alertWords({ isBurning, burn, silent }: StoreState, { sloOf }: StoreParams): string | null {
+  if (isBurning) return `${sloOf} fails ${burn.long.toFixed(0)} times as often as its error budget allows`;
+  return silent.length > 0 ? `there is no data from ${listed(silent)}` : null;
+}
+
+function standingOf(state: StoreState, params: StoreParams): Pick<Monitoring['picture'], 'says' | 'tone'> {
+  const alert = alertWords(state, params);
+  if (alert !== null) return { says: `Alert: ${alert}.`, tone: 'bad' };
+  if (isBlind(state))
+    return { says: 'No alert, and no data: no service is on the list of targets.', tone: 'warn' };
+  const { long, short } = state.burn;
+  if (Number.isNaN(short)) return { says: 'No alert, and no requests to judge by.', tone: 'calm' };
+  if (short <= params.burnLimit) return { says: 'No alert: it watches errors, not slowness.', tone: 'calm' };
+  return {
+    says: `No alert yet: errors are at ${long.toFixed(1)} times the budget, and it fires above ${params.burnLimit}.`,
+    tone: 'warn',
+  };
+}
+
+export const monitoring: Picture<Monitoring, StoreState, StoreParams> = {
+  name: 'monitoring',
+  draw: (state, params) => {
+    const recent = recentOf(state, state.slo);
+    return {
+      service: params.sloOf,
+      overSec: RECENT_SEC,
+      percentiles: PERCENTILES.map((p) => ({
+        name: `p${p}`,
+        ms: recent.requests > 0 ? bucketQuantile(recent, p / 100) : null,
+      })),
+      ...standingOf(state, params),
+    };
+  },
+};
+
+function healthOf({ isListed, silentSinceUs }: Target): MatrixCell {
+  if (!isListed) return { text: 'not asked', tone: 'warn' };
+  return silentSinceUs === Infinity ? { text: 'up', tone: 'good' } : { text: 'down', tone: 'bad' };
+}
+
+function numbersOf(state: StoreState, id: string): (MatrixCell | null)[] {
+  const recent = recentOf(state, [id]);
+  const { requests, errors, overUs } = recent;
+  if (requests === 0) return [null, null, null];
+  return [
+    { text: ((requests * US_PER_S) / overUs).toFixed(1), tone: 'calm' },
+    { text: `${((100 * errors) / requests).toFixed(0)} %`, tone: errors > 0 ? 'bad' : 'calm' },
+    { text: `${bucketQuantile(recent, 0.99).toFixed(0)} ms`, tone: 'calm' },
+  ];
+}
+
+export const table: Picture<Matrix, StoreState, StoreParams> = {
+  name: 'matrix',
+  draw: (state, params) => ({
+    title: `Metrics of the last ${RECENT_SEC} s`,
+    columns: [
+      { title: 'Health' },
+      { title: 'Requests/s' },
+      { title: 'Errors' },
+      { title: 'p99', help: 'from buckets' },
+    ],
+    rows: [...state.targets].map(([id, target]) => ({
+      title: id,
+      cells: [healthOf(target), ...numbersOf(state, id)],
+    })),
+    note: standingOf(state, params).says,
+  }),
+};

@@ -1,0 +1,53 @@
+/** The card of a queue. */
+import type { NodeSummary } from '../../../kernel/index';
+import { tally } from '../../../patterns/work-queue/index';
+import { roleChip, standbyHeadline } from '../../serving/traits/standby';
+import { booksOf, lostJobs, type QueueContext, type QueueState } from './state';
+
+/** Places of the queue drawn on its card. */
+const PLACES_DRAWN = 12;
+
+export function summary(state: QueueState, params: QueueContext['params']): NodeSummary {
+  const { waiting, postponed, out, dead } = tally(booksOf(state));
+  const lost = lostJobs(state).length;
+  const taken = Math.min(waiting, PLACES_DRAWN);
+  const crowded = waiting > PLACES_DRAWN;
+  return {
+    headline: standbyHeadline(state, waiting) ?? {
+      value: waiting,
+      unit: 'waiting',
+      help: 'messages ready for delivery',
+    },
+    chip: roleChip(state) ?? chipOf(dead, lost, params),
+    meters: [
+      { label: 'in flight', text: String(out) },
+      { label: 'waiting for retry', text: String(postponed), tone: postponed > 0 ? 'warn' : 'calm' },
+      params.delivery === 'atMostOnce' || lost > 0
+        ? { label: 'lost', text: String(lost), tone: lost > 0 ? 'bad' : 'calm' }
+        : { label: 'dead', text: String(dead), tone: dead > 0 ? 'bad' : 'calm' },
+    ],
+    slots: params.hidesDelivery
+      ? undefined
+      : {
+          label: 'queue',
+          tones: Array.from({ length: PLACES_DRAWN }, (_, i) =>
+            i < taken ? (crowded ? ('warn' as const) : ('calm' as const)) : ('muted' as const),
+          ),
+          hidden: Math.max(0, waiting - PLACES_DRAWN),
+        },
+    note: state.note === '' ? undefined : state.note,
+  };
+}
+
+/** The most serious problem, or the kind of delivery when there is none. */
+function chipOf(
+  dead: number,
+  lost: number,
+  { delivery, order, hidesDelivery }: QueueContext['params'],
+): NodeSummary['chip'] {
+  if (dead > 0) return { text: `${dead} dead`, tone: 'bad' };
+  if (lost > 0) return { text: `${lost} lost`, tone: 'bad' };
+  if (hidesDelivery) return undefined;
+  if (delivery === 'atMostOnce') return { text: 'at most once', tone: 'muted' };
+  return { text: order === 'groups' ? 'in groups' : 'at least once', tone: 'muted' };
+}
