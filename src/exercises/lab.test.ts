@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askOf, insidesAt, lookAt, stillAt, svgOf } from '../app/diagram/instruments/testing/look';
+import { askOf, detailsAt, lookAt, stillAt, svgOf } from '../app/diagram/instruments/testing/look';
 import type { Message } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { inputsOf } from '../labs/testing/runs';
@@ -48,8 +48,8 @@ async function opened(id: string, program: Program, { seed, inputs }: Trial) {
 type Run = Awaited<ReturnType<typeof opened>>;
 
 const having = (...inputs: string[]): Trial => ({ seed: 1, inputs: inputsOf(inputs) });
-const insidesOf = ({ lab, session }: Run) =>
-  insidesAt(session, askOf(lab, session, lab.opening?.opened ?? []));
+const detailsOf = ({ lab, session }: Run) =>
+  detailsAt(session, askOf(lab, session, lab.opening?.opened ?? []));
 
 async function flawsOf({ lab, session }: Run): Promise<string[]> {
   const look = await lookAt(lab, session);
@@ -113,11 +113,11 @@ describe.each(exercises)('a run of $id', ({ id }) => {
     expect(stepBack(session, null)?.event).toBeLessThan(step.event);
     session.advance(1_000_000);
     expect(await flawsOf(run)).toEqual([]);
-    const before = await insidesOf(run);
+    const before = await detailsOf(run);
     for (const one of [session, played.session]) one.advance(1_200_000);
     expect(session.sim.hashHex()).toBe(played.session.sim.hashHex());
     session.seek(1_000_000);
-    expect(await insidesOf(run)).toEqual(before);
+    expect(await detailsOf(run)).toEqual(before);
   });
 });
 
@@ -167,7 +167,7 @@ describe('a lost value', () => {
     run.session.seekEvent(event);
     const step = stepBack(run.session, stepBack(run.session, null)?.follows ?? null);
     expect(step && saysOf(step)).toMatch(/\(line \d+\).* lost: the link is cut\.$/);
-    const { cards } = await insidesOf(run);
+    const { cards } = await detailsOf(run);
     expect(JSON.stringify(cards).match(/"missing"/g)).toHaveLength(1);
     expect(narrateStep(run.session, 'event', null).next?.letter).toBeNull();
     expect(await flawsOf(run)).toEqual([]);
@@ -189,8 +189,8 @@ it('shows what a read would give without node.show, and the run does not notice'
   const open = () => opened('counter', { language: 'js', source }, having());
   const [run, played] = [await open(), await open()];
   run.session.advance(10_000);
-  await insidesOf(run);
-  expect((await insidesOf(run)).cards.n1?.instruments).toMatchObject([
+  await detailsOf(run);
+  expect((await detailsOf(run)).cards.n1?.instruments).toMatchObject([
     { fields: [{ name: 'a read gives', text: '1' }] },
   ]);
   for (const { session } of [run, played]) session.advance(3_000_000);
@@ -220,7 +220,7 @@ it('keeps all that code names as short, plain text', async () => {
   session.advance(1_500_000);
   expect(await flawsOf(run)).toEqual([]);
   expect(svgOf((await stillAt(run.lab, session, 'wide')).still)).not.toMatch(/<b>|\0/);
-  expect(JSON.stringify(await insidesOf(run)).length).toBeLessThan(5_000);
+  expect(JSON.stringify(await detailsOf(run)).length).toBeLessThan(5_000);
   expect(textOf(narrate(session)?.parts ?? [])).toMatch(/^n1 crashed/);
   const [shown, disk, log] = inspectNode(session.sim, session.sim.world.nodes[1], 0).texts ?? [];
   expect(shown.text).toBe('Its memory is lost.');

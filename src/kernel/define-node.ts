@@ -7,7 +7,7 @@ import type { Plain } from './plain';
 import type { Behaviour, Handler, Handlers, Trait } from './trait';
 
 type Disk<S> = 'durable' extends keyof S ? S['durable'] : undefined;
-type Joined = 'boot' | 'restart' | 'onTimer' | 'onWork' | 'inside' | keyof Behaviour<never, never>;
+type Joined = 'boot' | 'restart' | 'onTimer' | 'onWork' | 'detail' | keyof Behaviour<never, never>;
 type WithDefault = 'params' | 'onMessage' | 'summary' | 'inspect';
 
 /** What a kind says of itself. Without `onMessage` a request fails and a note is ignored; a source ignores both. */
@@ -58,7 +58,7 @@ export function defineNode<const P extends ParamSpecs, S, M extends Messages = M
     onProbe: lastOf(all, 'onProbe'),
     summary: spec.summary ?? lastOf(traits, 'summary') ?? requestsSummary,
     inspect: spec.inspect ?? ((state) => inspected(traits, state)),
-    inside: lastOf(traits, 'inside'),
+    detail: lastOf(traits, 'detail'),
   };
 }
 

@@ -50,8 +50,8 @@ export interface Trait<C extends WithParams, S> extends Behaviour<C, S> {
   summary?: (state: S, params: C['params']) => NodeSummary;
   /** For a kind without `inspect`: what *Inspect* shows in place of fields of the state. */
   inspect?: (state: S) => Readonly<Record<string, Plain>>;
-  /** The name of the inside of a kind without one of its own. */
-  inside?: string;
+  /** The name of the detail of a kind without one of its own. */
+  detail?: string;
   /** The links that may be drawn to a kind that does not say so itself. */
   takes?: PortType;
 }

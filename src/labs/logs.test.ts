@@ -1,10 +1,10 @@
 /** The logs and screens of opened cards agree with the metrics of the run. */
 import { expect, it } from 'vitest';
 import { play } from '../run/lesson/play';
-import { showInsides } from '../run/cards/insides';
+import { viewOfDetails } from '../run/cards/details';
 import { countOf } from '../run/metrics/metrics-of';
 import { lessonStepsOf } from '../scenario/lesson';
-import { builtIn, loadInsides } from '../scenario/parts';
+import { builtIn, loadDetails } from '../scenario/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 
@@ -13,9 +13,9 @@ async function after(id: string, lessonStep: number) {
   const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`${id} has no beats.`);
   const { session } = play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, { seed: 3, atSec: 4 });
-  await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
+  await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const first = (node: string, shows?: string[]) =>
-    showInsides(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.instruments[0];
+    viewOfDetails(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.instruments[0];
   const { model, sim, playheadUs } = session;
   return {
     first,

@@ -1,7 +1,7 @@
 /** A frame: what the page draws of a run at one moment. */
 import type { InvariantStanding } from '../kernel/invariant';
 import type { SummaryView } from '../run/cards/summaries';
-import type { ShownInsides } from '../run/cards/insides';
+import type { DetailsView } from '../run/cards/details';
 import type { Clip, InputLog } from '../run/history/log';
 import type { Mark } from '../run/history/marks';
 import type { Narration } from '../run/narration/narration';
@@ -88,8 +88,8 @@ export const DIAL_STRIDE = 3;
 /** The part of a frame from which links and messages are drawn. */
 export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
 
-/** What a picture of a film needs besides its frame: the line, and the insides whose instruments must be loaded. */
+/** What a picture of a film needs besides its frame: the line, and the details whose instruments must be loaded. */
 export interface Still {
   narration: Narration | null;
-  insides?: ShownInsides;
+  details?: DetailsView;
 }

@@ -11,7 +11,7 @@ import type { ChartData } from '../run/metrics/charts';
 import type { Glance, NodeDetails, PictureAsk } from '../run/cards/summaries';
 import type { Divergence } from '../run/steering/divergence';
 import type { LogEdit } from '../run/steering/edits';
-import type { InsidesAsk, ShownInsides } from '../run/cards/insides';
+import type { DetailsAsk, DetailsView } from '../run/cards/details';
 import type { InputLog } from '../run/history/log';
 import type { NarrationPart } from '../run/narration/narration';
 import type { JourneyAsk, ShownJourneys } from '../run/trace/journeys';
@@ -133,7 +133,7 @@ export interface Requests extends RowRequests {
   /** Loads all code of the simulator now, for a time without a network. */
   prepare: { ask: Nothing; answer: null };
   /** Advances the run of a film to a time, and sends its frame. */
-  still: { ask: { us: number; speed: number; opened?: InsidesAsk }; answer: Still };
+  still: { ask: { us: number; speed: number; opened?: DetailsAsk }; answer: Still };
   /** Changes the log, except for new actions, which have their own request. The playhead stays where it is. */
   editLog: { ask: { edit: LogEdit }; answer: LogChanged };
   /** Replaces the log, for example to undo a change. */
@@ -153,7 +153,7 @@ export interface Requests extends RowRequests {
    */
   glances: { ask: { nodes: readonly string[] | null; of: PictureAsk | null }; answer: Glance[] };
   /** What the opened cards show. */
-  insides: { ask: InsidesAsk; answer: ShownInsides };
+  details: { ask: DetailsAsk; answer: DetailsView };
   /** The operations and results of clients, and whether one order explains them. */
   operations: { ask: HistoryQuery; answer: ShownHistory };
   message: { ask: { link: number; number: number }; answer: MessageDetails | null };
@@ -328,14 +328,14 @@ export type { LogEdit } from '../run/steering/edits';
 export type { Bookmark, Branch, Clip, InputLog } from '../run/history/log';
 export type {
   Arrow,
-  Inside,
-  InsidesAsk,
+  CardDetail,
+  DetailsAsk,
   Instrument,
   Piece,
   LabelledValue,
-  ShownInsides,
+  DetailsView,
   Stress,
-} from '../run/cards/insides';
+} from '../run/cards/details';
 export type { Hop, HopEnd } from '../run/trace/hop';
 export type { EndedRequest, Journey, JourneyAsk, ShownJourneys } from '../run/trace/journeys';
 export type { AskedQuestion } from '../run/grading/questions';

@@ -12,7 +12,7 @@ export interface OpenedNode {
   /** The node generates traffic. */
   isSource: boolean;
   /** Its card can be opened. */
-  hasInside?: true;
+  hasDetail?: true;
   zone?: string;
   group: string;
   present: boolean;

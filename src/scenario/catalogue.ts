@@ -1,6 +1,6 @@
 import type { AnyNodeKind } from '../kernel/contract';
 import type { AnyInvariant } from '../kernel/invariant';
-import type { KindInside } from '../nodes/serving/insides/contract';
+import type { KindDetail } from '../nodes/serving/details/contract';
 
 /** The code behind the names in a scenario. The host of a run hands it in. An unknown name gives undefined. */
 export interface Catalogue {
@@ -9,5 +9,5 @@ export interface Catalogue {
   kindNames?: readonly string[];
   invariant: (id: string) => AnyInvariant | undefined;
   /** Left out by a host that opens no cards. */
-  inside?: (kind: string) => KindInside | undefined;
+  detail?: (kind: string) => KindDetail | undefined;
 }

@@ -1,19 +1,19 @@
 /** The built-in catalogue, for the hosts of runs. Its code is loaded when a scenario names it. */
-import { kindInsides } from '../nodes/insides';
+import { kindDetails } from '../nodes/details';
 import { invariantIds, invariants, loadInvariants } from '../nodes/invariants';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 import { loadLanguages } from '../nodes/languages';
 import type { Catalogue } from './catalogue';
 import type { Scenario } from './types';
 
-export { hasInside, loadInsides } from '../nodes/insides';
+export { hasDetail, loadDetails } from '../nodes/details';
 
 /** It throws for a kind or an invariant that `loadParts` has not loaded. */
 export const builtIn: Catalogue = {
   kind: lookUp('kind', kindNames, nodeKinds),
   kindNames,
   invariant: lookUp('invariant', invariantIds, invariants),
-  inside: (kind) => kindInsides.get(kind),
+  detail: (kind) => kindDetails.get(kind),
 };
 
 function lookUp<T>(what: string, names: readonly string[], loaded: ReadonlyMap<string, T>) {

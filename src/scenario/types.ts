@@ -3,7 +3,7 @@ import type { Shown } from '../kernel/contract';
 import type { DistributionName } from '../kernel/distributions';
 import type { ParamValue } from '../kernel/params';
 import type { Program } from '../nodes/own-code/guest/program';
-import type { Names } from '../nodes/serving/insides/contract';
+import type { Names } from '../nodes/serving/details/contract';
 import type { ServiceTables } from '../nodes/serving/operations';
 import type { Capacity } from './capacity';
 import type { Outcome } from './outcome';
@@ -225,10 +225,10 @@ export interface Opening {
   beside?: string;
 }
 
-/** A card that shows the inside of its node, or the cards of all members of a group. */
+/** A card that shows the detail of its node, or the cards of all members of a group. */
 export interface OpenedCard {
   id: string;
-  /** Names of parts in the `inside.ts` of its kind; the first two that apply when left out. */
+  /** Names of parts in the `detail.ts` of its kind; the first two that apply when left out. */
   shows?: readonly string[];
   /** Its share of the width, and of the height of its column, beside other opened cards; 1 when left out. */
   wide?: number;

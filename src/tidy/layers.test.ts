@@ -5,7 +5,7 @@ import { importsOf, sources, type Import, type Source } from './testing/sources'
 /** Files that find modules by glob. All others import modules by name. */
 const GLOB_FILES = [
   'nodes/index.ts',
-  'nodes/insides.ts',
+  'nodes/details.ts',
   'nodes/invariants.ts',
   'nodes/own-code/guest/link.ts',
   'labs/index.ts',
@@ -135,8 +135,8 @@ describe('layers', () => {
     expect(inCircle.map(([folder]) => folder)).toEqual([]);
   });
 
-  it('models and runs know no list of kinds, promises or insides: their host hands in a catalogue', () => {
-    const lists = ['nodes', 'nodes/index', 'nodes/invariants', 'nodes/insides', 'scenario/parts'];
+  it('models and runs know no list of kinds, promises or details: their host hands in a catalogue', () => {
+    const lists = ['nodes', 'nodes/index', 'nodes/invariants', 'nodes/details', 'scenario/parts'];
     const wrong = sources
       .filter(({ isTest, layer, path }) => !isTest && PURE.includes(layer) && path !== 'scenario/parts.ts')
       .filter(({ path }) => !lists.includes(path.replace(/\.ts$/, '')))

@@ -15,7 +15,7 @@ describe('a change', () => {
 
   it.each([
     ['saga/saga-participant/index.ts', ['saga']],
-    ['gossip/gossip-member/inside.ts', ['gossip']],
+    ['gossip/gossip-member/detail.ts', ['gossip']],
     ['raft/invariants/raft-linearizable.ts', ['paxos', 'raft']],
   ])('of %s reaches only the labs that name it', (file, labs) => {
     expect(reachedBy([`src/nodes/${file}`]).labs).toEqual(labs);

@@ -260,7 +260,7 @@ describe('asking', () => {
     expect(await rig.ask('message', { link: 99, number: 1 })).toBeNull();
   });
 
-  it('about a node gives its inside as of now', async () => {
+  it('about a node gives its detail as of now', async () => {
     const rig = await rigAt(SECOND_US);
     expect(await rig.ask('inspect', { node: 'back' })).toMatchObject({ id: 'back' });
   });

@@ -193,8 +193,8 @@ export class Host {
         return this.openLongTasks().runTo(run, message.until, run.within(message.withinUs));
       case 'still':
         return PARTS.stills.code.stillFor(run, message, this.sayLoading);
-      case 'insides':
-        return PARTS.insides.code.insidesOf(session, message, this.sayLoading);
+      case 'details':
+        return PARTS.details.code.detailsOf(session, message, this.sayLoading);
       case 'editLog':
         return this.openLongTasks().edit(run, message.edit);
       case 'setLog':

@@ -2,7 +2,7 @@ import type { Model } from '../kernel/model';
 import type { Opened } from '../protocol/messages';
 import { offeredActions } from '../run/cards/summaries';
 import { DERIVED } from '../run/metrics/metrics-of';
-import { hasInside } from '../scenario/parts';
+import { hasDetail } from '../scenario/parts';
 
 /**
  * The data that the page receives about an open run.
@@ -17,7 +17,7 @@ export function openedOf(model: Model, began: readonly string[]): Opened {
       title: kind.title,
       glyph: kind.glyph,
       isSource: kind.isSource === true,
-      ...(hasInside(kind.kind) && { hasInside: true }),
+      ...(hasDetail(kind.kind) && { hasDetail: true }),
       group,
       ...(zone && { zone }),
       present,

@@ -35,7 +35,7 @@ class Part<T> {
 
 export const PARTS = {
   inspecting: new Part(() => import('../run/cards/inspecting')),
-  insides: new Part(() => import('./insides')),
+  details: new Part(() => import('./details')),
   lookingBack: new Part(() => import('./looking-back')),
   operations: new Part(() => import('./operations')),
   searches: new Part(() => import('./searches')),
@@ -132,8 +132,8 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
       return PARTS[message.type].load();
     case 'still':
       return PARTS.stills.load();
-    case 'insides':
-      return PARTS.insides.load();
+    case 'details':
+      return PARTS.details.load();
     case 'inspect':
       return PARTS.inspecting.load();
     case 'operations':

@@ -2,7 +2,7 @@
 import type { Requests, Still } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { narrate, Without } from '../run/narration/index';
-import { insidesOf } from './insides';
+import { detailsOf } from './details';
 import { finite } from './refused';
 import type { ShownRun } from './shown-run';
 
@@ -21,5 +21,5 @@ export async function stillFor(
   const without = withouts.get(session) ?? new Without(Infinity);
   withouts.set(session, without);
   const narration = narrate(session, without, run.charts);
-  return opened ? { narration, insides: await insidesOf(session, opened, say) } : { narration };
+  return opened ? { narration, details: await detailsOf(session, opened, say) } : { narration };
 }

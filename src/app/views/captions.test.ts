@@ -6,11 +6,11 @@ import type { Transactions } from '../../nodes/commit/shown';
 import type { Board, BoardRow } from '../../nodes/serving/shown';
 import { play } from '../../run/lesson/play';
 import { glanceAt } from '../../run/cards/summaries';
-import { showInsides } from '../../run/cards/insides';
+import { viewOfDetails } from '../../run/cards/details';
 import { viewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
 import { lessonStepsOf } from '../../scenario/lesson';
-import { builtIn, loadInsides } from '../../scenario/parts';
+import { builtIn, loadDetails } from '../../scenario/parts';
 import { boardOf, endOf, queueAt } from './transactions/board';
 
 const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 + i, atSec }));
@@ -19,7 +19,7 @@ const PRESSES = [10.39, 11.72, 12.7, 14.05, 16.31].map((atSec, i) => ({ seed: 5 
 async function seenIn<T>(id: string, lessonStep: number, look: (session: Session) => T, everyUs = 100_000) {
   const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`${id} has no beats.`);
-  await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
+  await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const runs = PRESSES.map((press) => {
     const seen: T[] = [];
     play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, press, {
@@ -119,7 +119,7 @@ describe('Paxos', () => {
 
 describe('a bulkhead', () => {
   const seatsOf = (session: Session) =>
-    showInsides(session, {
+    viewOfDetails(session, {
       cards: [{ id: 'shop', shows: ['load'] }],
       names: {},
     }).cards.shop?.instruments.flatMap((one) => (one.is === 'seats' ? one : [])) ?? [];

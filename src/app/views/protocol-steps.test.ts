@@ -102,11 +102,11 @@ it.each(PRESSES)(
   async (press) => {
     const [broken, cured] = await Promise.all(
       [0, 1].map(async (index) => {
-        const { insides } = await pausedStep('gossip', index, press);
-        const [{ lines }] = Object.values(insides.cards).flatMap(
+        const { details } = await pausedStep('gossip', index, press);
+        const [{ lines }] = Object.values(details.cards).flatMap(
           (card) => card?.instruments.flatMap((one) => (one.is === 'circle' ? [one] : [])) ?? [],
         );
-        return { nowUs: insides.nowUs, lines };
+        return { nowUs: details.nowUs, lines };
       }),
     );
     expect(cured.nowUs).toBe(broken.nowUs);

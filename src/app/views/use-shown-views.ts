@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useLessonStepOpening } from '../state/lesson/picture';
 import { isStepped, useGuide } from '../state/guide';
-import { CardInside, Wires } from '../diagram/inside/parts';
+import { OpenedDetail, Wires } from '../diagram/detail/parts';
 import { usePrefs } from '../state/storage/prefs';
 import { NONE, useLab } from '../state/run/store';
 import { useMedia } from '../../ui/use-media';
@@ -49,7 +49,7 @@ export function useShownViews(): ShownViews {
   const hasOpened = first.opened !== undefined;
   useEffect(() => {
     for (const id of firstIds.split(' ')) void VIEWS[id]?.preload();
-    for (const one of hasOpened ? [CardInside, Wires] : []) void one.preload();
+    for (const one of hasOpened ? [OpenedDetail, Wires] : []) void one.preload();
   }, [firstIds, hasOpened]);
   return {
     all,

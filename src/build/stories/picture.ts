@@ -9,7 +9,7 @@ import type { StepGrid } from '../../scenario/signals';
 import type { Lab } from '../../scenario/types';
 import type { Pen } from '../../ui/pen';
 import { packLinks, packMessages } from '../../worker/frame';
-import { insidesOf } from '../../worker/insides';
+import { detailsOf } from '../../worker/details';
 import { openedOf } from '../../worker/opened';
 
 export const ROOMS = {
@@ -29,7 +29,7 @@ function momentOf(lab: Lab, session: Session, step?: StepGrid): Moment {
     lab,
     position,
     opened: openedOf(model, []),
-    insidesOf: (cards) => insidesOf(session, { cards, names: lab.names ?? {} }, () => undefined),
+    detailsOf: (cards) => detailsOf(session, { cards, names: lab.names ?? {} }, () => undefined),
     summaries: sim.world.nodes.map((node) => viewOfSummary(sim, node, nowUs, step)),
     clips: clipsOf(session.branch.inputs, session.marks),
     traffic: { position, links: packLinks(sim), ...packMessages(sim, nowUs, 0) },

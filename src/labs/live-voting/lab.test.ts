@@ -10,8 +10,8 @@ import { diskOf, stateOf } from '../../kernel/kinds';
 import { total } from '../../nodes/voting/reports';
 import { shownVotes, statusOf } from '../../nodes/voting/vote-display/status';
 import { addUp } from '../../patterns/tally/index';
-import { showInsides } from '../../run/cards/insides';
-import { loadInsides } from '../../scenario/parts';
+import { viewOfDetails } from '../../run/cards/details';
+import { loadDetails } from '../../scenario/parts';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import { testLab } from '../testing/every-lab';
@@ -22,13 +22,13 @@ import { GATEWAYS } from './scenario';
 
 await testLab('live-voting');
 
-await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
+await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
 
 const displayOf = ({ sim }: Session) =>
   sim.world.nodes.flatMap((node) => stateOf(node, VOTE_DISPLAY) ?? [])[0];
 
 const instrumentOf = (session: Session, id: string) =>
-  showInsides(session, { cards: [{ id }], names: {} }).cards[id]?.instruments[0];
+  viewOfDetails(session, { cards: [{ id }], names: {} }).cards[id]?.instruments[0];
 
 const runOf = (id: string, beside = false): Session => sharedRun(lab, experimentOf(lab, id), beside);
 

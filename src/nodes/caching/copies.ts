@@ -1,10 +1,10 @@
-/** Copies as slots, for the insides of caches and their levels. */
+/** Copies as slots, for the details of caches and their levels. */
 import { diskOf, stateOf, US_PER_S, type SeenNode } from '../../kernel/index';
 import type { CacheEntry } from '../../patterns/cache/index';
 import type { Versioned } from '../../patterns/caching-strategies/index';
 import { versionsAt } from '../serving/acknowledged';
-import type { Watched } from '../serving/insides/contract';
-import { keyWord, rowOf, valueWord, type Slot } from '../serving/insides/slots';
+import type { Watched } from '../serving/details/contract';
+import { keyWord, rowOf, valueWord, type Slot } from '../serving/details/slots';
 import { DATABASE } from '../serving/kinds';
 import type { Task } from './application/state';
 import { APPLICATION } from './kinds';

@@ -1,5 +1,5 @@
 import type { LostMessage, SeenNode } from '../../kernel/index';
-import type { Watched } from '../serving/insides/contract';
+import type { Watched } from '../serving/details/contract';
 
 /** The loads that an application still waits for, although a link has lost their question or their answer. */
 export function lostLoads(node: SeenNode, { recent }: Watched): number {

@@ -1,11 +1,11 @@
 /** The phone of one reader, with the arrows of its read. The card is that of the clients. */
 import type { Message } from '../../kernel/index';
 import { versionsAt } from '../serving/acknowledged';
-import type { Arrow } from '../serving/insides/arrows';
-import type { Watched } from '../serving/insides/contract';
-import type { Screen, ScreenItem } from '../serving/insides/screen';
-import { answerOf, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../serving/insides/sent';
-import { ago, keyWord, rowOf, valueWord } from '../serving/insides/slots';
+import type { Arrow } from '../serving/details/arrows';
+import type { Watched } from '../serving/details/contract';
+import type { Screen, ScreenItem } from '../serving/details/screen';
+import { answerOf, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../serving/details/sent';
+import { ago, keyWord, rowOf, valueWord } from '../serving/details/slots';
 import { DATABASE } from '../serving/kinds';
 
 /** In real seconds: from when a read is too slow. */

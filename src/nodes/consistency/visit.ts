@@ -1,7 +1,7 @@
 /** The user whom the cards follow: one who has written or read a key, and then reads it. */
 import { diskOf, type Message, type SeenWorld } from '../../kernel/index';
 import { isNewer, type Write } from '../../patterns/consistency/index';
-import type { Watched } from '../serving/insides/contract';
+import type { Watched } from '../serving/details/contract';
 import { PEER_REPLICA, ROAMING_CLIENT } from './kinds';
 import type { Findings, LoggedOperation } from './roaming-client/told';
 

@@ -6,8 +6,8 @@ import {
   type StoredEvent,
   type StreamPart,
 } from '../../patterns/event-sourcing/index';
-import type { Watched } from '../serving/insides/contract';
-import type { LogEntry } from '../serving/insides/log';
+import type { Watched } from '../serving/details/contract';
+import type { LogEntry } from '../serving/details/log';
 import { grouped } from '../serving/phrases';
 import { EVENT_STORE } from './kinds';
 import type { CommandAnswer, CommandBody, EventMessages } from './messages';

@@ -1,8 +1,8 @@
 /** The user whom the cards follow: one who has moved money, and then asks a read model for the balance. */
 import { diskOf, type Sent } from '../../kernel/index';
 import { movementCents, type DomainEvent, type StoredEvent } from '../../patterns/event-sourcing/index';
-import type { Watched } from '../serving/insides/contract';
-import { isGone } from '../serving/insides/pieces';
+import type { Watched } from '../serving/details/contract';
+import { isGone } from '../serving/details/pieces';
 import { euros } from '../serving/phrases';
 import { EVENT_STORE, READ_MODEL } from './kinds';
 import type { CommandAnswer, EventMessages, QueryAnswer, UserMessages } from './messages';

@@ -1,9 +1,9 @@
 /** What each client may still send, as a bucket of tokens. */
 import { copyPlain, localTimeUs, US_PER_S } from '../../kernel/index';
 import { admit, type Limiters } from '../../patterns/rate-limiting/index';
-import type { Watched } from '../serving/insides/contract';
-import { remark, type Remark } from '../serving/insides/notes';
-import type { Vessel } from '../serving/insides/vessel';
+import type { Watched } from '../serving/details/contract';
+import { remark, type Remark } from '../serving/details/notes';
+import type { Vessel } from '../serving/details/vessel';
 import { counted, listed } from '../serving/phrases';
 import { senderOf } from '../serving/senders';
 import { keyTitle, roomOf } from './limiting';

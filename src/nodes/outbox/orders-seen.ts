@@ -1,6 +1,6 @@
 /** What has become of the recent orders and their events, as an observer sees it. */
 import { diskOf, isGood, stateOf, type Message, type Sent } from '../../kernel/index';
-import type { Watched } from '../serving/insides/contract';
+import type { Watched } from '../serving/details/contract';
 import { LEDGER, QUEUE } from '../work-queue/kinds';
 import type { QueueMessages } from '../work-queue/messages';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE } from './kinds';

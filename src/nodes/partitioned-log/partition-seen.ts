@@ -1,7 +1,7 @@
 /** The partition that the cards follow: where its reader has changed of late, or else where it works now. */
 import { diskOf } from '../../kernel/index';
-import type { Watched } from '../serving/insides/contract';
-import type { LogEntry, LogRow, LogRows } from '../serving/insides/log';
+import type { Watched } from '../serving/details/contract';
+import type { LogEntry, LogRow, LogRows } from '../serving/details/log';
 import { GROUP_COORDINATOR, LOG_BROKER, RESULTS } from './kinds';
 
 export interface SeenPartition {

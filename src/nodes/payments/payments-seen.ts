@@ -1,7 +1,7 @@
 /** The recent payments as an observer sees them, and the one that the cards follow. */
 import type { Sent } from '../../kernel/index';
-import type { Arrow } from '../serving/insides/arrows';
-import type { Watched } from '../serving/insides/contract';
+import type { Arrow } from '../serving/details/arrows';
+import type { Watched } from '../serving/details/contract';
 import type { Payment, PaymentMessages } from './messages';
 
 export interface Charge {

@@ -1,8 +1,8 @@
 /** What has become of the copies of the last messages for one subscriber, as an observer sees it. */
 import { diskOf, isGood, type SeenNode, type Sent } from '../../kernel/index';
 import { countPassing } from '../../patterns/pub-sub/index';
-import type { Watched } from '../serving/insides/contract';
-import type { LogEntry } from '../serving/insides/log';
+import type { Watched } from '../serving/details/contract';
+import type { LogEntry } from '../serving/details/log';
 import { BROKER } from './kinds';
 import type { PubSubMessages } from './messages';
 

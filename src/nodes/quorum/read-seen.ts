@@ -1,8 +1,8 @@
 /** The read that the cards follow, with the write before it and the replicas that took part in each. */
 import { diskOf, isGood, logItem, type SeenNode, type Sent } from '../../kernel/index';
 import type { Version } from '../../patterns/quorum/index';
-import type { Names, Watched } from '../serving/insides/contract';
-import { valueWords } from '../serving/insides/screen';
+import type { Names, Watched } from '../serving/details/contract';
+import { valueWords } from '../serving/details/screen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
 

@@ -1,7 +1,7 @@
 /** The write that the cards of replicas and routers follow: one whose user was told that it is saved. */
 import { isGood, type Sent } from '../../kernel/index';
 import type { Entry } from '../../patterns/replication/index';
-import type { Watched } from '../serving/insides/contract';
+import type { Watched } from '../serving/details/contract';
 import { entriesOf, type Copies, type Copy } from './copies-seen';
 import type { ReplicationMessages } from './messages';
 

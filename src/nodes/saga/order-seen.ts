@@ -1,7 +1,7 @@
 /** The order that the cards follow, as its orchestrator knows it. */
 import { diskOf, stateOf } from '../../kernel/index';
 import type { Saga } from '../../patterns/saga/index';
-import type { Watched } from '../serving/insides/contract';
+import type { Watched } from '../serving/details/contract';
 import { SAGA_ORCHESTRATOR } from './kinds';
 import { createState, orderIn } from './saga-orchestrator/state';
 

@@ -1,9 +1,9 @@
 /** The last requests of clients with sessions, as an observer sees them. */
 import type { Message } from '../../kernel/index';
 import { clientFields } from '../serving/client-fields';
-import type { Bar } from '../serving/insides/attempts';
-import type { Watched } from '../serving/insides/contract';
-import { triesOf } from '../serving/insides/tries';
+import type { Bar } from '../serving/details/attempts';
+import type { Watched } from '../serving/details/contract';
+import { triesOf } from '../serving/details/tries';
 import type { SessionAnswer, SessionFate } from './messages';
 
 export type Visit = Pick<Bar, 'fromUs' | 'end'> & {

@@ -1,6 +1,6 @@
 /** The last requests that routers have sent on to shards, for opened cards. */
 import { isGood, type Message, type Status } from '../../kernel/index';
-import type { Watched } from '../serving/insides/contract';
+import type { Watched } from '../serving/details/contract';
 import type { KeysBody, ScanBody } from './messages';
 import { SHARD } from './kinds';
 

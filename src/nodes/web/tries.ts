@@ -3,7 +3,7 @@ import type { Message } from '../../kernel/index';
 import { headerOf, jsonObjectOf, type HttpResponse } from '../../patterns/edge/index';
 import { fateOf, ORDERS } from '../../patterns/web-defences/index';
 import { httpRequestIn, httpResponseIn } from '../serving/http';
-import type { Watched } from '../serving/insides/contract';
+import type { Watched } from '../serving/details/contract';
 import { formOf, type ShownComment, type WebQuestion } from './messages';
 
 /** An attack stays in sight for so many real seconds. */

@@ -1,6 +1,6 @@
 /** The messages of a queue, as opened cards show them. */
 import type { Message } from '../../kernel/index';
-import type { Piece } from '../serving/insides/instruments';
+import type { Piece } from '../serving/details/instruments';
 import type { DeliveryBody } from '../serving/messages';
 
 export function messageName(id: number): string {

@@ -97,7 +97,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'exercises/titles',
     'worker/lesson',
     'worker/frame',
-    'worker/insides',
+    'worker/details',
     'worker/opened',
     'app/charts/bands',
     'app/charts/model/*',

@@ -19,9 +19,9 @@ import {
 import { useShallow } from 'zustand/react/shallow';
 import type { Clip } from '../../../protocol/messages';
 import type { Opening } from '../../../scenario/types';
-import { CanOpen, toggleCard } from '../inside/open-cards';
-import { OpenedWires } from '../inside/opened-wires';
-import { useWish } from '../inside/use-wish';
+import { CanOpen, toggleCard } from '../detail/open-cards';
+import { OpenedWires } from '../detail/opened-wires';
+import { useWish } from '../detail/use-wish';
 import { openClips } from '../../state/run/open-clips';
 import { select, useLab } from '../../state/run/store';
 import { ROOMY, WIDE } from '../../state/sheet';
@@ -268,10 +268,10 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
     return picture.cards.flatMap(({ id, level, nodes: members, x, y, width, height }): CardNode[] => {
       const node = known.get(members[0] ?? id);
       if (!node) return [];
-      const { glyph, title, hasInside = false } = node;
+      const { glyph, title, hasDetail = false } = node;
       const selected = selection?.kind === 'node' && members.includes(selection.id);
       const position = dragged?.id === id ? { x: dragged.x, y: dragged.y } : { x, y };
-      const data = { glyph, title, level, members, hasInside, picture };
+      const data = { glyph, title, level, members, hasDetail, picture };
       // Without `measured`, React Flow removes all links until it has measured the cards again: they lose the focus.
       const size = { width, height, measured: { width, height } };
       const card = { id, type: 'card', position, ...size, selected, data } as const;

@@ -9,8 +9,8 @@ import { Slots } from '../../../ui/meter';
 import { Tip } from '../../../ui/tip';
 import { useLessonStepAbout, useLessonStepTrouble } from '../../state/lesson/about';
 import { afterNumber } from '../../../ui/format';
-import { CanOpen, toggleCard } from '../inside/open-cards';
-import { CardInside } from '../inside/parts';
+import { CanOpen, toggleCard } from '../detail/open-cards';
+import { OpenedDetail } from '../detail/parts';
 import { useIsPointed } from '../../state/pointed';
 import { part } from '../../state/loading/part';
 import type { Level, Picture } from '../layout/types';
@@ -35,7 +35,7 @@ import styles from './node-card.module.css';
 import { useCardSummary, useSide } from './side';
 import { placeTag } from './tag-place';
 
-const NodeInside = part('The inside of the node', async () => (await import('./node-inside')).NodeInside, {
+const NodeDetail = part('The inside of the node', async () => (await import('./node-detail')).NodeDetail, {
   waiting: null,
 });
 
@@ -45,7 +45,7 @@ export type CardNode = Node<
     title: string;
     level: Level;
     members: readonly string[];
-    hasInside: boolean;
+    hasDetail: boolean;
     picture: Picture;
   },
   'card'
@@ -99,7 +99,7 @@ export const NodeCard = memo(function NodeCard({
   const isNear = useStore((store) => store.transform[2] > NEAR);
   const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
   const room = { id, level, width };
-  const mark = use(CanOpen) && data.hasInside && !isGroup && (
+  const mark = use(CanOpen) && data.hasDetail && !isGroup && (
     <OpenMark id={id} isOpened={level === 'opened'} />
   );
   const looks = classes(
@@ -115,7 +115,7 @@ export const NodeCard = memo(function NodeCard({
       <>
         <div className={classes(looks, styles.opened)}>
           <Handles />
-          <CardInside
+          <OpenedDetail
             id={id}
             members={data.members}
             glyph={data.glyph}
@@ -147,7 +147,7 @@ export const NodeCard = memo(function NodeCard({
             ) : (
               summary && <Body summary={summary} room={room} />
             )}
-            {isNear && own && !isGroup && summary?.life !== 'down' && <NodeInside id={id} />}
+            {isNear && own && !isGroup && summary?.life !== 'down' && <NodeDetail id={id} />}
           </div>
         </div>
       </Tip>
@@ -182,7 +182,7 @@ function Handles() {
   );
 }
 
-/** The mark in the corner of a card that has an inside. The key `O` does the same, so Tab passes over it. */
+/** The mark in the corner of a card that has a detail. The key `O` does the same, so Tab passes over it. */
 function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
   const label = `${isOpened ? 'Hide' : 'Show'} the inside`;
   const Icon = isOpened ? Minimize2 : Maximize2;

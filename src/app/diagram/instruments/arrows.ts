@@ -1,5 +1,5 @@
 /** Draws the messages of the followed case as labelled arrows, each in a row of its own. Pure. */
-import type { Arrow, Opened, ShownInsides } from '../../../protocol/messages';
+import type { Arrow, Opened, DetailsView } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import type { Box, Point } from '../canvas/geometry';
 import type { Card } from '../layout/types';
@@ -7,7 +7,7 @@ import { disc, group, line, outline, text, type Ink, type Leg, type Mark } from 
 import { cross, inkOf, pieceMarks, pieceWidth } from './signs';
 import { fitted } from './type';
 
-type Shown = ShownInsides['arrows'][number];
+type Shown = DetailsView['arrows'][number];
 type Label = Omit<Arrow, 'from' | 'to' | 'at'>;
 
 const PILL = 22;

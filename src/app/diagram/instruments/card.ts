@@ -1,11 +1,11 @@
 /** Draws what is in an opened card: its head, and its instruments side by side. Pure. */
 import { formatRate } from '../../../scenario/signal-format';
 import type {
-  Inside,
+  CardDetail,
   Instrument,
   LabelledValue,
   SummaryView,
-  ShownInsides,
+  DetailsView,
 } from '../../../protocol/messages';
 import { readingOf, stateOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';
@@ -20,7 +20,7 @@ export interface CardAsk extends Size {
   summary: SummaryView;
   /** The user's fault on the node that its summary does not show, in words; empty for none. */
   fault: string;
-  insides: ShownInsides;
+  details: DetailsView;
 }
 
 const PAD = 14;
@@ -48,8 +48,8 @@ interface Head {
 }
 
 /** A fault takes the place of the settings. */
-function headOf({ summary, fault, insides, width }: CardAsk): Head {
-  const { noun = '', setting = '', chip = '', said }: Partial<Inside> = insides.cards[summary.id] ?? {};
+function headOf({ summary, fault, details, width }: CardAsk): Head {
+  const { noun = '', setting = '', chip = '', said }: Partial<CardDetail> = details.cards[summary.id] ?? {};
   const [state, tone] = stateOf(summary, fault);
   const { value, unit } = summary.headline;
   // A client's own rate has another window than the signals, and would contradict them.
@@ -143,29 +143,29 @@ function boxesFor(instruments: readonly Instrument[], room: Box): Box[] {
 
 /** The drawing of a card that is a phone; null for other cards, and while there is a fault to tell. */
 export function drawPhone(ask: CardAsk): Mark[] | null {
-  const [only, other] = ask.insides.cards[ask.summary.id]?.instruments ?? [];
+  const [only, other] = ask.details.cards[ask.summary.id]?.instruments ?? [];
   if (!only || other || ask.height < ask.width || headOf(ask).stateType.isBold) return null;
   return drawerOf(only)?.asPhone?.(only, ask, ask.summary) ?? null;
 }
 
-export function drawInside(ask: CardAsk): Mark[] {
+export function drawDetail(ask: CardAsk): Mark[] {
   const phone = drawPhone(ask);
   if (phone) return phone;
-  const { summary, insides, width, height } = ask;
-  const { instruments = [], strip } = insides.cards[summary.id] ?? {};
+  const { summary, details, width, height } = ask;
+  const { instruments = [], strip } = details.cards[summary.id] ?? {};
   const side = instruments.map((one) => drawerOf(one)?.headSide?.(one)).find(Boolean);
   const isLow =
     (side ? side === 'left' : height < LOW.height) &&
     width >= (height < FLAT.height ? FLAT.width : LOW.width);
   const [head, free] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
   const [foot, room] = withStrip(strip, free);
-  const all = instrumentsOf(insides);
+  const all = instrumentsOf(details);
   const drawn = boxesFor(instruments, room).flatMap(({ x, y, ...size }, i) => {
     const data = instruments[i];
     if (!data) return [];
     const place = {
       ...size,
-      nowUs: insides.nowUs,
+      nowUs: details.nowUs,
       alike: all.filter(({ is }) => is === data.is),
       signals: summary.signals,
     };
@@ -175,9 +175,9 @@ export function drawInside(ask: CardAsk): Mark[] {
 }
 
 /** The same for screen readers: the head, and for each instrument a sentence and the entries of a list. */
-export function sayInside(ask: CardAsk): (readonly string[])[] {
+export function sayDetail(ask: CardAsk): (readonly string[])[] {
   const { state, said } = headOf(ask);
-  const { instruments = [], strip } = ask.insides.cards[ask.summary.id] ?? {};
+  const { instruments = [], strip } = ask.details.cards[ask.summary.id] ?? {};
   const head = [state, said && labelledValueWords(said), strip?.says[0]].filter(Boolean).join('; ');
-  return [[head], ...instruments.map((one) => drawerOf(one)?.say(one, ask.insides.nowUs) ?? [])];
+  return [[head], ...instruments.map((one) => drawerOf(one)?.say(one, ask.details.nowUs) ?? [])];
 }

@@ -1,5 +1,5 @@
 /** The code that draws each instrument, found by its folder and loaded when a card first shows it. */
-import type { Instrument, SummaryView, ShownInsides } from '../../../protocol/messages';
+import type { Instrument, SummaryView, DetailsView } from '../../../protocol/messages';
 import type { Size } from '../../../ui/use-size';
 import type { Mark } from './marks';
 
@@ -36,17 +36,17 @@ export function drawerOf({ is }: Instrument): Drawer<Instrument> | undefined {
   return loaded.get(is);
 }
 
-export function instrumentsOf(insides?: ShownInsides): Instrument[] {
-  return Object.values(insides?.cards ?? {}).flatMap((inside) => inside?.instruments ?? []);
+export function instrumentsOf(details?: DetailsView): Instrument[] {
+  return Object.values(details?.cards ?? {}).flatMap((detail) => detail?.instruments ?? []);
 }
 
-export function hasDrawers(insides: ShownInsides): boolean {
-  return instrumentsOf(insides).every(({ is }) => loaded.has(is));
+export function hasDrawers(details: DetailsView): boolean {
+  return instrumentsOf(details).every(({ is }) => loaded.has(is));
 }
 
-/** @param insides `all` for a talk, which may open any card without a network */
-export function loadDrawers(insides?: ShownInsides | 'all'): Promise<unknown[]> {
-  const wanted = insides === 'all' ? null : new Set<string>(instrumentsOf(insides).map(({ is }) => is));
+/** @param details `all` for a talk, which may open any card without a network */
+export function loadDrawers(details?: DetailsView | 'all'): Promise<unknown[]> {
+  const wanted = details === 'all' ? null : new Set<string>(instrumentsOf(details).map(({ is }) => is));
   const loads = Object.entries(found).flatMap(([path, load]) => {
     const name = path.split('/')[1] ?? '';
     return (wanted?.has(name) ?? true) ? load().then((drawer) => loaded.set(name, drawer)) : [];

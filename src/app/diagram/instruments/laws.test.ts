@@ -1,5 +1,5 @@
 /**
- * What holds for the insides of all labs. `FAULTLINE_LONG=1 PICTURES=FOLDER npx vitest run src/app/diagram/instruments/laws` also draws their
+ * What holds for the details of all labs. `FAULTLINE_LONG=1 PICTURES=FOLDER npx vitest run src/app/diagram/instruments/laws` also draws their
  * still pictures as SVG, to be looked at.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -18,9 +18,9 @@ import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
 import type { Lab } from '../../../scenario/types';
 import type { Room } from '../layout/types';
-import { drawInside, sayInside } from './card';
+import { drawDetail, sayDetail } from './card';
 import { flawsOfMarks } from './testing/flaws';
-import { askOf, insidesAt, lookAt, stillAt, svgOf } from './testing/look';
+import { askOf, detailsAt, lookAt, stillAt, svgOf } from './testing/look';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
@@ -117,21 +117,21 @@ describe.each(labs)('every card of $id', ({ lab, lesson }) => {
     const ask = { ...all, cards };
     const atUs = Math.round((session.playheadUs + PRESS_SEC * 1e6) / 2);
     session.seek(atUs);
-    const insides = await insidesAt(session, ask);
+    const details = await detailsAt(session, ask);
 
     const straight = new Session(builtIn, { ...session.spec, log: session.log }, { clockMs: () => 0 });
     straight.advance(atUs);
     const before = copyWorld(straight.sim.world);
-    expect(await insidesAt(straight, ask)).toEqual(insides);
+    expect(await detailsAt(straight, ask)).toEqual(details);
     expect(isDeepStrictEqual(copyWorld(straight.sim.world), before)).toBe(true);
 
     const flaws = session.sim.world.nodes.flatMap((node) => {
-      const card = { summary: viewOfSummary(session.sim, node, atUs), fault: '', insides };
-      if (!insides.cards[node.id]) return [];
-      const words = sayInside({ ...card, ...SIZES[0] }).flat();
+      const card = { summary: viewOfSummary(session.sim, node, atUs), fault: '', details };
+      if (!details.cards[node.id]) return [];
+      const words = sayDetail({ ...card, ...SIZES[0] }).flat();
       return [
         ...SIZES.flatMap((size) =>
-          flawsOfMarks(drawInside({ ...card, ...size }), size).map((flaw) => `${size.width} wide: ${flaw}`),
+          flawsOfMarks(drawDetail({ ...card, ...size }), size).map((flaw) => `${size.width} wide: ${flaw}`),
         ),
         ...words.filter((one) => /NaN|undefined|null/.test(one)),
       ].map((flaw) => `${node.id}, ${flaw}`);

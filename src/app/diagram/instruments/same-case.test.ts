@@ -5,14 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../../labs/lessons';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
-import type { ShownInsides } from '../../../protocol/messages';
+import type { DetailsView } from '../../../protocol/messages';
 import { pausedStep, pressesOf } from './testing/steps';
 
 const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ id, lab: (await openLab(id)).lab, lesson: await loadLesson(id) })),
 );
 
-const casesIn = ({ cards }: ShownInsides): string[] =>
+const casesIn = ({ cards }: DetailsView): string[] =>
   [...new Set(Object.values(cards).flatMap((card) => card?.follows ?? []))].sort();
 
 describe.each(
@@ -21,8 +21,8 @@ describe.each(
   it('follows the same case in the break and in the fix', async () => {
     for (const press of pressesOf(lab.scenario.seed)) {
       const [broken, cured] = [await pausedStep(id, 0, press), await pausedStep(id, 1, press)];
-      expect(casesIn(cured.insides), JSON.stringify(press)).toEqual(casesIn(broken.insides));
-      if (casesIn(broken.insides).length === 0) return;
+      expect(casesIn(cured.details), JSON.stringify(press)).toEqual(casesIn(broken.details));
+      if (casesIn(broken.details).length === 0) return;
     }
   }, 120_000);
 });

@@ -1,10 +1,10 @@
 /** The strip at the lower edge of an opened card: a defence, its empty place, or its cost. Pure. */
-import type { Inside } from '../../../protocol/messages';
+import type { CardDetail } from '../../../protocol/messages';
 import type { Box } from '../canvas/geometry';
 import { box, type Ink, type Mark, type Paint } from './marks';
 import { fitted } from './type';
 
-type Strip = NonNullable<Inside['strip']>;
+type Strip = NonNullable<CardDetail['strip']>;
 
 const LOOKS: Readonly<Record<Strip['is'], readonly [Paint, Ink]>> = {
   off: [{ stroke: 'you', thick: 2, dash: [6, 6] }, 'you'],

@@ -1,5 +1,5 @@
 /** Draws the last messages of a wire beside it, on the side on which their dots travel, the newest nearest to the sender. Pure. */
-import type { Opened, ShownInsides } from '../../../protocol/messages';
+import type { Opened, DetailsView } from '../../../protocol/messages';
 import { headingOnTrack, placeOnTrack, touch, type Box, type Point, type Track } from '../canvas/geometry';
 import { LANE, type Scene } from '../canvas/scene';
 import type { Size } from '../../../ui/use-size';
@@ -9,7 +9,7 @@ import { around, group, outline, type Leg, type Mark } from './marks';
 import { pieceMarks, pieceWidth } from './signs';
 import { labelledValueMarks, labelledValueWidth } from './type';
 
-type Wire = ShownInsides['wires'][number];
+type Wire = DetailsView['wires'][number];
 
 const HEIGHT = 24;
 const CLEAR = 3;
@@ -92,7 +92,7 @@ function drawWire(
 
 /** What would cover a card, a fault or another piece is left out. */
 export function drawWires(
-  { wires, arrows }: Pick<ShownInsides, 'wires' | 'arrows'>,
+  { wires, arrows }: Pick<DetailsView, 'wires' | 'arrows'>,
   links: Opened['links'],
   scene: Scene,
   room: Picture,

@@ -22,7 +22,7 @@ export interface Wish {
 export function openedNodes(nodes: Readonly<Opened['nodes']>, opened: readonly OpenedCard[]): OpenedCard[] {
   return opened.flatMap((card) =>
     nodes
-      .filter(({ id, group, hasInside }) => hasInside && (id === card.id || group === card.id))
+      .filter(({ id, group, hasDetail }) => hasDetail && (id === card.id || group === card.id))
       .map(({ id }) => ({ ...card, id }))
       .concat(card.asOne ? [card] : []),
   );

@@ -5,7 +5,7 @@ import type { Sketch, CodeVerdict } from '../../../nodes/own-code/shown';
 import styles from '../canvas/canvas.module.css';
 import type { Box } from '../canvas/geometry';
 import { useOverlay } from '../canvas/overlay';
-import { Drawing } from '../inside/drawing';
+import { Drawing } from '../detail/drawing';
 import type { Picture } from '../layout/types';
 import { controller } from '../../state/run/controller';
 import { useHistory } from '../../state/run/history';

@@ -54,11 +54,11 @@ function rowsOf(cards: readonly Card[], arrows: readonly Ends[], links: readonly
  * The token bucket of the lower of two senders comes first in its card, so that sender must stand at the left.
  * @returns the row of such senders, also while the buckets are switched off; else −1
  */
-function swappedRow({ insides }: Seen, rows: Rows): number {
+function swappedRow({ details }: Seen, rows: Rows): number {
   return rows.findIndex(
     (row, i) =>
       row.length === 2 &&
-      insides.cards[rows[i + 1]?.[0]?.id ?? '']?.instruments.some(
+      details.cards[rows[i + 1]?.[0]?.id ?? '']?.instruments.some(
         (one) => one.is === 'vessel' && one.holds === 'tokens' && (one.isOff ?? one.name === row[1]?.id),
       ),
   );
@@ -71,12 +71,12 @@ function hubsOf(far: readonly Ends[]): string[] {
   return hub === undefined ? [] : [hub, ...hubsOf(far.filter((ends) => !joins(ends, hub)))];
 }
 
-const isScreen = ({ insides }: Seen, { id }: Card): boolean =>
-  insides.cards[id]?.instruments[0]?.is === 'screen';
+const isScreen = ({ details }: Seen, { id }: Card): boolean =>
+  details.cards[id]?.instruments[0]?.is === 'screen';
 
 function heightOf(seen: Seen, card: Card, least: number): number {
   if (isScreen(seen, card)) return FIXED.screen;
-  const most = seen.insides.cards[card.id]?.instruments[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
+  const most = seen.details.cards[card.id]?.instruments[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
   const tries = HEIGHTS.filter(
     (height) => height <= most && height >= Math.min(least, LEAST.ofWide * card.height),
   ).map((height) => ({
@@ -136,14 +136,14 @@ function between(a: Card, b: Card, isAside: boolean): Curve[] {
 }
 
 /** The arrows and links by the ids of their cards. A link that arrows stand for is null. */
-function endsIn({ insides, opened }: Seen, { cards, ways }: Picture) {
+function endsIn({ details, opened }: Seen, { cards, ways }: Picture) {
   const idOf = (id: string): string | undefined =>
     cards.find((one) => one.id === id || one.nodes.includes(id))?.id;
   const onCards = <T extends Ends>(one: T): T | null => {
     const [from, to] = [idOf(one.from), idOf(one.to)];
     return from === undefined || to === undefined || from === to ? null : { ...one, from, to };
   };
-  const arrows = insides.arrows.flatMap((arrow) => onCards(arrow) ?? []);
+  const arrows = details.arrows.flatMap((arrow) => onCards(arrow) ?? []);
   const links = opened.links.map((link, i) => {
     const ends = ways[i] ? onCards(link) : null;
     return ends && !arrows.some((arrow) => joins(arrow, ends.from) && joins(arrow, ends.to)) ? ends : null;
@@ -199,7 +199,7 @@ export function drawColumn(seen: Seen, wide: Picture, width: number): Part {
     return isFar(rows, ends) ? around(a, b, lane) : between(a, b, isAside);
   });
   const picture = { cards, ways, frames: [], lines: [], width, height: y, pans: false };
-  const bare = { ...seen, insides: { ...seen.insides, arrows: [] } };
+  const bare = { ...seen, details: { ...seen.details, arrows: [] } };
   return drawTopology(
     bare,
     picture,

@@ -1,6 +1,6 @@
-/** The inside of an opened card. A narrow head leaves out its number or its setting, so these get small lines below it. Pure. */
+/** The detail of an opened card. A narrow head leaves out its number or its setting, so these get small lines below it. Pure. */
 import { widthOf } from '../../../ui/text-width';
-import { drawInside, headY, type CardAsk } from '../instruments/card';
+import { drawDetail, headY, type CardAsk } from '../instruments/card';
 import { text, type Mark, type Type } from '../instruments/marks';
 import { broken, labelledValueWords, STRESS } from '../instruments/type';
 import { boundsOf, costOf, flattened } from './part';
@@ -16,8 +16,8 @@ const wordsIn = (marks: readonly Mark[]): string =>
     .join(' ');
 
 /** The words of the head that its marks lack. */
-function missingIn(marks: readonly Mark[], { insides, summary }: CardAsk): [string, Type][] {
-  const { said, setting = '' } = insides.cards[summary.id] ?? {};
+function missingIn(marks: readonly Mark[], { details, summary }: CardAsk): [string, Type][] {
+  const { said, setting = '' } = details.cards[summary.id] ?? {};
   const drawn = wordsIn(marks.filter(({ is }) => is === 'text'));
   const all: [string, Type][] = [
     [said ? labelledValueWords(said) : '', { ink: STRESS[said?.stress ?? 'calm'], isBold: true }],
@@ -38,7 +38,7 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
       broken(words, width - 2 * PAD, type).map((one) => ({ one, type })),
     );
     const lower = { ...ask, height: height - lines.length * LINE };
-    const marks = drawInside(lower);
+    const marks = drawDetail(lower);
     // A setting is not worth a word of an instrument.
     const isLoss = some.some(([, type]) => !type.isBold) && wordsIn(marks) !== wordsIn(usual);
     if (isLoss || headY(lower) !== y || missingIn(marks, ask).length !== missing.length) return usual;
@@ -63,8 +63,8 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
 }
 
 export function drawOpened(ask: CardAsk): { marks: Mark[]; lacks: number } {
-  const usual = drawInside(ask);
-  const { instruments = [] } = ask.insides.cards[ask.summary.id] ?? {};
+  const usual = drawDetail(ask);
+  const { instruments = [] } = ask.details.cards[ask.summary.id] ?? {};
   const keys = usual.map((mark) => mark.is === 'group' && mark.key);
   const lacks = instruments.filter(({ is }, i) => !keys.includes(`${is} ${i}`)).length;
   return { marks: withWholeHead(usual, ask), lacks };

@@ -1,5 +1,5 @@
 /** Draws the cards of a run with all that is on and between them, as the page does while a step has paused. Pure. */
-import type { SummaryView, ShownInsides, Traffic } from '../../../protocol/messages';
+import type { SummaryView, DetailsView, Traffic } from '../../../protocol/messages';
 import { paletteOf } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
 import { faultOn, openClips } from '../../state/run/open-clips';
@@ -10,7 +10,7 @@ import { cardSummary } from '../canvas/group-summary';
 import { cutOf } from '../canvas/partition-line';
 import { sceneOf, type Scene } from '../canvas/scene';
 import { drawArrows, replacedLinks } from '../instruments/arrows';
-import { drawPhone, headY, sayInside } from '../instruments/card';
+import { drawPhone, headY, sayDetail } from '../instruments/card';
 import { instrumentsOf } from '../instruments/drawers';
 import { box, ORIGIN, text, type Mark } from '../instruments/marks';
 import { diamond } from '../instruments/signs';
@@ -27,11 +27,11 @@ import { drawOpened } from './opened';
 import { boundsOf, flattened, keyMarks, through, type Part, type Sight } from './part';
 
 export interface Seen extends Sight {
-  insides: ShownInsides;
+  details: DetailsView;
   traffic: Traffic;
 }
 
-function linkMarks({ opened, summaries, insides, traffic }: Seen, picture: Picture, scene: Scene): Mark[] {
+function linkMarks({ opened, summaries, details, traffic }: Seen, picture: Picture, scene: Scene): Mark[] {
   const pen = new MarksPen();
   const view = {
     palette: paletteOf((name) => name),
@@ -42,7 +42,7 @@ function linkMarks({ opened, summaries, insides, traffic }: Seen, picture: Pictu
     down: new Set(summaries.flatMap(({ id, life }) => (life === 'down' ? [id] : []))),
     zoom: 1,
     lit: null,
-    replaced: new Map(replacedLinks(insides.arrows, picture.cards, opened.nodes, opened.links)),
+    replaced: new Map(replacedLinks(details.arrows, picture.cards, opened.nodes, opened.links)),
   };
   drawLinks(pen, scene, traffic, view);
   drawMessages(pen, scene, traffic, view);
@@ -63,7 +63,7 @@ export function drawCard(seen: Seen, card: Card): Part {
   const [summary, node] = [summaryOf(seen, card), seen.opened.nodes.find((one) => one.id === nodes[0])];
   if (!summary || !node) return { marks: [], says: [] };
   const fault = faultOn(seen, id);
-  const ask = { ...card, summary, fault, glyph: node.glyph, insides: seen.insides, nowUs: seen.position.us };
+  const ask = { ...card, summary, fault, glyph: node.glyph, details: seen.details, nowUs: seen.position.us };
   if (level !== 'opened') {
     const usual = { fill: 'raised', stroke: 'line2', thick: 1 } as const;
     const behind = (nodes.length > 1 ? [6, 3] : []).map((by) =>
@@ -83,7 +83,7 @@ export function drawCard(seen: Seen, card: Card): Part {
   const body = phone
     ? bodyMarks(card, 28, summary, { fill: 'ground', stroke: 'link', thick: 3 })
     : bodyMarks(card, 14, summary, { fill: 'panel', stroke: 'link', thick: 1 });
-  const [[head = ''] = [], ...instruments] = sayInside(ask);
+  const [[head = ''] = [], ...instruments] = sayDetail(ask);
   // A phone has no head, and the entries of a list say more than a sentence that only announces them.
   const [sentence = '', ...entries] = instruments[0] ?? [];
   const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
@@ -142,8 +142,8 @@ function wordsIn(marks: readonly Mark[]): Box[] {
 }
 
 /** A reader cannot point at a diamond to learn what it means. */
-function diamondKeys({ insides }: Seen, marks: readonly Mark[]): Mark[] {
-  const rows = instrumentsOf(insides).flatMap((one) =>
+function diamondKeys({ details }: Seen, marks: readonly Mark[]): Mark[] {
+  const rows = instrumentsOf(details).flatMap((one) =>
     one.is === 'attempts' && 'rows' in one ? [...one.rows] : [],
   );
   const [why] = rows.flatMap((row) => ('why' in row ? (row.why ?? []) : []));
@@ -168,9 +168,9 @@ export function drawTopology(seen: Seen, picture: Picture, own: readonly Mark[] 
   const scene = sceneOf(links, picture);
   const cards = picture.cards.map((card) => drawCard(seen, card));
   const walls = wallMarks(seen, picture);
-  const arrows = wordsIn([...own, ...drawArrows(seen.insides.arrows, picture.cards)]);
+  const arrows = wordsIn([...own, ...drawArrows(seen.details.arrows, picture.cards)]);
   const covered = [...(scene.covered ?? []), ...arrows];
-  const wires = [...own, ...drawWires(seen.insides, links, { ...scene, covered }, picture)];
+  const wires = [...own, ...drawWires(seen.details, links, { ...scene, covered }, picture)];
   // No link, wall or label may strike through the words of the followed case.
   const words = wordsIn(wires);
   const isClear = (mark: Mark): boolean =>

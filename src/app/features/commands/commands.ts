@@ -8,7 +8,7 @@ import { compareCommands } from '../compare/compare-commands';
 import { disarmPartition, usePartitionTool } from '../../diagram/canvas/partition-tool';
 import { formatSpeed } from '../../../ui/format';
 import { guideCommands } from '../guide/guide-commands';
-import { openCardCommand } from '../../diagram/inside/command';
+import { openCardCommand } from '../../diagram/detail/command';
 import { closeTool, themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
 import { startWith } from '../../state/run/baseline';
 import { controller } from '../../state/run/controller';

@@ -1,8 +1,8 @@
 /** Draws what is in the opened cards of a picture into a file, and what is on their wires. */
-import type { Opened, SummaryView, ShownInsides } from '../../../protocol/messages';
+import type { Opened, SummaryView, DetailsView } from '../../../protocol/messages';
 import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
-import { drawInside } from '../../diagram/instruments/card';
+import { drawDetail } from '../../diagram/instruments/card';
 import { drawWires } from '../../diagram/instruments/wires';
 import type { Picture } from '../../diagram/layout/types';
 import { drawMarks, type Tokens } from '../../diagram/instruments/paint';
@@ -16,15 +16,15 @@ export interface Placed {
 
 interface Shows {
   summaries: readonly SummaryView[];
-  insides: ShownInsides;
+  details: DetailsView;
   /** The user's fault on a card, in words; empty for none. */
   faultOn: (id: string) => string;
 }
 
-export function drawInsides(
+export function drawDetails(
   pen: Pen,
   { picture, scene, links }: Placed,
-  { summaries, insides, faultOn }: Shows,
+  { summaries, details, faultOn }: Shows,
   tokens: Tokens,
 ): void {
   for (const card of picture.cards.filter(({ level }) => level === 'opened')) {
@@ -33,7 +33,7 @@ export function drawInsides(
       summaries.filter(({ id }) => card.nodes.includes(id)),
     );
     if (summary)
-      drawMarks(pen, drawInside({ ...card, summary, fault: faultOn(card.id), insides }), tokens, card);
+      drawMarks(pen, drawDetail({ ...card, summary, fault: faultOn(card.id), details }), tokens, card);
   }
-  drawMarks(pen, drawWires(insides, links, scene, picture), tokens);
+  drawMarks(pen, drawWires(details, links, scene, picture), tokens);
 }

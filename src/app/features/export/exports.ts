@@ -9,14 +9,14 @@ import { readTokens } from '../../../ui/colours';
 import { useOverlay } from '../../diagram/canvas/overlay';
 import { shownTopology } from '../../diagram/canvas/shown-topology';
 import { formatMoment, formatNumber } from '../../../ui/format';
-import { useInsides } from '../../diagram/inside/feed';
+import { useDetails } from '../../diagram/detail/feed';
 import { controller } from '../../state/run/controller';
 import { faultOn } from '../../state/run/open-clips';
 import { notify, useLab } from '../../state/run/store';
 import { drawSpaceTime } from '../../views/space-time/draw';
 import { sight } from '../../views/space-time/geometry';
 import { lensNow, pictureNow, useStage } from '../../views/space-time/stage';
-import { drawInsides } from './cards';
+import { drawDetails } from './cards';
 import { drawMarks } from '../../diagram/instruments/paint';
 import { fileName, type NameParts } from './names';
 import { pngOf, saveBlob } from '../../../ui/save-file';
@@ -81,14 +81,14 @@ export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
     const place = shown.placed.picture.cards.find(({ id }) => id === card.getAttribute('data-id'));
     if (place) traceCard(pen, card, place);
   }
-  const { insides } = useInsides.getState();
-  if (insides) {
+  const { details } = useDetails.getState();
+  if (details) {
     const shows = {
       summaries: Object.values(state.summaries),
-      insides,
+      details,
       faultOn: (id: string) => faultOn(state, id),
     };
-    drawInsides(pen, { ...shown.placed, links: state.opened?.links ?? [] }, shows, readTokens());
+    drawDetails(pen, { ...shown.placed, links: state.opened?.links ?? [] }, shows, readTokens());
   }
   drawMarks(pen, useOverlay.getState().marks, readTokens());
   await savePicture({ ...frame, text: pen.file(frame, titleOf('topology')) }, form, 'topology', {

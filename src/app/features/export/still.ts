@@ -1,5 +1,5 @@
 /** The first picture of a lab at one moment of a run, as marks. Pure: it needs no browser. */
-import type { ShownInsides } from '../../../protocol/messages';
+import type { DetailsView } from '../../../protocol/messages';
 import type { Lab, OpenedCard } from '../../../scenario/types';
 import { loadDrawers } from '../../diagram/instruments/drawers';
 import type { Mark } from '../../diagram/instruments/marks';
@@ -17,10 +17,10 @@ import { scheduleStill } from '../../views/schedule/still';
 import { transactionsStill } from '../../views/transactions/still';
 import type { Size } from '../../../ui/use-size';
 
-export interface Moment extends Omit<Seen, 'insides'> {
+export interface Moment extends Omit<Seen, 'details'> {
   /** With the picture of its step. */
   lab: Lab;
-  insidesOf: (cards: readonly OpenedCard[]) => Promise<ShownInsides>;
+  detailsOf: (cards: readonly OpenedCard[]) => Promise<DetailsView>;
 }
 
 export interface Still extends Size {
@@ -61,8 +61,8 @@ async function cardsOf(moment: Moment, room: Room): Promise<Part> {
   const pictures = rooms.map((one) => placeWished(lab, wished, links, one, opening));
   const isShown = ({ id }: OpenedCard): boolean =>
     pictures.some((one) => one.cards.some((card) => card.id === id));
-  const seen = { ...moment, insides: await moment.insidesOf(openedNodes(nodes, opened).filter(isShown)) };
-  await loadDrawers(seen.insides);
+  const seen = { ...moment, details: await moment.detailsOf(openedNodes(nodes, opened).filter(isShown)) };
+  await loadDrawers(seen.details);
   const fitting = pictures.filter(({ pans }, i) => !pans || i === pictures.length - 1);
   const draw = (picture: Picture) => {
     const part = room.isPhone ? drawColumn(seen, picture, room.width) : drawTopology(seen, picture);

@@ -6,7 +6,7 @@ import { Dialog } from '../../../ui/dialog';
 import { useRowSetting } from '../../charts/live/use-row';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
 import type { Shown } from '../../views/picture';
-import { useOpenedCards, useShownPicture } from '../../diagram/inside/open-cards';
+import { useOpenedCards, useShownPicture } from '../../diagram/detail/open-cards';
 import { useLab } from '../../state/run/store';
 import { COMPARING, TOPOLOGY } from '../../state/view-choice';
 import { useShownViews } from '../../views/use-shown-views';

@@ -70,7 +70,7 @@ export async function prepare(shot: Shot, set: HTMLElement): Promise<Take> {
     const isFirst = useTaken.getState().shot === null;
     const still = await controller.ask('still', { us, speed, ...ask });
     if (!still) throw new Error('The run has ended.');
-    await loadDrawers(still.insides);
+    await loadDrawers(still.details);
     const row = (await charts?.read()) ?? null;
     const failure = codeFailure(useLab.getState());
     useTaken.setState({ shot, row, line: failure ? [{ text: failure }] : shot.lineAt(us, still.narration) });

@@ -5,7 +5,7 @@ import { ActionMenu } from '../../diagram/canvas/action-menu';
 import { Canvas } from '../../diagram/canvas/canvas';
 import { ChosenMessage } from '../../diagram/canvas/letter';
 import { useSize, type Size } from '../../../ui/use-size';
-import { useOpenedCards } from '../../diagram/inside/open-cards';
+import { useOpenedCards } from '../../diagram/detail/open-cards';
 import { Missing } from '../../state/loading/missing';
 import { NONE, useLab } from '../../state/run/store';
 import styles from './scaled-picture.module.css';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { preloadLetters } from '../../diagram/canvas/letter/parts';
 import { Plot } from '../../charts/live/lazy-plot';
-import { CardInside, Wires } from '../../diagram/inside/parts';
+import { OpenedDetail, Wires } from '../../diagram/detail/parts';
 import { loadDrawers } from '../../diagram/instruments/drawers';
 import { loadMenus } from '../../state/loading/menu-code';
 import { controller } from '../../state/run/controller';
@@ -26,11 +26,11 @@ export function usePrepared(): boolean {
       planTalk(),
       Plot.preload(),
       preloadLetters(),
-      CardInside.preload(),
+      OpenedDetail.preload(),
       Wires.preload(),
       loadDrawers('all'),
-      controller.look('insides', {
-        cards: opened?.nodes.filter(({ hasInside }) => hasInside).map(({ id }) => ({ id })) ?? [],
+      controller.look('details', {
+        cards: opened?.nodes.filter(({ hasDetail }) => hasDetail).map(({ id }) => ({ id })) ?? [],
         names: {},
       }),
       import('../../features/commands/palette'),

@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { BoardFrame } from '../../../nodes/serving/shown';
 import type { SummaryView } from '../../../protocol/messages';
 import { PartitionTool } from '../../diagram/canvas/partition';
-import { Drawing } from '../../diagram/inside/drawing';
+import { Drawing } from '../../diagram/detail/drawing';
 import { NONE, useLab } from '../../state/run/store';
 import { sayClients } from '../ring/words';
 import styles from './board.module.css';

@@ -1,7 +1,7 @@
 import { Check, X } from 'lucide-react';
 import type { ReplicatedLog } from '../../../nodes/serving/shown';
 import { touch, type Box, type Point } from '../../diagram/canvas/geometry';
-import { Drawing } from '../../diagram/inside/drawing';
+import { Drawing } from '../../diagram/detail/drawing';
 import { arrowMarks } from '../../diagram/instruments/arrows';
 import { around, group, ORIGIN } from '../../diagram/instruments/marks';
 import { pieceMarks, pieceWidth } from '../../diagram/instruments/signs';

@@ -3,7 +3,7 @@ import { useMemo, useRef, type CSSProperties } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/shown';
 import { formatMoment } from '../../../ui/format';
 import { useSize } from '../../../ui/use-size';
-import { Drawing } from '../../diagram/inside/drawing';
+import { Drawing } from '../../diagram/detail/drawing';
 import { sayArrow } from '../../diagram/instruments/arrows';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

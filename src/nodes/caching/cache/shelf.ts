@@ -2,11 +2,11 @@
 import { US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
 import type { EvictionPolicy } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
-import type { Seen } from '../../serving/insides/contract';
-import { keyOf } from '../../serving/insides/sent';
-import { keyWord, scanNumber, type Shelf, type Slot, type Slots } from '../../serving/insides/slots';
+import type { Seen } from '../../serving/details/contract';
+import { keyOf } from '../../serving/details/sent';
+import { keyWord, scanNumber, type Shelf, type Slot, type Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
-import { followed } from './inside-reader';
+import { followed } from './detail-reader';
 import type { cacheParams } from './params';
 import { contentsOf, LOOKUPS, type CacheNodeState, type Contents, type Lookups } from './state';
 

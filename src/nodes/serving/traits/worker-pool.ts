@@ -114,7 +114,7 @@ export const ownPool: Trait<Server, Pooled> = {
   },
   summary,
   inspect: ({ station }) => ({ station: { busy: station.busy, waiting: waitingCount(station) } }),
-  inside: 'worker-pool',
+  detail: 'worker-pool',
 };
 
 function resize(ctx: Server, { station }: Pooled): void {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../../../kernel/time';
 import { inputsOf, problemsOf } from '../../../labs/testing/runs';
-import { showInsides } from '../../../run/cards/insides';
+import { viewOfDetails } from '../../../run/cards/details';
 import { createLog } from '../../../run/history/log';
 import { viewOf } from '../../../run/metrics/view';
 import { Session } from '../../../run/session';
@@ -12,7 +12,7 @@ import type { KnobValues } from '../../../scenario/build';
 import type { Catalogue } from '../../../scenario/catalogue';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
-import { inside } from '../../serving/traits/insides/worker-pool';
+import { detail } from '../../serving/traits/details/worker-pool';
 import { kind } from './example';
 import { invariant } from './never-oversold';
 
@@ -22,7 +22,7 @@ const scenario = JSON.parse(/```json\n([^`]+)```/.exec(page)?.[1] ?? '') as Scen
 const catalogue: Catalogue = {
   kind: (name) => (name === kind.kind ? kind : builtIn.kind(name)),
   invariant: () => invariant,
-  inside: () => inside,
+  detail: () => detail,
 };
 
 function run(inputs: readonly string[], knobs: KnobValues = {}): Session {
@@ -51,9 +51,9 @@ it('the timeout follows its parameter', () => {
   expect(view.count('office.sold', 7, 10)).toBe(0);
 });
 
-it('the pool follows its parameter, and gives groups and an inside', () => {
-  const { cards } = showInsides(run(['5s set office.workers 7']), { cards: [{ id: 'office' }], names: {} });
+it('the pool follows its parameter, and gives groups and a detail', () => {
+  const { cards } = viewOfDetails(run(['5s set office.workers 7']), { cards: [{ id: 'office' }], names: {} });
   expect(cards.office?.instruments).toMatchObject([{ is: 'seats', count: 7 }]);
-  expect(kind.inside).toBe(inside.kind);
+  expect(kind.detail).toBe(detail.kind);
   expect(Object.keys(kind.groups ?? {})).toEqual(['Workers', 'Timeouts']);
 });

@@ -6,16 +6,16 @@ import type { Named } from '../drawers';
 import { pausedStep, pressesOf } from '../testing/steps';
 
 async function stepOf(id: string, index: number, press: ReturnType<typeof pressesOf>[number]) {
-  const { insides, session } = await pausedStep(id, index, press);
-  const first = (card: string) => insides.cards[card]?.instruments[0];
+  const { details, session } = await pausedStep(id, index, press);
+  const first = (card: string) => details.cards[card]?.instruments[0];
   return {
-    ...insides,
+    ...details,
     session,
     slots: (card: string) => first(card) as Named<'slots'>,
     phone: (card: string) => first(card) as Named<'screen'>,
     /** The first arrow between two nodes whose ids begin like this. */
     arrow: (from: string, to: string) =>
-      insides.arrows.find((one) => one.from.startsWith(from) && one.to.startsWith(to)),
+      details.arrows.find((one) => one.from.startsWith(from) && one.to.startsWith(to)),
   };
 }
 

@@ -4,20 +4,20 @@ import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { runFor } from '../../../../labs/testing/runs';
 import type { Instrument } from '../../../../protocol/messages';
 import { viewOf } from '../../../../run/metrics/view';
-import { askOf, insidesAt } from '../testing/look';
+import { askOf, detailsAt } from '../testing/look';
 import { pausedStep, pressesOf } from '../testing/steps';
 
 async function stepOf(id: string, index: number) {
   const [press] = pressesOf((await openLab(id)).lab.scenario.seed);
-  const { session, insides } = await pausedStep(id, index, press);
+  const { session, details } = await pausedStep(id, index, press);
   const of = <N extends Instrument['is']>(name: N, card?: string) =>
-    Object.entries(insides.cards)
+    Object.entries(details.cards)
       .flatMap(([key, one]) => (card === undefined || key === card ? (one?.instruments ?? []) : []))
       .filter((one): one is Extract<Instrument, { is: N }> => one.is === name);
   return {
     of,
-    arrows: insides.arrows,
-    fates: insides.arrows.flatMap(({ fate }) => fate ?? []),
+    arrows: details.arrows,
+    fates: details.arrows.flatMap(({ fate }) => fate ?? []),
     phones: of('screen'),
     verdicts: of('screen').map(({ verdict }) => verdict?.text),
     rows: of('log').flatMap((log) => (log.form === 'row' ? log.rows : [])),
@@ -128,7 +128,7 @@ describe.each(Object.keys(CLAIMS).filter((id) => testedLabs.some((lab) => lab.id
 it('the phone of a user who reaches no server of the quorum store says so', async () => {
   const { lab } = await openLab('quorum-store');
   const session = runFor(lab, 8, { inputs: ['2s isolate c1'] });
-  const { cards, arrows } = await insidesAt(session, askOf(lab, session, lab.opening?.opened ?? []));
+  const { cards, arrows } = await detailsAt(session, askOf(lab, session, lab.opening?.opened ?? []));
   expect(cards.c1?.instruments).toMatchObject([
     { items: [{ text: 'No answer' }], verdict: { stress: 'hurts' } },
   ]);

@@ -7,10 +7,10 @@ import type { Named } from '../drawers';
 import { pausedStep, pressesOf } from '../testing/steps';
 
 async function stepOf(id: string, index: number, press: ReturnType<typeof pressesOf>[number]) {
-  const { insides, session } = await pausedStep(id, index, press);
-  const all = (card: string) => insides.cards[card]?.instruments ?? [];
+  const { details, session } = await pausedStep(id, index, press);
+  const all = (card: string) => details.cards[card]?.instruments ?? [];
   return {
-    ...insides,
+    ...details,
     all,
     gauge: (metric: string) => gaugeOf(session, metric),
     count: (metric: string) => viewOf(session).count(metric, press.atSec),
@@ -19,7 +19,7 @@ async function stepOf(id: string, index: number, press: ReturnType<typeof presse
     rows: (card: string) => (all(card)[0] as Extract<Named<'log'>, { form: 'row' }>).rows,
     /** The first wording and the fate of each arrow between nodes whose ids begin like this. */
     between: (from: string, to: string) =>
-      insides.arrows
+      details.arrows
         .filter((one) => one.from.startsWith(from) && one.to.startsWith(to))
         .map(({ text, fate }) => [text.split('|')[0], fate].filter(Boolean).join(': ')),
   };

@@ -7,16 +7,16 @@ import { pausedStep, pressesOf } from '../testing/steps';
 
 async function stepOf(id: string, index: number) {
   const [press] = pressesOf((await openLab(id)).lab.scenario.seed);
-  const { session, insides } = await pausedStep(id, index, press);
+  const { session, details } = await pausedStep(id, index, press);
   const of = <N extends Instrument['is']>(name: N, card: string) =>
-    (insides.cards[card]?.instruments ?? []).filter(
+    (details.cards[card]?.instruments ?? []).filter(
       (one): one is Extract<Instrument, { is: N }> => one.is === name,
     );
   return {
     of,
-    arrows: insides.arrows,
+    arrows: details.arrows,
     said: (from: string, to: string) =>
-      insides.arrows
+      details.arrows
         .filter((one) => one.from === from && one.to === to)
         .map(({ text }) => text.split('|')[0]),
     verdict: (card: string) => of('screen', card)[0].verdict?.text,

@@ -6,7 +6,7 @@ import { play } from '../../../../run/lesson/play';
 import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
 import type { Named } from '../drawers';
-import { askOf, insidesAt } from '../testing/look';
+import { askOf, detailsAt } from '../testing/look';
 
 /** The opened cards at the end of a lesson step, or so long after its press, and the figure of the lesson step then. */
 async function seenIn(id: string, index: number, toSec?: number) {
@@ -15,7 +15,7 @@ async function seenIn(id: string, index: number, toSec?: number) {
   const { now } = lessonStepsOf(lesson)[index];
   const figure = { ...now.figure, toSec: toSec ?? now.figure.toSec };
   const { session, value } = play(builtIn, lab, { ...now, figure }, { seed: lab.scenario.seed, atSec: 6 });
-  const { cards } = await insidesAt(session, askOf(lab, session, lab.opening?.opened ?? []));
+  const { cards } = await detailsAt(session, askOf(lab, session, lab.opening?.opened ?? []));
   const of = (card: string) => cards[card]?.instruments[0] as Named<'slots'>;
   return { cards, of, value };
 }

@@ -1,12 +1,12 @@
 /** The picture of a run with opened cards, without a page: its flaws, and those of its still picture. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { InsidesAsk } from '../../../../protocol/messages';
+import type { DetailsAsk } from '../../../../protocol/messages';
 import { drawRun, ROOMS, type DrawnRun } from '../../../../build/stories/picture';
 import { viewOfSummary } from '../../../../run/cards/summaries';
 import type { Session } from '../../../../run/session';
 import type { Lab, OpenedCard } from '../../../../scenario/types';
-import { insidesOf } from '../../../../worker/insides';
+import { detailsOf } from '../../../../worker/details';
 import { openedOf } from '../../../../worker/opened';
 import { cardSummary } from '../../canvas/group-summary';
 import { sceneOf } from '../../canvas/scene';
@@ -17,7 +17,7 @@ import { flawsOf } from '../../layout/testing/flaws';
 import type { Room } from '../../layout/types';
 import { holds } from '../../layout/boxes';
 import { boundsOf } from '../../still/part';
-import { drawInside } from '../card';
+import { drawDetail } from '../card';
 import { loadDrawers } from '../drawers';
 import { drawWires } from '../wires';
 import { flawsOfMarks } from './flaws';
@@ -35,14 +35,14 @@ export function svgOf({ draw, width, height, alt }: DrawnRun): string {
   return pen.file({ x: 0, y: 0, width, height }, alt);
 }
 
-export function askOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): InsidesAsk {
+export function askOf(lab: Lab, session: Session, opened: readonly OpenedCard[]): DetailsAsk {
   return { cards: openedNodes(openedOf(session.model, []).nodes, opened), names: lab.names ?? {} };
 }
 
-export async function insidesAt(session: Session, ask: InsidesAsk) {
-  const insides = await insidesOf(session, ask, () => undefined);
-  await loadDrawers(insides);
-  return insides;
+export async function detailsAt(session: Session, ask: DetailsAsk) {
+  const details = await detailsOf(session, ask, () => undefined);
+  await loadDrawers(details);
+  return details;
 }
 
 /** The first picture of a lab at the playhead. @returns a function that tells its flaws in a room */
@@ -50,7 +50,7 @@ export async function lookAt(lab: Lab, session: Session) {
   const { sim, playheadUs, model } = session;
   const { opening = {} } = lab;
   const { nodes, links } = openedOf(model, []);
-  const insides = await insidesAt(session, askOf(lab, session, opening.opened ?? []));
+  const details = await detailsAt(session, askOf(lab, session, opening.opened ?? []));
   const summaries = sim.world.nodes.map((node) => viewOfSummary(sim, node, playheadUs));
   const wish = {
     cards: opening.cards ?? null,
@@ -67,12 +67,12 @@ export async function lookAt(lab: Lab, session: Session) {
         summaries.filter(({ id }) => card.nodes.includes(id) && card.level === 'opened'),
       );
       return summary
-        ? flawsOfMarks(drawInside({ ...card, summary, fault: '', insides }), card).map(
+        ? flawsOfMarks(drawDetail({ ...card, summary, fault: '', details }), card).map(
             (flaw) => `${card.id}: ${flaw}`,
           )
         : [];
     });
-    const onWires = flawsOfMarks(drawWires(insides, links, scene, picture), picture);
+    const onWires = flawsOfMarks(drawWires(details, links, scene, picture), picture);
     return [
       ...(picture.pans ? ['it pans'] : []),
       ...flawsOf(picture, room, new Map()),

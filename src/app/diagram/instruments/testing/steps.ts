@@ -4,7 +4,7 @@ import { openLab } from '../../../../labs/testing/open-lab';
 import { play, type Press } from '../../../../run/lesson/play';
 import { lessonStepsOf } from '../../../../scenario/lesson';
 import { builtIn } from '../../../../scenario/parts';
-import { askOf, insidesAt } from './look';
+import { askOf, detailsAt } from './look';
 
 /** The lab's own seed at two moments, and another seed. */
 export function pressesOf(seed: number): Press[] {
@@ -25,5 +25,5 @@ export async function pausedStep(id: string, index: number, press: Press) {
   const figure = toSec < Infinity ? { ...now.figure, toSec } : now.figure;
   const { session } = play(builtIn, own, { ...now, figure }, press, { like });
   const lab = { ...own, ...lesson.picture, ...words?.picture };
-  return { session, lab, insides: await insidesAt(session, askOf(lab, session, lab.opening?.opened ?? [])) };
+  return { session, lab, details: await detailsAt(session, askOf(lab, session, lab.opening?.opened ?? [])) };
 }

@@ -1,0 +1,14 @@
+import { useInspection } from '../../state/run/use-inspection';
+import { PlainTree } from '../inspect/plain-tree';
+import styles from './node-card.module.css';
+
+/** The inner state of a node, visible at high zoom. */
+export function NodeDetail({ id }: { id: string }) {
+  const details = useInspection(id);
+  if (!details) return null;
+  return (
+    <div className={styles.inside}>
+      <PlainTree value={details.state} depth={2} />
+    </div>
+  );
+}

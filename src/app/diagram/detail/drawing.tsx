@@ -1,0 +1,59 @@
+import type { Leg, Mark, Shape } from '../instruments/marks';
+import { USUAL_SIZE } from '../../../ui/text-width';
+import styles from './detail.module.css';
+
+const n = (value: number): string => String(Math.round(value * 10) / 10);
+const colour = (ink?: string): string => (ink === undefined ? 'none' : `var(--${ink})`);
+
+function pathOf({ legs, isClosed }: Shape): string {
+  const step = (leg: Leg, i: number): string =>
+    (i === 0 ? 'M' : leg.length > 2 ? 'C' : 'L') + leg.map(n).join(' ');
+  return legs.map(step).join('') + (isClosed ? 'Z' : '');
+}
+
+/** Marks as elements of an SVG. */
+export function Drawing({ marks }: { marks: readonly Mark[] }) {
+  let place = 0;
+  return marks.map((mark) => {
+    if (mark.is === 'group') {
+      const transform = `translate(${n(mark.x)}px, ${n(mark.y)}px) rotate(${n(mark.turn ?? 0)}deg)`;
+      return (
+        <g key={`g ${mark.key}`} className={styles.moves} style={{ transform }} data-request={mark.request}>
+          <Drawing marks={mark.marks} />
+        </g>
+      );
+    }
+    if (mark.is === 'text') {
+      const { x, y, size = USUAL_SIZE, ink = 'ink2', isBold, align } = mark;
+      return (
+        <text
+          key={place++}
+          x={n(x)}
+          y={n(y + size * 0.36)}
+          fontSize={size}
+          fontWeight={isBold ? 650 : 450}
+          fill={colour(ink)}
+          textAnchor={align}
+        >
+          {mark.text}
+        </text>
+      );
+    }
+    if (mark.is === 'dots') {
+      const d = mark.places.map((value, i) => (i % 2 === 0 ? `M${n(value)}` : ` ${n(value)}h0`)).join('');
+      return <path key={place++} d={d} stroke={colour(mark.fill)} strokeWidth={2 * mark.radius} />;
+    }
+    const { fill, tint, stroke, thick = 1.5, dash } = mark;
+    return (
+      <path
+        key={place++}
+        d={pathOf(mark)}
+        fill={colour(fill)}
+        fillOpacity={tint}
+        stroke={colour(stroke)}
+        strokeWidth={thick}
+        strokeDasharray={dash?.join(' ')}
+      />
+    );
+  });
+}

@@ -1,0 +1,41 @@
+/** The details of the opened cards, asked for as long as the run moves. */
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import type { DetailsAsk, DetailsView } from '../../../protocol/messages';
+import { hasDrawers, loadDrawers } from '../instruments/drawers';
+import { withCode } from '../../state/loading/on-demand';
+import { useLab } from '../../state/run/store';
+import { useLook } from '../../state/run/use-look';
+import { useWhy } from '../../state/why/store';
+
+/** The time for which marks glide to their new places is a little longer. */
+const EVERY_MS = 140;
+
+export const useDetails = create<{ details: DetailsView | null }>(() => ({ details: null }));
+
+/** The last answer stays while the run is made anew, so that no card is empty in between. */
+export function useFeed(cards: DetailsAsk['cards']): void {
+  const names = useLab(({ lab }) => lab?.names);
+  const labId = useLab((state) => state.labId);
+  const asked = useWhy(({ request }) => request ?? undefined);
+  const details = useLook('details', { cards, names: names ?? {}, asked }, EVERY_MS);
+  useEffect(() => {
+    if (!details) return;
+    let isNewest = true;
+    const show = (): void => {
+      if (isNewest) useDetails.setState({ details });
+    };
+    if (hasDrawers(details)) show();
+    else
+      void withCode('An instrument', () => loadDrawers(details), show, 'An instrument could not be drawn.');
+    return () => {
+      isNewest = false;
+    };
+  }, [details]);
+  useEffect(
+    () => () => {
+      useDetails.setState({ details: null });
+    },
+    [labId],
+  );
+}

@@ -1,0 +1,144 @@
+import { ViewportPortal } from '@xyflow/react';
+import { memo, useEffect, type MouseEvent } from 'react';
+import type { Glyph, DetailsAsk, DetailsView } from '../../../protocol/messages';
+import { classes } from '../../../ui/classes';
+import { GlyphMark } from '../../../ui/glyph';
+import { cardSummary } from '../canvas/group-summary';
+import { useReplaced } from '../canvas/replaced';
+import type { Picture } from '../layout/types';
+import { replacedLinks, sayArrow } from '../instruments/arrows';
+import type { Scene } from '../canvas/scene';
+import type { Size } from '../../../ui/use-size';
+import { drawDetail, drawPhone, headY, sayDetail } from '../instruments/card';
+import type { Mark } from '../instruments/marks';
+import { drawWires } from '../instruments/wires';
+import { useLab } from '../../state/run/store';
+import { replayRequest } from '../../state/why/ask-why';
+import { useWhy } from '../../state/why/store';
+import { Drawing } from './drawing';
+import { requestAt } from './hit';
+import { Painted } from './painted';
+import { useFeed, useDetails } from './feed';
+import styles from './detail.module.css';
+
+export interface OpenedCardProps extends Size {
+  id: string;
+  /** The nodes that the card stands for. */
+  members: readonly string[];
+  glyph: Glyph;
+  fault: string;
+  /** It changes with the condition of the node. */
+  condition: string;
+}
+
+const NOTHING: DetailsView = { nowUs: 0, cards: {}, wires: [], arrows: [] };
+
+/** The first click anywhere on a card shows its actions. After that, one on the row of a request asks *Why?* about it. */
+function askAboutRow(
+  event: MouseEvent<SVGSVGElement>,
+  marks: readonly Mark[],
+  members: readonly string[],
+): void {
+  const { selection } = useLab.getState();
+  if (selection?.kind !== 'node' || !members.includes(selection.id)) return;
+  const point = new DOMPoint(event.clientX, event.clientY);
+  const request = requestAt(marks, point.matrixTransform(event.currentTarget.getScreenCTM()?.inverse()));
+  if (request === undefined || !useWhy.getState().canReplay) return;
+  event.stopPropagation();
+  void replayRequest(request);
+}
+
+/** What is in an opened card. It is drawn when the details change, and not with every reading of the summary. */
+export const OpenedDetail = memo(function OpenedDetail({ id, members, glyph, ...card }: OpenedCardProps) {
+  const details = useDetails((state) => state.details) ?? NOTHING;
+  const isRunning = useLab(({ life }) => life === 'running');
+  const summary = cardSummary(
+    id,
+    members.flatMap((one) => useLab.getState().summaries[one] ?? []),
+  );
+  if (!summary) return null;
+  // When all members are down the summary is that of one of them, but the detail is still the group's.
+  const ask = { ...card, summary: members.length > 1 ? { ...summary, id } : summary, details };
+  const phone = drawPhone(ask);
+  const marks = phone ?? drawDetail(ask);
+  return (
+    <>
+      {!phone && (
+        <span className={styles.glyph} style={{ top: headY(card) }}>
+          <GlyphMark glyph={glyph} size={17} />
+        </span>
+      )}
+      {isRunning && <Painted marks={marks} width={card.width} height={card.height} />}
+      <svg
+        className={styles.drawing}
+        width={card.width}
+        height={card.height}
+        aria-hidden="true"
+        data-inside={id}
+        data-loading={details === NOTHING || undefined}
+        onClick={(event) => {
+          askAboutRow(event, marks, members);
+        }}
+        data-phone={phone ? '' : undefined}
+      >
+        {!isRunning && <Drawing marks={marks} />}
+      </svg>
+      <div className="visually-hidden">
+        {sayDetail(ask).map(([sentence, ...entries], i) => (
+          <div key={i}>
+            <p>{sentence}</p>
+            {entries.length > 0 && (
+              <ul>
+                {entries.map((entry, k) => (
+                  <li key={k}>{entry}</li>
+                ))}
+              </ul>
+            )}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+});
+
+export interface WiresProps {
+  cards: DetailsAsk['cards'];
+  scene: Scene;
+  room: Picture;
+}
+
+/** Asks for the details of the opened cards, and draws what goes over their wires. */
+export function Wires({ cards, scene, room }: WiresProps) {
+  useFeed(cards);
+  const { wires, arrows } = useDetails(({ details }) => details) ?? NOTHING;
+  const links = useLab(({ opened }) => opened?.links);
+  const nodes = useLab(({ opened }) => opened?.nodes);
+  // In a fast run the links tell their rates in this place.
+  const isFlow = useLab(({ detail }) => detail === 'flow');
+  const hasLetter = useLab(({ step }) => Boolean(step?.next?.letter));
+  const followed = isFlow || hasLetter ? [] : arrows;
+  const replaced = JSON.stringify(replacedLinks(followed, room.cards, nodes ?? [], links ?? []));
+  useEffect(() => {
+    useReplaced.setState({ links: new Map(JSON.parse(replaced) as [number, boolean][]) });
+    return () => {
+      useReplaced.setState({ links: new Map() });
+    };
+  }, [replaced]);
+  if (!links || isFlow) return null;
+  // The next letter lies on the wires too, and needs their room.
+  const shown = wires.filter(({ isOnIt }) => !(isOnIt && hasLetter));
+  return (
+    <ViewportPortal>
+      <svg className={classes(styles.drawing, styles.wires)} width={1} height={1} aria-hidden="true">
+        <Drawing marks={drawWires({ wires: shown, arrows: followed }, links, scene, room)} />
+      </svg>
+      {followed.length > 0 && (
+        <ol className="visually-hidden" aria-label="Messages of the followed case">
+          {followed.map((arrow, i) => (
+            <li key={i}>{sayArrow(arrow)}</li>
+          ))}
+        </ol>
+      )}
+    </ViewportPortal>
+  );
+}

@@ -1,0 +1,19 @@
+import type { OpenedCard } from '../../../scenario/types';
+import type { Scene } from '../canvas/scene';
+import { openedNodes } from '../layout/first';
+import type { Picture } from '../layout/types';
+import { NONE, useLab } from '../../state/run/store';
+import { Wires } from './parts';
+
+interface OpenedWiresProps {
+  picture: Picture;
+  scene: Scene;
+  opened: readonly OpenedCard[];
+}
+
+/** Loads the code of details, and asks for them, only while a card is opened. */
+export function OpenedWires({ picture, scene, opened }: OpenedWiresProps) {
+  const nodes = useLab((state) => state.opened?.nodes ?? NONE);
+  const cards = openedNodes(nodes, opened).filter(({ id }) => picture.cards.some((card) => card.id === id));
+  return cards.length > 0 && <Wires cards={cards} scene={scene} room={picture} />;
+}

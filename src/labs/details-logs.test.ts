@@ -1,0 +1,55 @@
+/** The words in the pictures of logs and copies agree with the metrics of the run. */
+import { expect, it } from 'vitest';
+import { play } from '../run/lesson/play';
+import { viewOfDetails } from '../run/cards/details';
+import { viewOf } from '../run/metrics/view';
+import { lessonStepsOf } from '../scenario/lesson';
+import { builtIn, loadDetails } from '../scenario/parts';
+import { loadLesson } from './lessons';
+import { openLab } from './testing/open-lab';
+
+const PRESS_SEC = 12.7;
+
+/** A lesson step when it is told, and all that a card of its picture says then. */
+async function told(id: string, index: number) {
+  const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
+  if (!lesson) throw new Error(`${id} has no beats.`);
+  const { now, words } = lessonStepsOf(lesson)[index];
+  const { session, atUs } = play(builtIn, lab, now, { seed: 3, atSec: PRESS_SEC });
+  if (words?.atSec) session.seek(atUs + Math.round(words.atSec * 1e6));
+  await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
+  const cards = { ...lab, ...lesson.picture, ...words?.picture }.opening?.opened ?? [];
+  const says = (card: string, asked?: number): string =>
+    JSON.stringify(viewOfDetails(session, { cards, names: lab.names ?? {}, asked }).cards[card]);
+  return { says, count: (metric: string) => String(viewOf(session).count(metric, PRESS_SEC)) };
+}
+
+it.each([
+  ['outbox', 0, 'shipping', 'orders.halfDone', '"# orders never shipped'],
+  ['outbox', 2, 'shipping', 'shipments.repeatsKeptOut', 'ignored # repeats'],
+  ['partitioned-log', 0, 'consumers', 'results.skipped', ': # records skipped'],
+  ['partitioned-log', 2, 'consumers', 'results.repeats', ': # records done twice'],
+  ['pub-sub', 0, 'screen', 'screen.missed', '"# messages are lost'],
+])('in %s, beat %i, %s tells the count of %s', async (id, index, card, metric, words) => {
+  const { says, count } = await told(id, index);
+  expect(says(card)).toContain(words.replace('#', count(metric)));
+});
+
+it('in a split, one user of AP sees an old price, and the northern user of CP none', async () => {
+  const [ap, cp] = [await told('cap', 0), await told('cap', 1)];
+  expect(ap.says('north-ap') + ap.says('south-ap')).toContain('You see an old price.');
+  expect(cp.says('north-cp')).toContain('Refused');
+  // The newest write of this run is from the south.
+  expect(cp.says('south-cp')).toContain('Your change is saved.');
+});
+
+it('a balance is wrong only after a snapshot without a version', async () => {
+  expect((await told('event-sourcing', 1)).says('users')).toContain('A quick answer.');
+  expect((await told('event-sourcing', 2)).says('users')).toContain('The balance is wrong.');
+});
+
+it('a phone follows the request that is replayed', async () => {
+  const { says } = await told('idempotency', 0);
+  expect(says('clients')).toContain('You paid twice.');
+  expect(says('clients', 150)).toContain('You paid once.');
+});

@@ -1,0 +1,128 @@
+/** The detail of a stage: the items in its buffer, and its workers. */
+import { stateOf, type Message } from '../../../kernel/index';
+import { buffered } from '../../../patterns/backpressure/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { CardDetail, Piece, LabelledValue } from '../../serving/details/instruments';
+import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
+import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { counted } from '../../serving/phrases';
+import { STAGE } from '../kinds';
+import { LOSSES, type Losses, type StageContext, type StageState } from './state';
+
+type Stage = Seen<StageState, StageContext['params']>;
+
+const SETTINGS: Readonly<Record<StageContext['params']['policy'], string>> = {
+  block: 'blocks when full',
+  dropNewest: 'drops the newest when full',
+  dropOldest: 'drops the oldest when full',
+  shed: 'refuses when full',
+  credits: 'asks only for what fits',
+  unbounded: 'takes all that comes',
+};
+
+function head({ params }: Stage): Pick<CardDetail, 'setting' | 'said'> {
+  return { setting: SETTINGS[params.policy], said: NO_NUMBER };
+}
+
+function noteOf({ state, params, count, secondUs }: Stage): Remark {
+  const level = buffered(state.buffer);
+  const danger =
+    params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'nobody slows down';
+  if (params.policy === 'unbounded') return level > params.bound ? remark('hurts', danger) : remark('calm');
+  if (count('refused', secondUs) > 0) return remark('warns', 'no room left: new items are refused');
+  const pushesBack = params.policy === 'credits' || params.policy === 'block';
+  return pushesBack && level >= 0.7 * params.bound
+    ? remark('warns', 'backpressure: its sender must wait')
+    : remark('calm');
+}
+
+/** The items that fit into the memory, where they are few enough to be drawn. */
+function brimOf({ memoryMb, itemKb }: StageContext['params']): Vessel['brim'] {
+  const level = Math.floor((1000 * memoryMb) / itemKb);
+  return level > 0 && level <= MOST_ITEMS ? { level, says: 'end of its memory' } : undefined;
+}
+
+/** What a stage that is down has lost. */
+function lost({ node, params, world }: Watched<StageContext['params']>): Vessel | null {
+  const level = (world.notes.get(LOSSES) as Losses | undefined)?.get(node.id) ?? 0;
+  if (node.up || level === 0) return null;
+  return {
+    is: 'vessel',
+    name: 'items lost',
+    holds: 'items',
+    level,
+    limit: null,
+    isDamage: true,
+    ...(params.policy === 'unbounded' && { brim: brimOf(params) }),
+    note: remark('hurts', 'their clients were told “accepted”', 'they were accepted'),
+    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'gone' })),
+  };
+}
+
+function buffer(seen: Stage): Vessel {
+  const { state, params } = seen;
+  const { items, head: first } = state.buffer;
+  const { workers, busy, blocked } = state;
+  const isBounded = params.policy !== 'unbounded';
+  const waiting = items.slice(first, first + MOST_ITEMS).filter((item) => item !== null);
+  const isNextDown = seen.named(params.downstream).some(({ up }) => !up);
+  const isHeld = blocked >= params.workers;
+  // Any other blocked worker only waits for the receipt of its item.
+  const isBlocked = (worker: number): boolean =>
+    isHeld || state.outgoing.some((one) => one.worker === worker);
+  const said: LabelledValue = isHeld
+    ? {
+        value: '',
+        says: `${counted(blocked, 'worker')} ${isNextDown ? 'cannot send' : 'held back'}`,
+        stress: 'warns',
+      }
+    : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };
+  return {
+    is: 'vessel',
+    name: 'items waiting',
+    holds: 'items',
+    level: buffered(state.buffer),
+    limit: isBounded ? params.bound : null,
+    ...(!isBounded && { mark: { level: params.bound, says: 'no limit' }, brim: brimOf(params) }),
+    note: noteOf(seen),
+    items: waiting.map(({ request }, i): Piece => {
+      const look = !isBounded && waiting.length > params.bound ? 'wrong' : 'asks';
+      return { id: `${request} ${first + i}`, text: '', look };
+    }),
+    workers: {
+      said,
+      states: Array.from({ length: Math.min(12, params.workers) }, (_, i) =>
+        isBlocked(i) ? 'blocked' : workers[i] ? 'busy' : 'free',
+      ),
+    },
+  };
+}
+
+/** Items go forwards. Backwards go the answer to a client, or the word that a stage has no room. */
+function arrows({ node, world, params, count, secondUs, recent }: Watched<StageContext['params']>): Arrow[] {
+  const entry = recent().findLast(
+    ({ kind, subject }) =>
+      kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).role === 'request',
+  );
+  if (!entry) return [];
+  const { from } = entry.subject as Message;
+  const back = { from: node.id, to: from };
+  const sender = world.nodes.find(({ id }) => id === from);
+  if (!node.up || !sender?.up || hasFaultyLink(world, node, sender)) return [];
+  const item: Arrow = { from, to: node.id, text: 'items', look: 'asks' };
+  if (count('refused', secondUs) > 0) return [item, { ...back, text: 'refused', look: 'repeat' }];
+  if (sender.kind !== STAGE) return [item, { ...back, text: 'accepted', look: 'answers' }];
+  const isHeld = (stateOf(sender, STAGE)?.outgoing.length ?? 0) > 0;
+  return isHeld && params.policy !== 'unbounded'
+    ? [item, { ...back, text: 'full: wait|wait', look: 'repeat' }]
+    : [item];
+}
+
+export const detail = defineDetail<StageState, StageContext['params']>({
+  kind: STAGE,
+  head,
+  parts: { buffer },
+  lasting: { lost },
+  arrows,
+});

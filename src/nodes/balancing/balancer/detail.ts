@@ -1,0 +1,93 @@
+/** The detail of a balancer: the share of the last requests that each server got, and why it stands out. */
+import type { SeenNode } from '../../../kernel/index';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
+import { triesOf, type Shares, type Try } from '../../serving/details/tries';
+import { BALANCER } from '../kinds';
+import type { BalancerContext } from './fleet';
+import { balancerParams } from './params';
+import type { BalancerNodeState } from './state';
+
+type Balancer = Seen<BalancerNodeState, BalancerContext['params']>;
+
+const SPAN_SEC = 4;
+const DOTS_SEC = 0.7;
+/** A server stands out when it has so many times the unanswered requests of the others, and at least `least`. */
+const BEHIND = { times: 3, least: 15 };
+
+/** Why a server gets no requests; nothing when it does. */
+function whyOut({ state: { fleet } }: Balancer, id: string): Remark | undefined {
+  const at = fleet.candidates.findIndex((one) => one.id === id);
+  if (fleet.lookup && at < 0) return remark('warns', 'not in the list: no requests', 'not in the list');
+  const isOut =
+    at < 0 || fleet.ready?.includes(id) === false || ['unhealthy', 'ejected'].includes(fleet.health[at].mode);
+  return isOut && !fleet.panic ? remark('warns', 'taken out: no requests', 'taken out') : undefined;
+}
+
+/** @param weight its share beside an even one */
+function noteOf(
+  { state: { fleet }, params }: Balancer,
+  { id, up }: SeenNode,
+  own: readonly Try[],
+  weight: number,
+): Remark | undefined {
+  if (!up && fleet.lookup) return remark('hurts', 'dead, but still called', 'still called');
+  const looksAtLoad = params.strategy === 'leastConnections';
+  const ends = own.flatMap(({ bar }) => bar.end ?? []);
+  const [errors, timeouts] = ['error', 'timeout'].map(
+    (how) => ends.filter((end) => end === how).length > ends.length / 2,
+  );
+  if (errors && looksAtLoad && weight > 1.2)
+    return remark('hurts', 'looks idle, so it gets more', 'looks idle: gets more');
+  if (errors || timeouts) return remark('hurts', errors ? 'these requests fail' : 'these get no answer');
+  const open = fleet.servers[fleet.candidates.findIndex((one) => one.id === id)].inFlight;
+  const others = (fleet.inFlight - open) / (fleet.servers.length - 1);
+  if (open >= Math.max(BEHIND.least, BEHIND.times * others) && weight > 0.8)
+    return remark('hurts', 'far behind, but gets its share', 'far behind');
+  return looksAtLoad && weight < 0.5 && open > 0
+    ? remark('warns', 'still busy, so it gets few', 'busy: gets few')
+    : undefined;
+}
+
+function servers(seen: Balancer): Shares {
+  const { node, params, nowUs, secondUs, named } = seen;
+  const sent = triesOf(
+    seen,
+    ({ from, role, sentAtUs }) =>
+      from === node.id && role === 'request' && sentAtUs > nowUs - SPAN_SEC * secondUs,
+  );
+  const all = named(params.servers).map((server) => ({
+    server,
+    out: whyOut(seen, server.id),
+    own: sent.filter(({ bar }) => bar.to === server.id),
+  }));
+  const used = all.filter(({ out }) => !out);
+  const total = used.reduce((sum, { own }) => sum + own.length, 0);
+  const rows = all.map(({ server, out, own }) => {
+    if (out) return { name: server.id, share: null, dots: [], note: out };
+    const share = own.length / (total || 1);
+    const dots = own.map(({ bar }) => (nowUs - bar.fromUs) / (DOTS_SEC * secondUs)).filter((far) => far <= 1);
+    return { name: server.id, share, dots, note: noteOf(seen, server, own, share * used.length) };
+  });
+  return {
+    is: 'attempts',
+    form: 'shares',
+    isLevel: Boolean(seen.state.fleet.lookup ?? seen.state.fleet.ready),
+    rows,
+  };
+}
+
+function head({ params, state: { fleet } }: Balancer): Pick<CardDetail, 'setting' | 'said'> {
+  if (fleet.panic) return { setting: 'panic: uses all servers', said: NO_NUMBER };
+  if (fleet.lookup) return { setting: '', said: NO_NUMBER };
+  if (fleet.ready) return { setting: 'load balancer', said: NO_NUMBER };
+  const title = balancerParams.strategy.options.find(({ value }) => value === params.strategy)?.title;
+  return { said: { value: title ?? '', says: '' } };
+}
+
+export const detail = defineDetail<BalancerNodeState, BalancerContext['params']>({
+  kind: BALANCER,
+  head,
+  parts: { servers },
+});

@@ -1,0 +1,128 @@
+/** The phone of somebody who writes: the last write of a few keys, and the way of one of them to the database. */
+import { stateOf } from '../../../kernel/index';
+import { unflushed } from '../../../patterns/caching-strategies/index';
+import type { Arrow } from '../../serving/details/arrows';
+import type { Lent, Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
+import { keyWord, rowOf, valueWord } from '../../serving/details/slots';
+import { lasting } from '../../serving/phrases';
+import { LOSSES, type Losses } from '../cache/state';
+import { SLOW_WRITE_SEC } from '../copies';
+import { CACHE } from '../kinds';
+import { bodyOf } from '../reader';
+import type { ApplicationContext } from './state';
+
+type Params = ApplicationContext['params'];
+type End = 'lost' | 'slow' | 'open' | 'failed' | 'cached' | 'saved';
+type Write = { sent: Sent; key: number; price: string; end: End };
+
+const SHOWN = 4;
+
+const cacheOf = (seen: Watched) =>
+  seen
+    .named((seen.params as Params).cache)
+    .flatMap((node) => stateOf(node, CACHE) ?? [])
+    .at(0);
+
+function endOf(seen: Watched, sent: Sent): End {
+  const [cache, key, { value }] = [cacheOf(seen), keyOf(sent), bodyOf(sent.message)];
+  const lost = (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(sent.message.to)?.writes ?? [];
+  if (lost.some((one) => one.key === key && one.value === value)) return 'lost';
+  if (hasFailed(seen, sent)) return 'failed';
+  if (sent.reply) return cache && unflushed(cache.buffer, key) ? 'cached' : 'saved';
+  if (!cache && sent.message.to === (seen.params as Params).cache) return 'failed';
+  return seen.nowUs - sent.message.sentAtUs > SLOW_WRITE_SEC * seen.secondUs ? 'slow' : 'open';
+}
+
+/** The followed write comes first. After a crash these are the last writes before it, whatever has become of them. */
+function writesOf(seen: Watched): Write[] {
+  const last = new Map<number, Write>();
+  for (const sent of sentOf(seen)) {
+    const [{ from, type }, key] = [sent.message, keyOf(sent)];
+    if (from !== seen.node.id || !type.startsWith('write') || sent.fate || last.get(key)?.end === 'slow')
+      continue;
+    last.delete(key);
+    last.set(key, {
+      sent,
+      key,
+      price: valueWord(seen, key, bodyOf(sent.message).value ?? 0),
+      end: endOf(seen, sent),
+    });
+  }
+  const all = [...last.values()];
+  if (!cacheOf(seen)) return all.slice(-SHOWN);
+  const isImpacted = ({ end }: Write): boolean => end === 'lost' || end === 'slow';
+  return [
+    ...all.filter(isImpacted),
+    ...all.filter((one) => !isImpacted(one)).sort((a, b) => a.key - b.key),
+  ].slice(0, SHOWN);
+}
+
+function itemOf(seen: Watched, { sent, key, price, end }: Write): ScreenItem {
+  const { database } = seen.params as Params;
+  const isStored = seen.named(database).some((node) => rowOf(node, key).value === bodyOf(sent.message).value);
+  const words: Record<End, Partial<ScreenItem>> = {
+    lost: { small: '“saved”, but lost', state: 'harm' },
+    slow: { small: `saving for ${lasting(seen.nowUs - sent.message.sentAtUs)} …`, state: 'waits' },
+    open: { small: 'saving …' },
+    failed: isStored
+      ? { small: `in ${database}, not confirmed` }
+      : { small: 'not confirmed: try again', state: 'waits' },
+    cached: { small: '“saved”, only in the cache' },
+    saved: { small: `saved in ${database}`, state: 'good' },
+  };
+  return { id: key, form: 'row', text: keyWord(seen, key), end: price, ...words[end] };
+}
+
+function verdictOf(seen: Watched, writes: readonly Write[], thing: string): Screen['verdict'] {
+  const has = (end: End): boolean => writes.some((one) => one.end === end);
+  if (has('lost')) return { text: `These new ${thing}s are lost.`, stress: 'hurts' };
+  if (has('slow')) return { text: 'Has to wait.', stress: 'warns' };
+  if (!cacheOf(seen)) return { text: `No confirmed ${thing} is lost.`, stress: 'calm' };
+  return has('failed')
+    ? { text: 'Has to try again.', stress: 'warns' }
+    : { text: 'Confirmed.', stress: 'calm' };
+}
+
+function arrowsOf(seen: Watched, { sent, key, price, end }: Write): Arrow[] {
+  const [{ from, to }, { database }, { reply }] = [sent.message, seen.params as Params, sent];
+  const name = `${keyWord(seen, key)} ${price}`;
+  const through = tripOf(seen, sent).find(({ message }) => message.from === to && message.to === database);
+  const text = `save ${name}|${name}|${price}`;
+  const arrows: Arrow[] = [
+    { from, to, text, look: 'asks', order: 1, note: cacheOf(seen) ? undefined : 'before the crash' },
+  ];
+  const onward = { from: to, to: database, text, look: 'asks', order: through ? 2 : 3 } as const;
+  if (end === 'lost')
+    arrows.push({ ...onward, look: 'wrong', fate: 'lost', note: 'never sent: it crashed first|never sent' });
+  else if (through) {
+    const waits = end === 'slow' && ({ look: 'repeat', note: 'the writer waits for this|waits' } as const);
+    arrows.push({ ...onward, fate: through.fate, note: 'before it confirms', ...waits });
+  } else if (end === 'cached') arrows.push({ ...onward, look: 'repeat', fate: 'on-its-way', note: 'later' });
+  if (reply?.message.status !== 'completed') return arrows;
+  const note = through
+    ? `once ${database} has it`
+    : end === 'saved'
+      ? undefined
+      : `before ${database} has it|at once`;
+  return [
+    ...arrows,
+    { from: to, to: from, text: 'saved', look: 'answers', fate: reply.fate, note, order: through ? 3 : 2 },
+  ];
+}
+
+export function writer(seen: Watched): Lent {
+  const [writes, { thing = 'value', writer: who = 'one who writes' } = {}] = [
+    writesOf(seen),
+    seen.names.words,
+  ];
+  const [first, rows] = [writes.at(0), writes.toSorted((a, b) => a.key - b.key)];
+  const items = rows.map((write) => itemOf(seen, write));
+  const verdict = first && verdictOf(seen, writes, thing);
+  return {
+    instruments: [{ is: 'screen', title: `Your new ${thing}s`, of: '', who, items, verdict }],
+    follows: writes.map(({ key, price }) => `${keyWord(seen, key)} for ${price}`).join(', '),
+    arrows: first && arrowsOf(seen, first),
+  };
+}

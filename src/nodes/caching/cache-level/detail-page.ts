@@ -1,0 +1,98 @@
+/** One page in a chain of levels: the read of one reader, and the version of that page in every level. */
+import { stateOf } from '../../../kernel/index';
+import { peek } from '../../../patterns/cache/index';
+import { versionsAt } from '../../serving/acknowledged';
+import { clientFields } from '../../serving/client-fields';
+import type { Lent, Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
+import type { Screen } from '../../serving/details/screen';
+import { answerOf, hasFailed, keyOf, type Sent } from '../../serving/details/sent';
+import { keyWord, rowOf, type Slot } from '../../serving/details/slots';
+import { TRAFFIC_SOURCE } from '../../serving/kinds';
+import { CACHE_LEVEL } from '../kinds';
+import { bodyOf, isStale, phoneOf, readArrows, readsOf, sourceOf, storeOf } from '../reader';
+
+/** In real seconds: how long a read stays on the phone. */
+const STAYS_SEC = 1;
+
+/**
+ * A read that was harmed lately, or else any, with popular pages first.
+ * Chance decides which read an overloaded disk refuses, so two runs follow the same page and not the same read.
+ */
+function followed(seen: Watched): Sent | undefined {
+  const reads = readsOf(seen);
+  const lately = reads
+    .filter((read) => hasFailed(seen, read) || answerOf(read))
+    .filter(
+      ({ reply, message }) =>
+        (reply?.arrivedUs ?? message.deadlineUs) >= seen.nowUs - STAYS_SEC * seen.secondUs,
+    )
+    .toReversed()
+    .sort((a, b) => keyOf(a) - keyOf(b));
+  return lately.find((read) => hasFailed(seen, read) || isStale(seen, read)) ?? lately.at(0) ?? reads.at(0);
+}
+
+/** Versions are times. A reader counts them from 1. */
+function numberOf(seen: Watched, key: number, version: number): number {
+  const older = versionsAt(seen.world, storeOf(seen)?.id ?? '', key).filter((one) => one < version);
+  return older.length + (version > 0 ? 2 : 1);
+}
+
+function newestOf(seen: Watched, key: number): number {
+  const store = storeOf(seen);
+  return numberOf(seen, key, store ? rowOf(store, key).version : 0);
+}
+
+export function page(seen: Watched): Lent {
+  const read = followed(seen);
+  const phone = phoneOf(seen, read);
+  if (!read) return { instruments: [phone] };
+  const [key, follows] = [keyOf(read), keyWord(seen, keyOf(read))];
+  if (!isStale(seen, read)) return { instruments: [phone], follows, arrows: readArrows(seen, read) };
+  const text = `version ${numberOf(seen, key, bodyOf(answerOf(read)).version ?? 0)}`;
+  const items: Screen['items'] = [
+    ...phone.items,
+    { form: 'row', text, small: `from ${sourceOf(seen, read)}`, state: 'harm' },
+    { form: 'row', text: `version ${newestOf(seen, key)}`, small: 'is the newest' },
+  ];
+  return { instruments: [{ ...phone, items }], follows, arrows: readArrows(seen, read, undefined, { text }) };
+}
+
+/** The versions of a key that the nodes of a card would give to a client. */
+function heldBy(seen: Watched, key: number, client: number): [id: string, version: number][] {
+  if (seen.node === storeOf(seen)) return [[seen.node.id, rowOf(seen.node, key).version]];
+  return seen.members.flatMap((node): [string, number][] => {
+    const level = node.params.on ? stateOf(node, CACHE_LEVEL)?.level : undefined;
+    const name = node.params.isPrivate ? `${client}/${key}` : key;
+    const isAlive = level && (peek(level.directory, name)?.expiresAtUs ?? 0) > seen.nowUs;
+    const copy = isAlive ? level.copies.get(name) : undefined;
+    return copy ? [[node.id, copy.version]] : [];
+  });
+}
+
+/** A level's part of the funnel, and beside it the version that it holds. */
+export function versions(seen: Watched): Lent {
+  const node = seen.world.nodes.find(({ kind }) => kind === TRAFFIC_SOURCE);
+  const read = node && followed({ ...seen, node });
+  const key = read ? keyOf(read) : 0;
+  const [title, newest] = [keyWord(seen, key), newestOf(seen, key)];
+  const all = heldBy(seen, key, (read && clientFields(read.message).client) ?? 0);
+  const isSplit = all.some(([, version]) => version !== all[0][1]);
+  const held = all.slice(0, isSplit ? all.length : 1).map(([id, version]): Slot => {
+    const number = numberOf(seen, key, version);
+    return {
+      id,
+      title: `${isSplit ? `${id}:` : `${title},`} version ${number}`,
+      short: `v${number}`,
+      state: number < newest ? 'stale' : 'hit',
+    };
+  });
+  const slots = held.length > 0 ? held : [{ id: 'none', title: 'no copy', state: 'absent' } as const];
+  const reach = seen.rate('requests.arrived');
+  const passed = seen.node === storeOf(seen) ? reach : Math.max(0, reach - seen.rate('hits'));
+  return {
+    setting: seen.names.words?.[seen.node.id] ?? 'has all the data',
+    said: NO_NUMBER,
+    instruments: [{ is: 'slots', slots, more: 0, funnel: { reach, passed, isQuiet: true } }],
+  };
+}

@@ -1,0 +1,85 @@
+/** The detail of a cache level: its copies beside the truth, and its part of the funnel that the levels make. */
+import { stateOf } from '../../../kernel/index';
+import { peek } from '../../../patterns/cache/index';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { firstKeys, keysAsked, keyWord, type Slot, type Slots } from '../../serving/details/slots';
+import { counted } from '../../serving/phrases';
+import { copySlot, databaseOf, KEYS_SHOWN, MOST_KEYS } from '../copies';
+import { CACHE_LEVEL } from '../kinds';
+import { page, versions } from './detail-page';
+import { price, withChange } from './detail-price';
+import type { CacheLevelState, LevelContext } from './state';
+
+type Params = LevelContext['params'];
+type Level = Seen<CacheLevelState, Params>;
+
+const OFF: Slot = { id: 'off', title: 'cache is off', state: 'off', isWide: true };
+
+/** The copies that would be served, by key. Of several copies of one key, a stale one is shown. */
+function copiesOf(seen: Level): Map<number, Slot> {
+  const [database, slots] = [databaseOf(seen), new Map<number, Slot>()];
+  for (const { level } of seen.members.flatMap((node) => stateOf(node, CACHE_LEVEL) ?? [])) {
+    const { directory, copies } = level;
+    for (const name of directory.keys.slice(1, MOST_KEYS)) {
+      const [copy, expiresAtUs = 0] = [copies.get(name), peek(directory, name)?.expiresAtUs];
+      // The name of a private copy begins with its client.
+      const key = Number(String(name).split('/').at(-1));
+      if (!copy || expiresAtUs <= seen.nowUs || slots.get(key)?.state === 'stale') continue;
+      slots.set(key, copySlot(seen, database, key, { ...copy, expiresAtUs }, directory.ttlUs));
+    }
+  }
+  return slots;
+}
+
+function head(seen: Level): Pick<CardDetail, 'setting' | 'said'> {
+  const { params, shows, members, names, node } = seen;
+  const setting = `${members.length > 1 ? `${members.length} × ` : ''}${counted(params.capacity, 'place')}`;
+  // A lab may say where each level is.
+  if (shows.includes('funnel')) return { setting: names.words?.[node.id] ?? setting, said: NO_NUMBER };
+  const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
+  const says = value === 1 ? 'stale copy' : 'stale copies';
+  return {
+    setting: params.tells === '' ? setting : 'its own cache',
+    said: { value, says, stress: value > 0 ? 'hurts' : 'calm' },
+  };
+}
+
+function copies(seen: Level): Slots {
+  if (!seen.params.on) return { is: 'slots', slots: [OFF], more: 0 };
+  const held = copiesOf(seen);
+  const keys = firstKeys([...held.keys(), ...keysAsked(seen)], seen.params.tells === '' ? KEYS_SHOWN : 3);
+  const slots = keys.map(
+    (key): Slot =>
+      held.get(key) ?? { id: key, title: keyWord(seen, key), state: 'absent', note: ['no copy'] },
+  );
+  return {
+    is: 'slots',
+    slots: slots.map((slot) => withChange(seen, slot)),
+    more: held.size - keys.filter((key) => held.has(key)).length,
+  };
+}
+
+function funnel(seen: Level): Slots | null {
+  const { params, rate, shows } = seen;
+  if (shows.length === 0) return null;
+  const [reach, hits] = [rate('requests.arrived'), rate('hits')];
+  // A level that is off passes everything on. Its rate would repeat the next one, measured a moment earlier.
+  const isQuiet = !params.on;
+  const percent = Math.round(100 * Math.min(1, hits / Math.max(1, reach)));
+  const slot: Slot = params.on ? { id: 'share', title: `answers ${percent} % of them`, state: 'held' } : OFF;
+  return {
+    is: 'slots',
+    slots: [slot],
+    more: 0,
+    funnel: { reach, passed: Math.max(0, reach - hits), isQuiet },
+  };
+}
+
+export const detail = defineDetail<CacheLevelState, Params>({
+  kind: CACHE_LEVEL,
+  head,
+  parts: { copies, funnel },
+  lends: { page, price, versions },
+});

@@ -1,0 +1,119 @@
+/** A group of caches in one card: how full each is, and whether the misses of its callers fill it. */
+import { namesIn, stateOf, US_PER_S, type SeenNode } from '../../../kernel/index';
+import { sizeOf } from '../../../patterns/cache/index';
+import type { Arrow } from '../../serving/details/arrows';
+import type { Lent, Watched } from '../../serving/details/contract';
+import { NO_NUMBER, remark } from '../../serving/details/notes';
+import { outcomesOf } from '../../serving/details/outcomes';
+import { sentOf } from '../../serving/details/sent';
+import type { Slot } from '../../serving/details/slots';
+import { counted } from '../../serving/phrases';
+import { CACHE } from '../kinds';
+
+/** Below this share of its keys, or of hits, a cache is cold. */
+const WARM = 0.7;
+/** Below this share of its keys, a cache that was full has been emptied. */
+const EMPTIED = 0.4;
+
+function slotOf(node: SeenNode, isStuck: boolean): Slot {
+  const state = stateOf(node, CACHE);
+  const [held, room] = [state ? sizeOf(state.cache) : 0, Number(node.params.capacity)];
+  return {
+    id: node.id,
+    title: node.id,
+    state: held >= WARM * room ? 'held' : isStuck ? 'missed' : 'absent',
+    ...(node.params.startsWarm && held < EMPTIED * room ? { value: 'emptied' } : {}),
+    note: [counted(held, 'key')],
+    dots: [{ look: 'asks', count: held }],
+    dotRoom: room,
+  };
+}
+
+export function group(seen: Watched): Lent {
+  const { members, node, rate } = seen;
+  const hits = rate('lookups') > 0 ? rate('hits') / rate('lookups') : 1;
+  const isCold = hits < WARM;
+  const isStuck = isCold && rate('fills') === 0;
+  const caption = isStuck
+    ? remark('hurts', 'the database gives no answer to refill it', 'nothing fills it')
+    : isCold
+      ? remark('warns', 'cold: only answers of the database refill it', 'keys are missing')
+      : remark('calm', 'warm: most lookups find their key', 'warm');
+  const caller = sentOf(seen).findLast(({ message }) => members.some(({ id }) => id === message.to))?.message
+    .from;
+  const back: Pick<Arrow, 'text' | 'look'> = isCold
+    ? { text: 'misses', look: 'repeat' }
+    : { text: 'hits', look: 'answers' };
+  const fill: Pick<Arrow, 'text' | 'look' | 'fate'> = isStuck
+    ? { text: 'no refill', look: 'wrong', fate: 'lost' }
+    : { text: 'refills', look: 'asks' };
+  return {
+    setting: 'the cache',
+    said: {
+      value: `${Math.round(100 * hits)} %`,
+      says: `hits in ${seen.steadySec} s`,
+      stress: isCold ? 'hurts' : 'calm',
+    },
+    instruments: [{ is: 'slots', slots: members.map((one) => slotOf(one, isStuck)), more: 0, caption }],
+    arrows: caller
+      ? [
+          { ...back, from: node.id, to: caller },
+          ...(hits < 1 ? [{ ...fill, from: caller, to: node.id }] : []),
+        ]
+      : [],
+  };
+}
+
+/** The three steps of a read beside a cache, in the card of the service that makes them. */
+export function aside({ node, named, count }: Watched): Lent {
+  const parts = namesIn({ many: true }, String(node.params.data)).flatMap(named);
+  const sum = (isCache: boolean, metric: string): number =>
+    parts.reduce(
+      (all, { id, kind }) => all + ((kind === CACHE) === isCache ? count(`${id}.${metric}`, US_PER_S) : 0),
+      0,
+    );
+  const [lookups, fills] = [sum(true, 'lookups'), sum(true, 'fills')];
+  const misses = lookups - sum(true, 'hits');
+  const isStuck = misses > 0 && fills === 0;
+  const isFailing = sum(false, 'requests.timedOut') + sum(false, 'requests.rejected') > fills;
+  const step = (title: string, short: string, state: Slot['state'], note: string): Slot => ({
+    id: title,
+    title,
+    short,
+    state,
+    note: [note],
+  });
+  const slots = [
+    step(
+      'Ask the cache',
+      'Cache',
+      misses > (1 - WARM) * lookups ? 'warns' : 'held',
+      `${Math.round(misses)} misses/s`,
+    ),
+    misses > 0
+      ? step('Ask the database', 'Database', isFailing ? 'stale' : 'held', isFailing ? 'fails' : 'answers')
+      : step(
+          'Ask the database',
+          'Database',
+          'dim',
+          `${Math.round(sum(false, 'requests.completed'))} other queries/s`,
+        ),
+    step(
+      'Refill the cache',
+      'Refill',
+      isStuck ? 'missed' : fills > 0 ? 'held' : 'dim',
+      isStuck ? 'never reached' : `${Math.round(fills)} keys/s`,
+    ),
+  ];
+  return { said: NO_NUMBER, instruments: [{ is: 'slots', slots, more: 0, isChain: true }] };
+}
+
+/** The requests of the last second, in the card of their source. The lab says who they are. */
+export function clients(seen: Watched): Lent {
+  const who = seen.names.words?.[seen.node.id];
+  const caption = who === undefined ? undefined : remark('calm', who);
+  return {
+    said: NO_NUMBER,
+    instruments: [{ is: 'slots', slots: [], more: 0, caption, lists: [outcomesOf(seen)] }],
+  };
+}

@@ -1,0 +1,64 @@
+/** One read of a popular key through a small cache: a hit, or a miss that waits for the database. */
+import type { Arrow } from '../../serving/details/arrows';
+import type { Lent, Watched } from '../../serving/details/contract';
+import type { Screen } from '../../serving/details/screen';
+import { answerOf, keyOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { keyWord, scanNumber } from '../../serving/details/slots';
+import { lasting } from '../../serving/phrases';
+import { phoneOf, readArrows, readsOf, readWords } from '../reader';
+
+const CHOSEN = { first: 0.6, every: 0.5, ago: 0.35 };
+const CANDIDATES = 6;
+
+/**
+ * Among scans it is the last read before which more other keys were read than the cache has places. That is the same read
+ * under every policy. Without scans it is the last miss.
+ */
+export function followed(seen: Watched): Sent | undefined {
+  const untilUs = steadyUs(seen, CHOSEN);
+  const all = readsOf(seen).filter(({ message }) => message.sentAtUs <= untilUs);
+  const standsOut = (read: Sent): boolean => {
+    if (seen.node.params.keyOrder !== 'scans') return tripOf(seen, read).length > 1;
+    const before = all.slice(0, all.indexOf(read)).map(keyOf);
+    const others = new Set(before.slice(before.lastIndexOf(keyOf(read)) + 1));
+    return others.size > Number(seen.named(read.message.to).at(0)?.params.capacity);
+  };
+  const reads = all.filter((one) => scanNumber(seen, keyOf(one)) === 0).slice(-CANDIDATES);
+  return reads.findLast(standsOut) ?? reads.at(-1);
+}
+
+export function reader(seen: Watched): Lent {
+  const read = followed(seen);
+  const phone = phoneOf(seen, read);
+  if (!read) return { instruments: [phone] };
+  const name = keyWord(seen, keyOf(read));
+  const load = tripOf(seen, read).find(
+    ({ message }) => message.from === read.message.to && message.role === 'request',
+  );
+  const first = readsOf(seen).find((one) => keyOf(one) === keyOf(read));
+  const note = (first?.reply?.arrivedUs ?? Infinity) < read.message.sentAtUs ? 'it was evicted' : undefined;
+  const arrows: Arrow[] = readArrows(
+    seen,
+    read,
+    undefined,
+    load ? { text: 'miss', look: 'wrong', note } : { text: 'hit' },
+  );
+  if (load) {
+    const { from, to } = load.message;
+    arrows.push({ from, to, text: `load ${name}`, look: 'wrong', fate: load.fate });
+  }
+  const follows = readWords(seen, read);
+  if (answerOf(read)?.status !== 'completed') return { instruments: [phone], follows, arrows };
+  const text = `after ${lasting((read.reply?.arrivedUs ?? 0) - read.message.sentAtUs)}`;
+  const timed: Screen = {
+    ...phone,
+    items: [
+      ...phone.items,
+      { form: 'row', text, small: `from ${(load ?? read).message.to}`, state: load ? 'harm' : 'good' },
+    ],
+    verdict: load
+      ? { text: 'Had to wait for the database.', stress: 'hurts' }
+      : { text: 'Gets it at once.', stress: 'calm' },
+  };
+  return { instruments: [timed], follows, arrows };
+}

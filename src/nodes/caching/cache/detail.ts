@@ -1,0 +1,224 @@
+/** The detail of a cache: its copies, and after a crash the writes that it has lost. */
+import { stateOf, US_PER_MS, type Message, type ParamsOf, type SeenNode } from '../../../kernel/index';
+import { peek, sizeOf } from '../../../patterns/cache/index';
+import { factsOf } from '../../../patterns/cache-refresh/index';
+import {
+  dirtyCount,
+  STRATEGIES,
+  unflushed,
+  type CachingStrategy,
+} from '../../../patterns/caching-strategies/index';
+import { clientFields } from '../../serving/client-fields';
+import { defineDetail, type KindDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/notes';
+import {
+  ago,
+  firstKeys,
+  keysAsked,
+  keyWord,
+  rowOf,
+  scanNumber,
+  valueWord,
+} from '../../serving/details/slots';
+import type { Slot, Slots } from '../../serving/details/slots';
+import { counted, lasting } from '../../serving/phrases';
+import {
+  copySlot,
+  databaseOf,
+  hasValues,
+  KEYS_SHOWN,
+  LONG_LIFE_US,
+  MOST_KEYS,
+  slowWrites,
+  usersOf,
+} from '../copies';
+import { APPLICATION, CACHE } from '../kinds';
+import { evictionOptions } from './eviction-options';
+import { aside, clients, group } from './detail-group';
+import { reader } from './detail-reader';
+import { lockOf } from './lock';
+import type { cacheParams } from './params';
+import { shelfOf } from './shelf';
+import { LOSSES, SHELF_PLACES, type CacheNodeState, type Losses } from './state';
+
+type Params = ParamsOf<typeof cacheParams>;
+type Cache = Seen<CacheNodeState, Params>;
+
+const VICTIMS: Partial<Record<Params['policy'], string>> = {
+  lru: 'least recently used',
+  lfu: 'least frequently used',
+};
+
+function settingOf({ capacity, policy, ttlMs }: Params): string {
+  const title = evictionOptions.find(({ value }) => value === policy)?.title ?? '';
+  if (capacity > SHELF_PLACES && (ttlMs === 0 || ttlMs >= LONG_LIFE_US / US_PER_MS)) return 'keeps copies';
+  const victim = VICTIMS[policy];
+  if (capacity <= SHELF_PLACES)
+    return victim ? `evicts the ${victim} (${title})` : `${counted(capacity, 'place')}, evicts by ${title}`;
+  return `keeps a copy for ${lasting(ttlMs * US_PER_MS)}`;
+}
+
+/** The slots tell what happens, and the chart has the numbers. */
+function head({ params }: Cache): Pick<CardDetail, 'setting' | 'said'> {
+  return { setting: settingOf(params), said: NO_NUMBER };
+}
+
+/** A key without a copy. It is missed while somebody loads it. */
+function emptySlot(seen: Cache, key: number): Slot {
+  const { state, nowUs } = seen;
+  const isWanted =
+    state.cache.leases.has(key) || usersOf(seen).some((user) => stateOf(user, APPLICATION)?.loads.has(key));
+  const expiredUs = peek(state.cache, key)?.expiresAtUs ?? state.expiredAtUs.get(key);
+  const note = expiredUs === undefined ? ['no copy'] : [`expired ${ago(nowUs - expiredUs)}`, 'expired'];
+  return { id: key, title: keyWord(seen, key), state: isWanted ? 'missed' : 'absent', note };
+}
+
+function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot {
+  const { state, nowUs } = seen;
+  const [entry, unsaved] = [peek(state.cache, key), unflushed(state.buffer, key)];
+  if (unsaved && !(database && rowOf(database, key).version >= unsaved.version)) {
+    const note = [`not in ${database?.id ?? 'the database'} yet`, 'not saved'];
+    return {
+      id: key,
+      title: keyWord(seen, key),
+      state: 'loading',
+      value: valueWord(seen, key, unsaved.value),
+      note,
+    };
+  }
+  const waiting = slowWrites(seen, usersOf(seen)).find(
+    (task) => task.key === key && task.strategy === 'writeThrough',
+  );
+  if (waiting && database && rowOf(database, key).value !== waiting.writes) {
+    const value = valueWord(seen, key, waiting.writes);
+    return {
+      id: key,
+      title: keyWord(seen, key),
+      state: 'warns',
+      value,
+      note: [`waits for ${database.id}`, 'waits'],
+    };
+  }
+  if (!entry || entry.expiresAtUs <= nowUs) return emptySlot(seen, key);
+  const expiresAtUs = factsOf(state.refresh, entry)?.freshUntilUs ?? entry.expiresAtUs;
+  const slot = copySlot(seen, database, key, { ...entry, expiresAtUs }, state.cache.ttlUs);
+  if (expiresAtUs > nowUs) return slot;
+  return { ...slot, state: 'warns', life: 0, note: ['expired, still served', 'in grace'] };
+}
+
+function strategyOf(seen: Watched): (typeof STRATEGIES)[CachingStrategy] | undefined {
+  const user = usersOf(seen).at(0);
+  return user && STRATEGIES[user.params.strategy as CachingStrategy];
+}
+
+/** How the applications write, and what only the cache has. */
+function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
+  const strategy = strategyOf(seen);
+  if (!strategy || !database || !hasValues(seen, database)) return undefined;
+  const [{ title }, dirty] = [strategy, dirtyCount(seen.state.buffer)];
+  if (dirty > 0 || strategy === STRATEGIES.writeBehind)
+    return {
+      words: [
+        `${title}: the cache confirms a write, and saves it to ${database.id} later`,
+        `${title}: confirms first, saves later`,
+        title,
+      ],
+    };
+  const stress = slowWrites(seen, usersOf(seen)).length > 0 ? 'warns' : 'calm';
+  return {
+    words: [
+      `${title}: a write waits until ${database.id} has it`,
+      `${title}: saves first, then confirms`,
+      title,
+    ],
+    stress,
+  };
+}
+
+function copies(seen: Cache): Slots {
+  const { state, params } = seen;
+  const database = databaseOf(seen);
+  if (params.capacity <= SHELF_PLACES) return shelfOf(seen, (key) => slotOf(seen, database, key));
+  const held = state.cache.keys.slice(1, MOST_KEYS).filter((key) => state.cache.slotOf.has(key));
+  const lock = seen.world.nodes.some((node) => Number(node.params.hotRatio) > 0) ? lockOf(seen) : [];
+  const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
+  if (lock.length > 0) {
+    const hot: Slot = {
+      note: ['the hot key: readers get this copy', 'the hot key'],
+      ...slotOf(seen, database, 0),
+      isWide: true,
+    };
+    return { is: 'slots', slots: [hot, ...lock], more: 0 };
+  }
+  const more = sizeOf(state.cache) - keys.filter((key) => state.cache.slotOf.has(key)).length;
+  const slots = keys.map((key) => slotOf(seen, database, key));
+  return { is: 'slots', slots, more, caption: captionOf(seen, database) };
+}
+
+/** What a cache that is down has taken with it. */
+function losses(seen: Watched<Params>): Slots {
+  const { count = 0, writes = [] } =
+    (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(seen.node.id) ?? {};
+  const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map(
+    (key): Slot => {
+      const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
+      if (!lost)
+        return {
+          id: key,
+          title,
+          state: 'absent',
+          note: [`safe in ${databaseOf(seen)?.id ?? 'the database'}`, 'no copy'],
+        };
+      return {
+        id: key,
+        title,
+        state: 'stale',
+        value: valueWord(seen, key, lost.value),
+        note: ['never saved', 'lost'],
+      };
+    },
+  );
+  const lost = `${counted(count, 'confirmed write is', 'confirmed writes are')} lost`;
+  const caption: Slots['caption'] =
+    count > 0
+      ? {
+          words: [
+            `${strategyOf(seen)?.title ?? 'crashed'}: ${lost}`,
+            `${strategyOf(seen)?.title ?? 'crashed'}: ${counted(count, 'write')} lost`,
+            lost,
+          ],
+          stress: 'hurts',
+        }
+      : {
+          words: [
+            `${strategyOf(seen)?.title ?? 'no write waited here'}: no confirmed write is lost`,
+            `${strategyOf(seen)?.title ?? 'crashed'}: only copies are gone`,
+            'only copies are gone',
+          ],
+        };
+  return { is: 'slots', slots, more: 0, caption };
+}
+
+function slots(seen: Watched<Params>): Slots {
+  const state = stateOf(seen.node, CACHE);
+  return state ? copies({ ...seen, state }) : losses(seen);
+}
+
+const piece: KindDetail<CacheNodeState, Params>['piece'] = (message: Message, seen) => {
+  const { key, value = 0 } = clientFields(message);
+  if (message.role !== 'request' || typeof key !== 'number' || usersOf(seen).length > 0) return null;
+  if (message.type.startsWith('write'))
+    return { text: `${keyWord(seen, key)} ← ${valueWord(seen, key, value)}`, look: 'asks' };
+  if (!message.type.startsWith('read')) return null;
+  const look = message.from === seen.node.id ? 'wrong' : 'asks';
+  return { text: keyWord(seen, key), look: scanNumber(seen, key) > 0 ? 'dim' : look };
+};
+
+export const detail = defineDetail<CacheNodeState, Params>({
+  kind: CACHE,
+  head,
+  lasting: { slots },
+  lends: { reader, group, aside, clients },
+  piece,
+});

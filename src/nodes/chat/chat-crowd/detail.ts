@@ -1,0 +1,74 @@
+/** The detail of crowds: the phone of one typical client. */
+import { US_PER_S } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { hasFaultyLink } from '../../serving/details/notes';
+import { grouped } from '../../serving/phrases';
+import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
+import { typicalClient } from '../typical-client';
+
+function seconds(us: number): string {
+  return `${(us / US_PER_S).toFixed(us < 9.95 * US_PER_S ? 1 : 0)} s`;
+}
+
+function screen({ members, world, nowUs }: Watched): Screen | null {
+  const client = typicalClient(members);
+  if (!client) return null;
+  const phone = {
+    is: 'screen',
+    title: 'Your chat',
+    of: '',
+    who: `one of ${grouped(client.share)} clients`,
+  } as const;
+  if (!client.isOffline)
+    return {
+      ...phone,
+      items: [{ form: 'value', small: 'Connected to', text: client.gateway }],
+      verdict: { text: 'You are online.', stress: 'calm' },
+    };
+  const { next } = client;
+  const gone = world.nodes.find(({ kind, present, up }) => kind === CHAT_GATEWAY && present && !up);
+  const small = gone && `${seconds(nowUs - gone.sinceUs)} ago`;
+  const items: ScreenItem[] = [{ form: 'row', text: 'Connection lost', small }];
+  if (next?.isAgain)
+    items.push({ form: 'row', text: 'Refused', small: `by ${client.gateway}`, state: 'harm' });
+  items.push(
+    next
+      ? {
+          form: 'value',
+          small: next.isAgain ? 'Tries again in' : 'Reconnects in',
+          text: seconds(next.atUs - nowUs),
+          isLarge: true,
+          state: 'waits',
+        }
+      : { form: 'row', text: 'Connecting…', state: 'waits' },
+  );
+  const verdict: Screen['verdict'] = next?.isAgain
+    ? { text: 'You cannot get in.', stress: 'hurts' }
+    : { text: 'You wait for your turn.', stress: 'warns' };
+  return { ...phone, status: 'offline', items, verdict };
+}
+
+/** A crowd of a group gives no arrow of its own, since the group has one. */
+function arrows({ members, node, world }: Watched): Arrow[] {
+  const client = typicalClient(members);
+  const isAll = members.length === world.nodes.filter(({ kind }) => kind === CHAT_CROWD).length;
+  const isUp = world.nodes.some(({ id, up }) => id === client?.gateway && up);
+  if (!isAll || !isUp || !client) return [];
+  const there = { from: node.id, to: client.gateway };
+  if (!client.isOffline)
+    return hasFaultyLink(world, node) ? [] : [{ ...there, text: 'connected', look: 'asks' }];
+  if (!client.next?.isAgain) return [];
+  return [
+    { ...there, text: 'connect', look: 'repeat' },
+    { from: client.gateway, to: node.id, text: 'refused', look: 'wrong' },
+  ];
+}
+
+function follows({ members }: Watched): string | undefined {
+  const client = typicalClient(members);
+  return client && `client ${client.share - client.behind} of ${client.share} to come back`;
+}
+
+export const detail = defineDetail({ kind: CHAT_CROWD, lasting: { screen }, arrows, follows });

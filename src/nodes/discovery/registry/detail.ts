@@ -1,0 +1,77 @@
+/** The detail of a registry: the heartbeats of each instance, and the lease that keeps it in the list. */
+import { US_PER_MS, type Message, type SeenNode } from '../../../kernel/index';
+import { leaseEndUs } from '../../../patterns/registry/index';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
+import { trueTimeUs } from '../../serving/details/times';
+import type { Lanes } from '../../serving/details/tries';
+import { lasting } from '../../serving/phrases';
+import { REGISTRY } from '../kinds';
+import { conditionOf, isGone } from '../parties';
+import { plans } from './detail-plans';
+import type { RegistryParams, RegistryState } from './state';
+
+type Registry = Seen<RegistryState, RegistryParams>;
+
+const PAST_SEC = 11;
+const AHEAD_SEC = 12;
+
+/** @param leftUs of its lease; null when it is not listed */
+function noteOf(instance: SeenNode, leftUs: number | null): Remark {
+  if (leftUs === null)
+    return conditionOf(instance) === 'runs'
+      ? remark('hurts', 'healthy, but dropped from the list', 'healthy, but dropped')
+      : remark('warns', 'no heartbeats: dropped from the list', 'dropped from the list');
+  if (!isGone(instance)) return remark('calm', 'in the list');
+  const gone = instance.up ? 'paused' : 'dead';
+  const until = leftUs > 0 ? 'its lease ends' : 'the next sweep';
+  return remark('hurts', `${gone}, but listed until ${until}`, `${gone}, but still listed`);
+}
+
+function leases({ node, state: { listing }, params, world, nowUs, secondUs, recent }: Registry): Lanes {
+  const spanUs = PAST_SEC * secondUs;
+  const heard = recent().flatMap(({ kind, subject, atUs }) => {
+    if (kind !== 'deliver') return [];
+    const { to, from, type } = subject as Message;
+    const isHeard = to === node.id && (type === 'heartbeat' || type === 'register');
+    return isHeard && atUs > nowUs - spanUs ? { from, atUs, hasFailed: false } : [];
+  });
+  const instances = world.nodes.filter(
+    (one) => one.params.registersAt === node.id && (one.present || listing.beats.has(one.id)),
+  );
+  const rows = instances.map((instance): Lanes['rows'][number] => {
+    const { id } = instance;
+    const signs = heard.filter(({ from }) => from === id);
+    const [lastUs, endUs] = [listing.beats.get(id)?.lastUs, leaseEndUs(listing, id)];
+    if (lastUs !== undefined && endUs !== null) {
+      const lease = { fromUs: trueTimeUs(node, lastUs), untilUs: trueTimeUs(node, endUs) };
+      return { name: id, signs, lease, note: noteOf(instance, lease.untilUs - nowUs) };
+    }
+    const fromUs = signs.at(-1)?.atUs ?? -Infinity;
+    const untilUs = fromUs + params.leaseMs * US_PER_MS;
+    const hasRunOut = signs.length > 0 && untilUs <= nowUs && !params.countsTwice;
+    return {
+      name: id,
+      signs,
+      note: noteOf(instance, null),
+      ...(hasRunOut && { lease: { fromUs, untilUs } }),
+    };
+  });
+  return { is: 'attempts', form: 'lanes', word: 'heartbeat', spanUs, aheadUs: AHEAD_SEC * secondUs, rows };
+}
+
+export const detail = defineDetail<RegistryState, RegistryParams>({
+  kind: REGISTRY,
+  head: ({ params }) => ({
+    setting: `a heartbeat renews the lease for ${lasting(params.leaseMs * US_PER_MS)}`,
+    said: NO_NUMBER,
+  }),
+  parts: { leases },
+  lends: { plans },
+  wires: (_, { node, world }) =>
+    world.nodes.flatMap(({ id, params }) =>
+      params.looksUpAt === node.id
+        ? { from: node.id, to: id, pieces: [{ id: 'list', text: 'copy of the list', look: 'note' } as const] }
+        : [],
+    ),
+});

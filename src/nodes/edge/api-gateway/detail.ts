@@ -1,0 +1,228 @@
+/** The detail of a gateway: its checks in their order, and how far the requests of each sender get. */
+import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
+import { CAUSES, isSafe, type Cause, type HttpResponse } from '../../../patterns/edge/index';
+import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/http';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { Gate, GateLane, Gates } from '../../serving/details/gates';
+import type { Strip } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/log';
+import { entriesOf } from '../../serving/details/own-entries';
+import { forgeryTest } from '../forged';
+import { API_GATEWAY } from '../kinds';
+import { bearerOf, claimedUserOf } from '../site';
+import { isLogin } from './checks';
+import { checksOf, type Check } from './gates';
+import type { GatewayParams, GatewayState } from './state';
+import { WORDS } from './words';
+
+type Gateway = Seen<GatewayState, GatewayParams>;
+
+/** The requests of one sender that have ended alike. */
+type Fate = {
+  from: string;
+  role: 'user' | 'thief' | 'forger';
+  status: number;
+  cause?: Cause;
+  requests: (HttpQuestion | null)[];
+};
+
+/** Lanes count the answers of so many real seconds. */
+const COUNTED_SEC = 3;
+const LANES = 4;
+const ALL_CAUSES = Object.keys(CAUSES) as Cause[];
+
+function causeOf({ status, body }: HttpResponse): Cause | undefined {
+  return ALL_CAUSES.find((one) => CAUSES[one].status === status && body.includes(CAUSES[one].detail));
+}
+
+/** The commonest first. Logins pass no check of a token, and are left out. */
+function fatesOf({ node, params, recent, world }: Gateway, sinceUs: number): Fate[] {
+  const [asked, fates] = [new Map<string, HttpQuestion | null>(), new Map<string, Fate>()];
+  const isForged = forgeryTest(world);
+  for (const { kind, subject, atUs } of entriesOf(node, recent)) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const message = subject as Message;
+    const { role, from, to, call, body } = message;
+    if (kind === 'deliver' && role === 'request') asked.set(`${from} ${call}`, httpRequestIn(message));
+    if (kind !== 'send' || role !== 'reply' || atUs < sinceUs) continue;
+    const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
+    if (request === undefined || !response || (request && isLogin(params, request))) continue;
+    const token = request && bearerOf(request);
+    const as = token && isForged(token) ? 'forger' : request?.isManaged === false ? 'thief' : 'user';
+    const [status, cause] = [response.status < 400 ? 200 : response.status, causeOf(response)];
+    const key = `${to} ${as} ${cause ?? String(status)}`;
+    const fate = fates.get(key) ?? { from: to, role: as, status, cause, requests: [] };
+    fate.requests.push(request);
+    fates.set(key, fate);
+  }
+  return [...fates.values()].sort((a, b) => b.requests.length - a.requests.length);
+}
+
+/** For each node its commonest fate, and a second one: of an enemy, or of users with whom it goes the other way. */
+function chosen(fates: readonly Fate[], { world }: Gateway): Fate[] {
+  const senders = world.nodes
+    .map(({ id }) => fates.filter(({ from }) => from === id))
+    .filter((own) => own.length > 0);
+  const others = senders.flatMap(([first, ...rest]) => {
+    const isOther = ({ role, status }: Fate): boolean =>
+      role !== 'user' ||
+      first.role === 'thief' ||
+      (first.role === 'user' && (status === 200) !== (first.status === 200));
+    return rest.find(isOther) ?? [];
+  });
+  const kept = [...senders.map(([first]) => first), ...others].slice(0, LANES);
+  return senders.flatMap((own) =>
+    own.filter((one) => kept.includes(one)).sort((a, b) => a.status - b.status),
+  );
+}
+
+function carriedBy(fate: Fate): string | undefined {
+  const [user, other] = usersOf(fate);
+  if (fate.role === 'forger') return `forged: “${user}”`;
+  if (other) return 'own tokens';
+  if (/\d/.test(user)) return 'own token';
+  return user === '' ? undefined : `${user}’s token`;
+}
+
+function usersOf({ requests }: Fate): string[] {
+  return [...new Set(requests.slice(-20).map((one) => (one ? claimedUserOf(one) : '')))];
+}
+
+/** From the longest wording to the shortest. */
+function endsOf(fate: Fate, fates: readonly Fate[], auth: string): string[] {
+  const { role, status, cause } = fate;
+  const [user, other] = usersOf(fate);
+  if (cause === 'authFailed' && role === 'forger') return [`floods ${auth} with tokens to check`, 'floods'];
+  if (cause === 'authFailed')
+    return [`refused: ${auth} cannot check the token`, 'cannot be checked', 'refused'];
+  if (!cause && status !== 200) return [`error ${status}`, 'error'];
+  if (!cause) return role === 'thief' ? [`gets the data of ${user}`, 'served'] : ['served'];
+  const forger = fates.find((one) => one.role === 'forger' && usersOf(one).includes(user));
+  const isUsedUp = cause === 'userOverLimit' && role === 'user' && forger && !other;
+  const [why] = WORDS[cause];
+  const long = isUsedUp
+    ? `refused: ${forger.from} has used up the limit of ${user}`
+    : `${role === 'user' ? 'refused' : 'stopped'}: ${why}`;
+  return [long, why, String(status)];
+}
+
+/** How much of its sender's traffic a lane is, where the sender has several. */
+function shareOf(fate: Fate, fates: readonly Fate[]): string | undefined {
+  const own = fates.filter(({ from }) => from === fate.from);
+  if (own.length < 2 || own.some(({ role }) => role !== fate.role)) return undefined;
+  return own.every(({ requests }) => requests.length <= fate.requests.length) ? '(most)' : '(some)';
+}
+
+function laneOf(fate: Fate, fates: readonly Fate[], checks: readonly Check[], auth: string): GateLane {
+  const { from, role, status, cause, requests } = fate;
+  const stop = checks.findIndex(({ causes }) => cause && causes.includes(cause));
+  const device = checks.findIndex(({ causes }) => causes.includes('unknownDevice'));
+  const onlyReads = role === 'thief' && device >= 0 && requests.every((one) => one && isSafe(one.method));
+  const [[user, other], share] = [usersOf(fate), shareOf(fate, fates)];
+  // A part of a crowd that is one person has that name.
+  const isOne = role === 'user' && share === '(some)' && user !== '' && !other;
+  return {
+    who: role === 'thief' ? 'thief' : isOne ? user : from,
+    small: isOne ? undefined : share,
+    carries: carriedBy(fate),
+    isHarmful: role !== 'user',
+    passed: stop < 0 ? checks.length : stop,
+    ...(onlyReads && { skips: [device], exception: 'only reads' }),
+    ends: endsOf(fate, fates, auth),
+    hasFailed: stop < 0 ? status !== 200 : status >= 500,
+  };
+}
+
+/** Where each token costs a call, the order of the checks is the defence. */
+function orderOf(params: GatewayParams): Strip | undefined {
+  if (!asksAuth(params)) return undefined;
+  const checks = checksOf(params, false).filter(({ isOff }) => !isOff);
+  const first = checks.slice(
+    0,
+    checks.findIndex(({ causes }) => causes.includes('authFailed')),
+  );
+  const has = (cause: Cause): boolean => first.some(({ causes }) => causes.includes(cause));
+  if (has('userOverLimit'))
+    return {
+      is: 'costs',
+      says: [
+        'The limit by user comes before the token check: anybody can claim a name',
+        'Names are not checked yet',
+      ],
+    };
+  return has('addressOverLimit')
+    ? { is: 'on', says: ['The cheap limit by address comes first', 'Limit first'] }
+    : { is: 'off', says: ['No limit before the token check: every request costs a call', 'No limit first'] };
+}
+
+const asksAuth = ({ tokens }: GatewayParams): boolean => tokens !== 'verifies' && tokens !== 'none';
+
+/** The gates have the middle three fifths of a wide card. */
+function callsOf(
+  { params, rate }: Watched<GatewayParams>,
+  checks: readonly Check[],
+  i: number,
+): Gate['calls'] {
+  if (!asksAuth(params) || !checks[i].causes.includes('authFailed')) return undefined;
+  return {
+    at: 0.2 + (0.6 * (i + 0.5)) / checks.length,
+    isFlood: rate(`${params.auth}.requests.rejected`) >= 1,
+  };
+}
+
+/** The calls of the token check, which begin at its gate. */
+function arrows(seen: Watched<GatewayParams>): Arrow[] {
+  const { node, params, rate } = seen;
+  const state = stateOf(node, API_GATEWAY);
+  const calls =
+    state && asksAuth(params) ? gates({ ...seen, state }).gates.find((one) => one.calls)?.calls : undefined;
+  if (!calls) return [];
+  const perSec = Math.round(rate(`${params.auth}.requests.arrived`));
+  const text = `${calls.isFlood ? 'a flood: ' : ''}${perSec} tokens to check a second|${perSec}/s`;
+  return [
+    {
+      from: node.id,
+      to: params.auth,
+      text,
+      look: calls.isFlood ? 'wrong' : 'asks',
+      isHeavy: calls.isFlood,
+      across: calls.at,
+    },
+  ];
+}
+
+function gates(seen: Gateway): Gates {
+  const { params, state, nowUs, secondUs, recent } = seen;
+  const sinceUs = Math.max(nowUs - COUNTED_SEC * secondUs, recent().at(0)?.atUs ?? 0);
+  const all = checksOf(params, state.without === 'fails open');
+  const wayOf = ({ from, role, cause, status }: Fate): string =>
+    [from, role, all.find(({ causes }) => cause && causes.includes(cause))?.name ?? status].join();
+  // Of the requests of a sender that end at one gate, the commonest stand for all.
+  const ways = fatesOf(seen, sinceUs).filter(
+    (one, i, found) => found.findIndex((first) => wayOf(first) === wayOf(one)) === i,
+  );
+  const fates = chosen(ways, seen);
+  const checks = all.filter(
+    ({ isMinor, causes }) => !isMinor || fates.some(({ cause }) => cause && causes.includes(cause)),
+  );
+  return {
+    is: 'gates',
+    gates: checks.map(({ name, hint, isOff }, i) => ({ name, hint, isOff, calls: callsOf(seen, checks, i) })),
+    lanes: fates.map((fate) => ({
+      ...laneOf(fate, fates, checks, params.auth),
+      perSec: (fate.requests.length * US_PER_S) / Math.max(1, nowUs - sinceUs),
+    })),
+  };
+}
+
+export const detail = defineDetail<GatewayState, GatewayParams>({
+  kind: API_GATEWAY,
+  head: ({ state, params }) => ({
+    setting: state.without || (asksAuth(params) ? '' : 'checks each request, from left to right'),
+    said: NO_NUMBER,
+    strip: orderOf(params),
+  }),
+  parts: { gates },
+  arrows,
+});

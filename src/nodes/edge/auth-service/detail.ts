@@ -1,0 +1,132 @@
+/** The detail of an auth service: its workers, and the life of the tokens of one user. */
+import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
+import { jsonObjectOf } from '../../../patterns/edge/index';
+import { readToken } from '../../../patterns/tokens/index';
+import { httpResponseIn } from '../../serving/http';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import type { Lease, LeaseSpan } from '../../serving/details/lease';
+import { NO_NUMBER } from '../../serving/details/log';
+import { entriesOf } from '../../serving/details/own-entries';
+import { seatsOf, type Seats } from '../../serving/details/seats';
+import { roughly, trueTimeUs } from '../../serving/details/times';
+import { forgeryTest } from '../forged';
+import { AUTH_SERVICE, TOKEN_CLIENT } from '../kinds';
+import { AUDIENCE, ISSUER, userName } from '../site';
+import type { AuthState } from './state';
+
+type Auth = Seen<AuthState, { tokenSec: number; queueCapacity: number }>;
+
+/** The scale does not follow the life of a token, so that a short one looks short. */
+const SCALE_SEC = 7.5;
+
+function workers({ state, params, nowUs, world }: Auth): Seats {
+  const isForged = forgeryTest(world);
+  return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, ({ type, body }) =>
+    type === 'introspect' && isForged(body.token)
+      ? { text: 'bot', look: 'wrong' }
+      : { text: 'user', look: 'asks' },
+  );
+}
+
+/** The tokens that it has lately given out, each with its time. */
+function issuedBy({ node, recent }: Auth): [string, number][] {
+  return entriesOf(node, recent).flatMap(({ kind, subject, atUs }): [string, number][] => {
+    if (kind !== 'send') return [];
+    const response = httpResponseIn((subject as Message).body);
+    const token = response && jsonObjectOf(response.body)?.access_token;
+    return typeof token === 'string' ? [[token, atUs]] : [];
+  });
+}
+
+/** The tokens of the user who was robbed, or else of the first one. */
+function token(seen: Auth): Lease {
+  const { node, world, params, state, nowUs, recent } = seen;
+  const clients = world.nodes.flatMap((one) => {
+    const own = stateOf(one, TOKEN_CLIENT);
+    return own ? [{ ...own, index: one.index }] : [];
+  });
+  const robbed = clients.find(({ theft }) => theft);
+  const stolen = robbed?.theft?.token ?? '';
+  const user = readToken(stolen)?.claims.sub ?? userName(0);
+  const notedUs = (by?: number): number =>
+    recent().findLast(({ kind, node: index }) => kind === 'log' && index === by)?.atUs ??
+    recent().at(0)?.atUs ??
+    0;
+  const held = [stolen, ...clients.map(({ sessions }) => sessions.get(0)?.token ?? '')];
+  const known = new Map([...held.map((one): [string, number | null] => [one, null]), ...issuedBy(seen)]);
+  const all = [...known].flatMap(([text, atUs]): LeaseSpan[] => {
+    const claims = readToken(text)?.claims;
+    // Beside the stolen token, the others of its user would look like parts of it.
+    if (stolen !== '' && text !== stolen) return [];
+    if (claims?.sub !== user || claims.aud !== AUDIENCE || claims.iss !== ISSUER) return [];
+    const endUs = trueTimeUs(node, claims.exp * US_PER_S);
+    const isRevoked =
+      Number(claims.jti) <= (state.durable.revoked.get(user) ?? 0) && notedUs(node.index) < endUs;
+    const [untilUs, left] = [isRevoked ? notedUs(node.index) : endUs, roughly(Math.max(0, endUs - nowUs))];
+    const fromUs = atUs ?? Math.min(recent().at(0)?.atUs ?? 0, endUs - params.tokenSec * US_PER_S);
+    const says = [`${user}’s token`, 'token'];
+    const end = untilUs > nowUs ? undefined : isRevoked ? 'revoked' : 'expired';
+    const goesOn = untilUs > nowUs + SCALE_SEC * seen.secondUs ? ' →' : '';
+    const ahead = [`valid for ${left} more${goesOn}`, `${left} left`, left];
+    const stolenUs = Math.max(fromUs, notedUs(robbed?.index));
+    if (text !== stolen || stolenUs >= untilUs) return [{ fromUs, untilUs, says, ahead, end }];
+    const used = end ? ['thief uses it'] : [`the thief can use it for ${left} more${goesOn}`];
+    return [
+      {
+        fromUs,
+        untilUs,
+        says: [`${user} uses it`, user],
+        ahead,
+        stale: { fromUs: stolenUs, says: [...used, 'thief'] },
+      },
+    ];
+  });
+  const spans = all
+    .sort((a, b) => a.fromUs - b.fromUs)
+    .map((one, i): LeaseSpan => {
+      const nextUs = all.at(i + 1)?.fromUs ?? Infinity;
+      return nextUs < one.untilUs
+        ? { ...one, untilUs: nextUs, says: ['new login', 'login'], end: undefined }
+        : one;
+    });
+  const theft = {
+    fromUs: notedUs(robbed?.index),
+    untilUs: nowUs,
+    says: ['a thief has stolen it', 'stolen'],
+    is: 'fault',
+  } as const;
+  const lastsUs = SCALE_SEC * seen.secondUs;
+  const logins = spans.filter(({ fromUs }) => fromUs > nowUs - 1.5 * lastsUs);
+  const says = [`${user} must log in again and again`, 'many logins'];
+  const again =
+    logins.length > 2 ? ({ fromUs: logins[0].fromUs, untilUs: nowUs, says, is: 'cost' } as const) : undefined;
+  const idle = robbed ? 'no longer valid: the thief gets no new one' : 'no valid token';
+  return { is: 'lease', side: 'truth', lastsUs, spans, idle, note: robbed ? theft : again };
+}
+
+/** A token that lasts no longer is short-lived. */
+const SHORT_SEC = 900;
+
+function head({ params, shows, rate, world }: Auth): Omit<CardDetail, 'instruments'> {
+  if (rate('requests.rejected') >= 1)
+    return { setting: 'checks tokens', said: { value: '', says: 'overloaded', stress: 'hurts' } };
+  if (!shows.includes('token')) return { setting: 'checks tokens', said: NO_NUMBER };
+  const lasts = `a token lasts ${roughly(params.tokenSec * US_PER_S)}`;
+  return {
+    setting: world.nodes.some((one) => stateOf(one, TOKEN_CLIENT)?.theft)
+      ? 'the life of the stolen token'
+      : 'gives a token for each login',
+    said: NO_NUMBER,
+    strip:
+      params.tokenSec <= SHORT_SEC
+        ? { is: 'on', says: [`Short-lived tokens: ${lasts}`, lasts] }
+        : { is: 'off', says: [`No short-lived tokens: ${lasts}`, lasts] },
+  };
+}
+
+export const detail = defineDetail<AuthState, Auth['params']>({
+  kind: AUTH_SERVICE,
+  head,
+  parts: { workers, token },
+});

@@ -1,0 +1,71 @@
+/** The detail of account users: the phone of one who moves money, and waits for the new balance. */
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { counted, euros, lasting } from '../../serving/phrases';
+import { accountSeen, balanceOf, type SeenAccount } from '../account-seen';
+
+function endOf({
+  answer,
+  askedUs,
+  isSlow,
+  isWrong,
+  sumCents,
+}: SeenAccount): [ScreenItem[], Screen['verdict']] {
+  const balance = { form: 'value', small: 'Your balance' } as const;
+  if (!answer)
+    return [[{ ...balance, text: 'No answer', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
+  const shown = { ...balance, text: balanceOf(answer.balanceCents) };
+  if (isWrong)
+    return [
+      [{ ...shown, end: `should be ${balanceOf(sumCents)}`, state: 'harm' }],
+      { text: 'The balance is wrong.', stress: 'hurts' },
+    ];
+  if (!isSlow) return [[shown], { text: 'A quick answer.', stress: 'calm' }];
+  const wait = {
+    form: 'value',
+    small: 'You waited',
+    text: lasting(answer.atUs - askedUs),
+    state: 'harm',
+  } as const;
+  return [[wait, shown], { text: 'A slow answer.', stress: 'hurts' }];
+}
+
+function screen(seen: Watched): Screen {
+  const empty = { is: 'screen', title: 'Your account', of: '', who: 'one user' } as const;
+  const account = accountSeen(seen);
+  if (account?.user !== seen.node.id || !('cents' in account.body)) return { ...empty, items: [] };
+  const { kind, cents } = account.body;
+  const [items, verdict] = endOf(account);
+  const small =
+    account.answer?.accepted === false ? 'Refused' : kind === 'deposit' ? 'You pay in' : 'You take out';
+  const text = kind === 'deposit' ? `+${euros(cents)}` : euros(-cents);
+  return { ...empty, items: [{ form: 'value', small, text }, ...items], verdict };
+}
+
+/** What the store has sent to a service that did not know the account. */
+function loadOf({ load, store, service, isSlow }: SeenAccount): Arrow[] {
+  if (!load) return [];
+  const events = counted(load.events.length, 'event');
+  const text = load.snapshot ? `the snapshot and ${events}|${events}` : `all ${events}|${events}`;
+  return [{ from: store, to: service, text, look: isSlow ? 'wrong' : 'answers', across: 0.35 }];
+}
+
+function arrows(seen: Watched): Arrow[] {
+  const account = accountSeen(seen);
+  if (account?.user !== seen.node.id || !('cents' in account.body)) return [];
+  const { user, service, body, answer, isWrong, isSlow } = account;
+  const text = body.kind === 'deposit' ? `+${euros(body.cents)}` : euros(-body.cents);
+  const sent: Arrow = { from: user, to: service, text, look: 'asks' };
+  if (!answer) return [sent, ...loadOf(account)];
+  const look = isWrong || isSlow ? 'wrong' : 'answers';
+  const answered: Arrow = { from: service, to: user, text: balanceOf(answer.balanceCents), look };
+  return [sent, isSlow ? { ...answered, note: 'after the replay' } : answered, ...loadOf(account)];
+}
+
+function follows(seen: Watched): string | undefined {
+  const body = accountSeen(seen)?.body;
+  return body && 'cents' in body ? `${body.kind} ${euros(body.cents)} on ${body.stream}` : undefined;
+}
+
+export const detail = defineDetail({ kind: 'account-client', lasting: { screen }, follows, arrows });

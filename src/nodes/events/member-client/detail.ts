@@ -1,0 +1,75 @@
+/** The detail of members: the phone of one who has moved money, and looks at the balance. */
+import { movementCents } from '../../../patterns/event-sourcing/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { lasting, euros } from '../../serving/phrases';
+import { followedChange, amountOf, hasWaited, type OwnChange } from '../own-change';
+
+function readOf({ answer, isMissing, tookUs }: OwnChange): [ScreenItem, Screen['verdict']] {
+  const item = { form: 'value', small: 'Your balance shows' } as const;
+  if (!answer)
+    return [
+      { ...item, text: 'No answer', end: `for ${lasting(tookUs)} now`, state: 'waits' },
+      { text: 'You wait, and see nothing.', stress: 'warns' },
+    ];
+  const text = euros(Number(answer.value));
+  return isMissing
+    ? [
+        { ...item, text, end: 'an old balance', state: 'harm' },
+        { text: 'Your change is missing.', stress: 'hurts' },
+      ]
+    : [
+        { ...item, text },
+        { text: 'You see your change.', stress: 'calm' },
+      ];
+}
+
+function screen(seen: Watched): Screen {
+  const empty = { is: 'screen', title: 'Your account', of: '', who: 'one user' } as const;
+  const own = followedChange(seen);
+  if (own?.user !== seen.node.id) return { ...empty, items: [] };
+  const change: ScreenItem = {
+    form: 'value',
+    small: movementCents(own.event) > 0 ? 'You paid in' : 'You took out',
+    text: amountOf(own.event),
+    end: `saved: now ${euros(own.saved.balanceCents)}`,
+    state: 'good',
+  };
+  const [read, verdict] = readOf(own);
+  const wait: ScreenItem = { form: 'row', text: 'You waited', end: lasting(own.tookUs), state: 'waits' };
+  return { ...empty, items: [change, ...(own.answer && hasWaited(own, seen) ? [wait] : []), read], verdict };
+}
+
+function arrows(seen: Watched<{ to: string }>): Arrow[] {
+  const own = followedChange(seen);
+  if (own?.user !== seen.node.id) return [];
+  const { user, model, event, answer, isMissing, tookUs } = own;
+  const asked: Arrow[] = [
+    { from: user, to: seen.params.to, text: amountOf(event), look: 'asks', order: 1 },
+    {
+      from: user,
+      to: model,
+      text: 'balance?|read',
+      look: 'asks',
+      order: 2,
+      ...(!answer && { note: 'no answer yet' }),
+    },
+  ];
+  if (!answer) return asked;
+  const note = hasWaited(own, seen) ? `after ${lasting(tookUs)}` : 'at once';
+  const text = euros(Number(answer.value));
+  return [...asked, { from: model, to: user, text, look: isMissing ? 'wrong' : 'answers', note, order: 3 }];
+}
+
+function follows(seen: Watched): string | undefined {
+  const own = followedChange(seen);
+  return own && `${amountOf(own.event)} on ${own.event.stream}, now ${euros(own.saved.balanceCents)}`;
+}
+
+export const detail = defineDetail<unknown, { to: string }>({
+  kind: 'member-client',
+  lasting: { screen },
+  follows,
+  arrows,
+});

@@ -1,0 +1,179 @@
+/** The detail of a group that gossips: what its members believe of one of them, and who has told whom. */
+import { stateOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
+import type { Gossip } from '../../../patterns/gossip/index';
+import type { Circle, CircleTone } from '../../serving/details/circle';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/log';
+import { GOSSIP_MEMBER } from '../kinds';
+import { countdownOf } from './countdown';
+import type { MemberParams, MemberState } from './state';
+
+type Group = Watched<MemberParams>;
+type Arrow = Circle['arrows'][number];
+type Heard = { from: string; to: string; gossip: Gossip; atUs: number };
+
+/** Arrows stay for so many real seconds. */
+const SHOWN_SEC = { probe: 0.25, news: 0.8, request: 3 };
+const TONES = { alive: 'good', suspected: 'warns', dead: 'hurts' } as const;
+
+const beliefOf = (node: SeenNode, about: string) => stateOf(node, GOSSIP_MEMBER)?.list.get(about);
+const isStill = ({ up, pauses }: SeenNode): boolean => !up || pauses > 0;
+
+function heardIn({ recent }: Group): Heard[] {
+  return recent().flatMap(({ kind, subject, atUs }) => {
+    if (kind !== 'deliver') return [];
+    const { role, from, to, body } = subject as Message;
+    return role === 'note' && 'news' in Object(body) ? [{ from, to, gossip: body as Gossip, atUs }] : [];
+  });
+}
+
+/** The member that most others doubt, or else one that stands still. */
+function subjectOf(members: readonly SeenNode[]): SeenNode | undefined {
+  const weights = members.map(
+    (one) =>
+      members.filter((other) => (beliefOf(other, one.id)?.standing ?? 'alive') !== 'alive').length +
+      Number(isStill(one)) / 2,
+  );
+  const most = Math.max(...weights);
+  return most > 0 ? members[weights.indexOf(most)] : undefined;
+}
+
+/** The lowest incarnation of a member that was lately accused. A higher one is its objection. */
+function accusedIn(heard: readonly Heard[], id: string): number {
+  const accusations = heard.flatMap(({ gossip }) =>
+    gossip.news.filter(({ about, standing }) => about === id && standing !== 'alive'),
+  );
+  return accusations.reduce((least, { incarnation }) => Math.min(least, incarnation), Infinity);
+}
+
+/** For each member the first message that has brought it what it believes of the subject, while that is new. */
+function tellings(
+  heard: readonly Heard[],
+  members: readonly SeenNode[],
+  about: string,
+  sinceUs: number,
+): Arrow[] {
+  const accused = accusedIn(heard, about);
+  return members.flatMap((member) => {
+    const belief = beliefOf(member, about);
+    if (!belief || (belief.standing === 'alive' && belief.incarnation <= accused)) return [];
+    const { standing, incarnation } = belief;
+    const first = heard.find(
+      ({ to, gossip }) =>
+        to === member.id &&
+        gossip.news.some(
+          (one) => one.about === about && one.standing === standing && one.incarnation === incarnation,
+        ),
+    );
+    return first && first.atUs > sinceUs ? [{ from: first.from, to: first.to, tone: TONES[standing] }] : [];
+  });
+}
+
+/** The requests of clients that members have lately passed to one of them. */
+function requestsTo(id: string, { recent, nowUs, secondUs }: Group): Arrow[] {
+  return recent().flatMap(({ kind, subject, atUs }): Arrow[] => {
+    if (kind !== 'send' || atUs < nowUs - SHOWN_SEC.request * secondUs) return [];
+    const { type, from, to } = subject as Message;
+    return type === 'serve' && to === id ? [{ from, to, tone: 'fault' }] : [];
+  });
+}
+
+function truthOf({ id, up, pauses }: SeenNode, hasObjected: boolean): Circle['lines'][number] {
+  if (!up) return { says: `${id} has really crashed`, tone: 'fault' };
+  if (pauses > 0) return { says: `${id} is alive, only paused`, tone: 'fault' };
+  return { says: hasObjected ? `${id} objects: “I am alive”` : `${id} is alive`, tone: 'good' };
+}
+
+function countdownLine(id: string, members: readonly SeenNode[], seen: Group): Circle['lines'] {
+  const { dueUs = 0, spanUs = 0 } = countdownOf(id, members, seen.world, seen.params) ?? {};
+  const leftUs = dueUs - seen.nowUs;
+  if (leftUs <= 0) return [];
+  const says = `${(leftUs / US_PER_S).toFixed(1)} s left to object; each further missed probe cuts it short`;
+  return [{ left: leftUs / spanUs, says, tone: 'warns' }];
+}
+
+/** The key to the arrows of the news that matters most. */
+function newsLine(id: string, told: readonly Arrow[]): Circle['lines'] {
+  const standing = (['alive', 'dead', 'suspected'] as const).find((one) =>
+    told.some(({ tone }) => tone === TONES[one]),
+  );
+  if (!standing) return [];
+  return [{ isArrow: true, says: `gossip: “${id} is ${standing}”`, tone: TONES[standing] }];
+}
+
+function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group): Circle {
+  const [{ id, up }, heard] = [subject, heardIn(seen)];
+  const own = stateOf(subject, GOSSIP_MEMBER)?.durable.incarnation ?? 0;
+  const accused = accusedIn(heard, id);
+  const toneOf = (member: SeenNode): CircleTone => {
+    if (isStill(member)) return 'fault';
+    const { standing = 'alive', incarnation = own } = beliefOf(member, id) ?? {};
+    if (standing !== 'alive') return TONES[standing];
+    return incarnation > accused ? 'good' : 'calm';
+  };
+  const tones = members.flatMap((one) => (one === subject ? [] : [toneOf(one)]));
+  const counted = (tone: CircleTone, says: string): Circle['lines'] => {
+    const count = tones.filter((one) => one === tone).length;
+    return count > 0 ? [{ count, says, tone }] : [];
+  };
+  const told = tellings(heard, members, id, seen.nowUs - SHOWN_SEC.news * seen.secondUs);
+  const asker =
+    isStill(subject) && heard.find(({ gossip }) => gossip.type === 'pingFor' && gossip.target === id);
+  const lost = up ? [] : requestsTo(id, seen);
+  const missed = asker && lost.length === 0 ? [{ from: asker.from, to: id, tone: 'fault' } as const] : [];
+  return {
+    is: 'circle',
+    members: members.map((one) => ({
+      name: one.id,
+      tone: toneOf(one),
+      isSubject: one === subject,
+      isDown: !one.up,
+    })),
+    arrows: lost.length > 0 ? lost : [...told, ...missed],
+    lines: [
+      truthOf(subject, tones.includes('good')),
+      ...counted('hurts', `say that ${id} is dead`),
+      ...counted('good', 'have heard its objection'),
+      ...counted('warns', up ? 'only suspect it, and wait' : 'only suspect it, and still send it requests'),
+      ...counted('calm', 'have heard nothing yet'),
+      ...countdownLine(id, members, seen),
+      ...missed.map(({ from, tone }) => ({
+        isArrow: true,
+        says: `${from} probed it, and got no answer`,
+        tone,
+      })),
+      ...lost
+        .slice(0, 1)
+        .map(({ tone }) => ({ isArrow: true, says: `a request is passed to ${id}, and fails`, tone })),
+      ...newsLine(id, lost.length > 0 ? [] : told),
+    ],
+  };
+}
+
+function beliefs(seen: Group): Circle {
+  const members = seen.named(String(seen.node.params.group));
+  const subject = subjectOf(members);
+  if (subject) return beliefsIn(subject, members, seen);
+  const sinceUs = seen.nowUs - SHOWN_SEC.probe * seen.secondUs;
+  const probes = heardIn(seen).filter(({ gossip, atUs }) => gossip.type === 'ping' && atUs > sinceUs);
+  return {
+    is: 'circle',
+    members: members.map(({ id }) => ({ name: id, tone: 'calm' })),
+    arrows: probes.map(({ from, to }) => ({ from, to, tone: 'calm' })),
+    lines: [
+      { says: 'Nobody doubts anybody', tone: 'calm' },
+      { isArrow: true, says: 'a probe asks “Are you there?”, and carries news about others', tone: 'calm' },
+    ],
+  };
+}
+
+export const detail = defineDetail<MemberState, MemberParams>({
+  kind: GOSSIP_MEMBER,
+  head: ({ params }) => ({
+    said: NO_NUMBER,
+    strip: params.suspectsFirst
+      ? { is: 'on', says: ['Suspicion: a silent member gets some seconds to object', 'Suspicion'] }
+      : { is: 'off', says: ['No suspicion: one missed probe means dead', 'No suspicion'] },
+  }),
+  lasting: { beliefs },
+});

@@ -1,0 +1,208 @@
+/** The detail of a GraphQL server: the SQL queries of its last request, and the page that they gave. */
+import { stateOf, US_PER_MS, type SeenNode } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Lent, type Seen, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import type { List, Slot, Slots } from '../../serving/details/slots';
+import { counted, lasting } from '../../serving/phrases';
+import { GRAPHQL_SERVER } from '../kinds';
+import { nameOf, SELECTS, titleOf, type Source } from './blog';
+import type { ServerParams } from './params';
+import type { Statement } from './plan';
+import type { Run, ServerState } from './state';
+
+type Server = Seen<ServerState, ServerParams>;
+
+/** What a source loads, and whose keys it gets. */
+const WORDS: Readonly<Record<Source, { rows: string; of?: 'user' | 'post' | 'author' }>> = {
+  users: { rows: 'users' },
+  newestPosts: { rows: 'posts' },
+  user: { rows: 'names', of: 'author' },
+  posts: { rows: 'posts', of: 'user' },
+  comments: { rows: 'comments', of: 'post' },
+  drafts: { rows: 'drafts', of: 'user' },
+};
+const MOST_PIECES = 200;
+const POSTS_SHOWN = 4;
+const KEYS_SHOWN = 3;
+
+function keyText(source: Source, key: number): string {
+  return WORDS[source].of === 'post' ? titleOf(key) : nameOf(key);
+}
+
+function textOf({ source, keys }: Statement): string {
+  const { rows, of } = WORDS[source];
+  if (!of) return rows;
+  if (keys.length > 1) return `${rows} of all ${counted(keys.length, of)}`;
+  return of === 'post' ? rows : `${rows} of ${nameOf(keys[0])}`;
+}
+
+/** The SQL queries of a run in the order in which they stand in line. */
+function queriesOf({ plan, rounds, error }: Run): { text: string; isAnswered: boolean }[] {
+  return plan.rounds.flatMap((statements, round) =>
+    statements.map((one, place) => ({
+      text: textOf(one),
+      isAnswered: error === '' || typeof rounds.at(round)?.sent.at(place)?.toUs === 'number',
+    })),
+  );
+}
+
+const queries = (count: number): string => counted(count, 'query', 'queries');
+
+/** The keys of a batch whose rows went astray, above the keys of these rows in the order in which they came. */
+function mixUp({ plan, error }: Run): List[] {
+  const batch = plan.rounds
+    .flat()
+    .find(
+      ({ source, keys }) =>
+        keys.length > 1 && plan.mistakes.some(({ path }) => path.endsWith(`.${WORDS[source].rows}`)),
+    );
+  if (!batch || error !== '') return [];
+  const { source, keys } = batch;
+  const came = [
+    ...new Set(SELECTS[source].rows(keys, plan.viewer).map((row) => SELECTS[source].keyOf(row, keys))),
+  ];
+  const piecesOf = (some: readonly number[]): List['pieces'] =>
+    some
+      .slice(0, KEYS_SHOWN)
+      .map((key, i) => ({ text: keyText(source, key), look: key === keys[i] ? 'answers' : 'wrong' }));
+  return [
+    {
+      title: `A batch of ${counted(keys.length, WORDS[source].of ?? 'key')} begins with`,
+      pieces: piecesOf(keys),
+    },
+    { title: 'But its answer begins with', stress: 'hurts', pieces: piecesOf(came) },
+  ];
+}
+
+function levels({ state: { last }, params }: Server): Slots {
+  const slots = (last?.plan.rounds ?? []).map((statements, id): Slot => {
+    const [{ rows, of }, count] = [WORDS[statements[0].source], statements.length];
+    const isEach = count > 1 && of !== undefined;
+    return {
+      id,
+      title: `${rows}: ${queries(count)}`,
+      state: isEach ? 'warns' : 'held',
+      note: of && (isEach ? [`one for each ${of}`] : [`for all ${counted(statements[0].keys.length, of)}`]),
+      dots: [{ look: isEach ? 'repeat' : 'asks', count: Math.min(count, MOST_PIECES) }],
+    };
+  });
+  const words = params.batches
+    ? params.trustsOrder
+      ? ['Batches, matched by order', 'Batches']
+      : ['Batches, matched by key', 'Batches']
+    : ['No batches: a query for each row', 'No batches'];
+  return {
+    is: 'slots',
+    slots,
+    more: 0,
+    isChain: true,
+    caption: { words, stress: params.trustsOrder ? 'hurts' : 'calm' },
+  };
+}
+
+/** The server and its last page, for the cards of other nodes. */
+function lastOf({ world }: Watched): { server?: SeenNode; last?: Run | null } {
+  const server = world.nodes.find(({ kind }) => kind === GRAPHQL_SERVER);
+  return { server, last: server && stateOf(server, GRAPHQL_SERVER)?.last };
+}
+
+/** The queries of the last page as they stood in line, cut by its deadline. The card is that of the database. */
+function line(seen: Watched): Lent {
+  const [{ server, last }, { node }] = [lastOf(seen), seen];
+  const all = last ? queriesOf(last) : [];
+  const [done, left] = [all.filter((one) => one.isAnswered), all.filter((one) => !one.isAnswered)];
+  const piecesOf = (some: typeof all, look: 'asks' | 'wrong') =>
+    some.slice(0, MOST_PIECES).map(({ text }) => ({ text, look }));
+  const deadline = `Deadline of ${lasting(Number(server?.params.timeoutMs) * US_PER_MS)}`;
+  const mixed = last && server?.params.trustsOrder ? mixUp(last) : [];
+  const rest: List =
+    left.length > 0
+      ? {
+          title: `${last?.error.includes('too long') ? deadline : 'Failed'}: ${left.length} not answered`,
+          stress: 'hurts',
+          isCut: true,
+          pieces: piecesOf(left, 'wrong'),
+        }
+      : { title: `${deadline}: met`, isCut: true, pieces: [] };
+  const first: List = { title: `${queries(done.length)} answered`, pieces: piecesOf(done, 'asks') };
+  return {
+    setting: 'the database',
+    said: { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms a query' },
+    instruments: [
+      { is: 'slots', slots: [], more: 0, lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [] },
+    ],
+  };
+}
+
+/** Each object of the answer that has a title or a name, with the first text inside it. */
+function postsOf(value: unknown, path: string, wrong: readonly string[]): ScreenItem[] {
+  if (typeof value !== 'object' || value === null) return [];
+  const { title, name, comments } = value as {
+    title?: string;
+    name?: string;
+    comments?: { text?: string }[];
+  };
+  const inner = Object.entries(value).flatMap(([field, one]) => postsOf(one, `${path}.${field}`, wrong));
+  const text = title ?? (inner.length === 0 ? name : undefined);
+  if (text === undefined) return inner;
+  const isWrong = wrong.some((one) => one.startsWith(`${path}.`) || path.startsWith(`${one}.`));
+  return [{ id: path, form: 'row', text, small: comments?.at(0)?.text, ...(isWrong && { state: 'harm' }) }];
+}
+
+function screenOf({ server, last }: ReturnType<typeof lastOf>): Screen {
+  const screen = { is: 'screen', title: 'The feed', of: '', who: 'one of the readers' } as const;
+  if (!last && server?.up) return { ...screen, items: [] };
+  if (last?.error !== '')
+    return {
+      ...screen,
+      items: [{ form: 'hole', text: 'The page did not load' }],
+      verdict: { text: 'Gets an error.', stress: 'hurts' },
+    };
+  const wrong = last.plan.mistakes.map(({ path }) => `.data.${path}`);
+  const items = postsOf(JSON.parse(last.plan.json), '', wrong).slice(0, POSTS_SHOWN);
+  const verdict: Screen['verdict'] =
+    wrong.length > 0
+      ? { text: 'Gets rows that are mixed up.', stress: 'hurts' }
+      : { text: 'Gets the page.', stress: 'calm' };
+  return { ...screen, items, verdict };
+}
+
+/** The card is that of the clients. All their pages ask the same query, so the phone follows the last one. */
+function phone(seen: Watched): Lent {
+  const { server, last } = lastOf(seen);
+  const instruments = [screenOf({ server, last })];
+  if (!server || !last) return { instruments };
+  const [from, api, db, all] = [seen.node.id, server.id, String(server.params.database), queriesOf(last)];
+  const [late, isMixed] = [all.filter((one) => !one.isAnswered).length, last.plan.mistakes.length > 0];
+  const page = last.error !== '' ? 'error' : isMixed ? 'wrong page|wrong' : 'page';
+  const arrows: Arrow[] = [
+    { from, to: api, text: 'get the page|get', look: 'asks' },
+    {
+      from: api,
+      to: db,
+      text: `${counted(all.length, 'SQL query', 'SQL queries')}|${queries(all.length)}`,
+      look: all.length > last.plan.rounds.length ? 'repeat' : 'asks',
+    },
+    {
+      from: db,
+      to: api,
+      text: counted(all.length - late, 'answer'),
+      look: 'answers',
+      note: late > 0 ? `${late} are missing` : undefined,
+    },
+    { from: api, to: from, text: page, look: page === 'page' ? 'answers' : 'wrong' },
+  ];
+  return { instruments, follows: last.plan.text, arrows };
+}
+
+export const detail = defineDetail<ServerState, ServerParams>({
+  kind: GRAPHQL_SERVER,
+  head: ({ state: { last } }) => ({
+    setting: 'a GraphQL server',
+    said: last ? { value: last.plan.rounds.flat().length, says: 'queries for one page' } : NO_NUMBER,
+  }),
+  parts: { levels },
+  lends: { line, phone },
+});

@@ -1,0 +1,70 @@
+/** The detail of an orchestrator: the last probes of each server, and what it makes of them. */
+import { US_PER_MS } from '../../../kernel/index';
+import { doubtsItself, type SupervisionMode } from '../../../patterns/health-checks/index';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
+import { triesOf, type Lanes } from '../../serving/details/tries';
+import { lasting } from '../../serving/phrases';
+import { ORCHESTRATOR } from '../kinds';
+import type { OrchestratorContext } from './index';
+import type { OrchestratorState } from './state';
+
+type Orchestrator = Seen<OrchestratorState, OrchestratorContext['params']>;
+
+const SPAN_SEC = 10;
+
+function noteOf({ node, world }: Orchestrator, id: string, mode: SupervisionMode, isKept: boolean): Remark {
+  if (mode === 'ready') return remark('calm', 'answers its probes', 'ready');
+  if (isKept) return remark('hurts', 'fails its probes, but stays in use', 'stays in use');
+  const server = world.nodes.find((one) => one.id === id);
+  if (server?.up && hasFaultyLink(world, node, server))
+    return remark('hurts', 'works, but its probes are lost', 'probes are lost');
+  const words = { unready: 'fails its probes', doomed: 'not alive', starting: 'starting' }[mode];
+  return remark('warns', `${words}: gets no requests`, words);
+}
+
+function probes(seen: Orchestrator): Lanes {
+  const { node, state, params, nowUs, secondUs } = seen;
+  const spanUs = SPAN_SEC * secondUs;
+  const sent = triesOf(seen, ({ from, sentAtUs }) => from === node.id && sentAtUs > nowUs - spanUs);
+  const all = state.watched.map(({ known }) => known);
+  const isKept = params.keepsUnready || doubtsItself(all, params.doubtsBelow);
+  const rows = state.watched.map(({ id, known: { mode, restarts, startedAtUs, sinceUs } }) => {
+    const action = [
+      ...(restarts > 0 ? [{ atUs: startedAtUs, says: 'restart' }] : []),
+      ...(mode === 'unready' && !isKept ? [{ atUs: sinceUs, says: 'taken out' }] : []),
+    ].findLast(({ atUs }) => atUs > nowUs - spanUs);
+    const signs = sent.flatMap(({ bar: { to, fromUs, end } }) =>
+      to === id && end ? [{ atUs: fromUs, hasFailed: end !== 'answer' }] : [],
+    );
+    return { name: id, signs, note: noteOf(seen, id, mode, isKept), action };
+  });
+  const actions = [
+    ...(params.keepsUnready ? [] : ['take out']),
+    ...(params.restarts ? ['restart'] : []),
+  ].join(' or ');
+  const says = actions
+    ? [`health checks: ${actions} a server that fails`, `${actions} who fails`]
+    : ['nobody acts on failed probes', 'nobody acts'];
+  return {
+    is: 'attempts',
+    form: 'lanes',
+    word: 'probe',
+    spanUs,
+    rows,
+    defence: { says, isOff: actions === '' },
+  };
+}
+
+export const detail = defineDetail<OrchestratorState, OrchestratorContext['params']>({
+  kind: ORCHESTRATOR,
+  head: ({ params }) => ({
+    setting: `probes each server every ${lasting((params.probeIntervalMs * US_PER_MS) / 2)}`,
+    said: NO_NUMBER,
+  }),
+  parts: { probes },
+  wires: (_, { node, params }) => {
+    const text = params.keepsUnready ? 'use all servers' : 'use the ready ones';
+    return [{ from: node.id, to: params.balancer, pieces: [{ id: 'ready', text, look: 'note' }] }];
+  },
+});

@@ -1,0 +1,111 @@
+/** The detail of an API's client: the phone of one user, with the responses to one request. */
+import type { Message } from '../../../kernel/index';
+import type { HttpResponse } from '../../../patterns/edge/index';
+import { hidesFailure } from '../../../patterns/http-api/index';
+import { httpResponseIn } from '../../serving/http';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { answerOf, sentOf, type Sent } from '../../serving/details/sent';
+import { API_CLIENT } from '../kinds';
+import { statusWords } from '../status-words';
+
+/** In real seconds: so long the first failure after an input stays on the phone. */
+const STAYS_SEC = 10;
+const TRIES_SHOWN = 4;
+
+const responseOf = (sent: Sent): HttpResponse | null => httpResponseIn(answerOf(sent)?.body ?? null) ?? null;
+const isFailure = (response: HttpResponse | null): boolean =>
+  response !== null && (response.status >= 400 || hidesFailure(response));
+
+/** The tries of the first request that failed after the last input, which a break and its fix share. Else a recent one. */
+function followed(seen: Watched): Sent[] {
+  const { node, nowUs, secondUs, troubleUs } = seen;
+  const sent = sentOf(seen).filter(({ message }) => message.from === node.id && message.role === 'request');
+  const isOver = ({ message }: Sent): boolean => node.calls.at(message.callSlot)?.id !== message.call;
+  const sinceUs = troubleUs !== null && troubleUs > nowUs - STAYS_SEC * secondUs ? troubleUs : Infinity;
+  const chosen =
+    sent.find((one) => one.message.sentAtUs >= sinceUs && isFailure(responseOf(one))) ??
+    sent.findLast((one) => isOver(one) && (one.reply?.arrivedUs ?? Infinity) <= nowUs - (nowUs % secondUs));
+  return sent.filter(({ message }) => message.call === chosen?.message.call).slice(-TRIES_SHOWN);
+}
+
+function arrows(seen: Watched): Arrow[] {
+  return followed(seen).flatMap((sent): Arrow[] => {
+    const [{ from, to, attempt }, response] = [sent.message, responseOf(sent)];
+    const asked: Arrow = {
+      from,
+      to,
+      text: attempt > 1 ? `try ${attempt}` : 'request',
+      look: attempt > 1 ? 'repeat' : 'asks',
+      fate: sent.fate,
+    };
+    if (!response) return [asked];
+    const isHidden = hidesFailure(response);
+    const look = isHidden ? 'wrong' : response.status >= 400 ? 'refused' : 'answers';
+    return [
+      asked,
+      {
+        from: to,
+        to: from,
+        text: statusWords(response.status),
+        look,
+        ...(isHidden && { note: 'but it has failed' }),
+      },
+    ];
+  });
+}
+
+function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
+  const response = httpResponseIn(replies.at(-1)?.body ?? null);
+  if (!response) return { items: [] };
+  if (hidesFailure(response))
+    return {
+      items: [{ form: 'hole', text: 'An empty page', small: `after ${statusWords(response.status)}` }],
+      verdict: { text: 'Gets nothing, and nobody knows.', stress: 'hurts' },
+    };
+  if (response.status < 400)
+    return {
+      items: [{ form: 'photo', text: 'The product' }],
+      verdict: { text: 'Gets the page.', stress: 'calm' },
+    };
+  if (replies.length === 1)
+    return {
+      items: [
+        {
+          form: 'hole',
+          text: 'Sorry, it failed',
+          small: `after ${statusWords(response.status)}`,
+          state: 'waits',
+        },
+      ],
+      verdict: { text: 'Is told the truth.', stress: 'warns' },
+    };
+  const items = replies.map(({ attempt, body }): ScreenItem => ({
+    form: 'row',
+    text: `try ${attempt}`,
+    end: String(httpResponseIn(body)?.status),
+    state: 'waits',
+  }));
+  return { items, verdict: { text: 'Tries again, in vain.', stress: 'warns' } };
+}
+
+function page(seen: Watched): Screen {
+  return {
+    is: 'screen',
+    title: 'The shop',
+    of: '',
+    who: 'one of the users',
+    ...shown(followed(seen).flatMap((sent) => answerOf(sent) ?? [])),
+  };
+}
+
+export const detail = defineDetail({
+  kind: API_CLIENT,
+  parts: { page },
+  arrows,
+  follows: (seen) =>
+    followed(seen)
+      .map(({ message }) => `request ${message.request}`)
+      .at(0),
+});

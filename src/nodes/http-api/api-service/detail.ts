@@ -1,0 +1,68 @@
+/** The detail of an API: its last responses as envelopes, with the status outside and the body inside. */
+import type { Message } from '../../../kernel/index';
+import { hidesFailure } from '../../../patterns/http-api/index';
+import { httpResponseIn } from '../../serving/http';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { entriesOf } from '../../serving/details/own-entries';
+import type { Envelope, Slot, Slots } from '../../serving/details/slots';
+import { API_SERVICE } from '../kinds';
+import { statusWords } from '../status-words';
+import type { ApiState } from './state';
+import type { ApiParams } from './params';
+
+const SHOWN = 3;
+const STEPS_A_SECOND = 2;
+
+function envelopeOf({ body, attempt }: Message): Envelope | [] {
+  const response = httpResponseIn(body);
+  if (!response) return [];
+  const { status } = response;
+  const hasFailed = hidesFailure(response) || status >= 400;
+  const title = hasFailed ? 'body: it failed' : response.body === '' ? 'no body' : 'body: the data';
+  return {
+    outside: {
+      id: status,
+      title: `status ${statusWords(status)}`,
+      short: String(status),
+      state: status >= 400 ? 'warns' : 'held',
+    },
+    inside: { id: 'body', title, state: hasFailed ? 'stale' : 'dim' },
+    ...(attempt > 1 && { note: 'answer to a retry' }),
+  };
+}
+
+/** The last responses before the current half second, and what a monitor would make of their statuses. */
+function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>): Slots {
+  const untilUs = nowUs - (nowUs % (secondUs / STEPS_A_SECOND));
+  const envelopes = entriesOf(node, recent)
+    .filter(
+      ({ kind, subject, atUs }) =>
+        kind === 'send' && (subject as Message).role === 'reply' && atUs <= untilUs,
+    )
+    .slice(-SHOWN)
+    .flatMap(({ subject }) => envelopeOf(subject as Message));
+  const isAlarmed = envelopes.some(({ outside }) => Number(outside.id) >= 500);
+  const monitor: Slot = {
+    id: 'monitor',
+    title: isAlarmed ? 'Monitor: “Alarm, it fails!”' : 'Monitor: “All is well.”',
+    note: ['It reads only the status'],
+    state: isAlarmed ? 'warns' : 'held',
+  };
+  const rule: Slot =
+    params.errors === 'always200'
+      ? { id: 'rule', title: 'No error status', note: ['a failure is sent as 200 OK'], state: 'off' }
+      : {
+          id: 'rule',
+          title: 'Error status',
+          note: ['a failure is sent as 503 Service Unavailable', 'a failure is sent as 503'],
+          state: 'loading',
+        };
+  return { is: 'slots', slots: [monitor, rule], more: 0, envelopes };
+}
+
+export const detail = defineDetail<ApiState, ApiParams>({
+  kind: API_SERVICE,
+  head: () => ({ setting: 'a monitor watches its responses', said: NO_NUMBER }),
+  lasting: { responses },
+});

@@ -1,0 +1,98 @@
+/** The detail of a candidate: when it believes that it leads, and since when its renewals get no answer. */
+import { stateOf, US_PER_MS, type Message } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Lease, LeaseNote } from '../../serving/details/lease';
+import { NO_NUMBER } from '../../serving/details/log';
+import { entriesOf } from '../../serving/details/own-entries';
+import { grouped, lasting } from '../../serving/phrases';
+import { LEASE_CANDIDATE } from '../kinds';
+import { beliefsOf, forEach, leaseOf } from '../timeline';
+import type { CandidateState } from './state';
+
+type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number; locks: string }>;
+
+const STALE = ['“I am still the leader”', '“I still lead”', '“I lead”'];
+
+/** The time since its first renewal that has got no grant, once that is overdue. */
+function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | undefined {
+  let fromUs = Infinity;
+  for (const { kind, subject, atUs } of entriesOf(node, recent)) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const { type, status } = subject as Message;
+    if (kind === 'send' && type === 'renew') fromUs = Math.min(fromUs, atUs);
+    else if (status === 'completed' && (type === 'renew' || type === 'acquire')) fromUs = Infinity;
+  }
+  if (fromUs + params.lockTimeoutMs * US_PER_MS > nowUs) return undefined;
+  const says = ['it cannot renew its lease', 'cannot renew'];
+  return { fromUs, untilUs: nowUs, says, is: 'fault' };
+}
+
+function lease(seen: Candidate): Lease {
+  const believed = stateOf(seen.node, LEASE_CANDIDATE)?.leasing.lease ?? null;
+  const holds = seen.params.ignoresClock
+    ? ['“I lead”, with no end', '“I lead”']
+    : ['“I lead until here”', '“I lead”'];
+  return leaseOf(seen, {
+    ...beliefsOf(seen, believed, { holds, stale: STALE, past: ['“I am the leader”', '“I lead”'] }),
+    ...(believed && { note: silenceOf(seen) }),
+    ...(believed?.mode === 'asking' && { idle: 'does not lead' }),
+  });
+}
+
+/** The last time in which no candidate of the card believed that it leads. */
+function vacancyOf({ nowUs, secondUs, count }: Candidate, rows: readonly Lease[]): Lease['vacancy'] {
+  const spans = rows.flatMap((row) => row.spans);
+  const isLed = (us: number): boolean => spans.some(({ fromUs, untilUs }) => fromUs <= us && us < untilUs);
+  const ends = spans.map(({ untilUs }) => untilUs).filter((us) => us < nowUs && !isLed(us));
+  if (ends.length === 0) return undefined;
+  const fromUs = Math.max(...ends);
+  const untilUs = Math.min(nowUs, ...spans.map((one) => one.fromUs).filter((us) => us > fromUs));
+  const ms = count('leaderlessMs', nowUs - fromUs + secondUs);
+  // The line and the chart count milliseconds. Only a narrow band has to round to seconds.
+  const time = `${grouped(Math.round(ms))} ms`;
+  return {
+    fromUs,
+    untilUs,
+    says: [`${time} without a leader`, `${time}: no leader`, time, lasting(ms * US_PER_MS)],
+  };
+}
+
+function leases(seen: Candidate): Lease {
+  const all = forEach(seen, lease);
+  return all.others ? { ...all, vacancy: vacancyOf(seen, [all, ...all.others]) } : all;
+}
+
+/** The renewals that have long had no answer. */
+function arrows(seen: Candidate): Arrow[] {
+  // Each member is asked too, beside the card of all.
+  if (seen.members.length < 2) return [];
+  return seen.members.flatMap((node): Arrow[] => {
+    if (!stateOf(node, LEASE_CANDIDATE) || !silenceOf({ ...seen, node })) return [];
+    const text = `${node.id} tries to renew|${node.id} renews`;
+    return [
+      {
+        from: node.id,
+        to: seen.params.locks,
+        text,
+        look: 'asks',
+        fate: 'lost',
+        note: 'no answer',
+        across: 0.56,
+      },
+    ];
+  });
+}
+
+export const detail = defineDetail<CandidateState, Candidate['params']>({
+  kind: LEASE_CANDIDATE,
+  head: ({ params, members }) => ({
+    setting: `what ${members.length > 1 ? 'each' : 'it'} believes`,
+    said: NO_NUMBER,
+    strip: params.ignoresClock
+      ? { is: 'off', says: ['No clock check: a leader never steps down by itself', 'No clock check'] }
+      : { is: 'on', says: ['Clock check: a leader steps down before its lease ends', 'Clock check'] },
+  }),
+  lasting: { lease: leases },
+  arrows,
+});

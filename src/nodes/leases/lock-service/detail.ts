@@ -1,0 +1,47 @@
+/** The detail of a lock service: who has held the lock, and who holds it until when. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Lease, LeaseSpan } from '../../serving/details/lease';
+import { NO_NUMBER } from '../../serving/details/log';
+import { roughly } from '../../serving/details/times';
+import { LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
+import { CASE_SEC, grantedBy, holdersIn, leaseOf, showsTokens, type Granted } from '../timeline';
+import type { LockServiceState } from './state';
+
+function nounOf(seen: Watched): string {
+  return holdersIn(seen).some(({ kind }) => kind === LEASE_CANDIDATE) ? 'lease' : 'lock';
+}
+
+function lease(seen: Watched): Lease {
+  const { nowUs, secondUs } = seen;
+  const [all, noun] = [grantedBy(seen.node, seen), nounOf(seen)];
+  const hasRunOut = ({ isCut, untilUs }: Granted): boolean => !isCut && untilUs <= nowUs;
+  const spans = all.map((one): LeaseSpan => {
+    const { holder, token, fromUs, untilUs, isRenewed } = one;
+    const left = roughly(Math.max(0, untilUs - nowUs));
+    return {
+      token,
+      fromUs,
+      untilUs,
+      says: [
+        ...(isRenewed && untilUs > nowUs ? [`${holder} has the ${noun}, and renews it`] : []),
+        `${holder} has the ${noun}`,
+        holder,
+      ],
+      ahead: [`${holder} holds it, ${left} left`, `${holder}: ${left} left`, `${left} left`, left],
+      ...(hasRunOut(one) && { end: 'ran out' }),
+    };
+  });
+  const first = all.find((one) => hasRunOut(one) && one.untilUs > nowUs - CASE_SEC * secondUs);
+  const followed = first && { atUs: first.untilUs, untilUs: first.untilUs };
+  return leaseOf(seen, { side: 'truth', spans, idle: 'nobody has it', followed });
+}
+
+export const detail = defineDetail<LockServiceState, unknown>({
+  kind: LOCK_SERVICE,
+  head: (seen) => ({
+    noun: nounOf(seen) === 'lock' ? 'lock server' : 'lease',
+    setting: showsTokens(seen) ? 'who really holds it, and with which token' : 'who really holds the lease',
+    said: NO_NUMBER,
+  }),
+  lasting: { lease },
+});

@@ -1,0 +1,71 @@
+/** An opened order desk says what it does with an order. It lends a detail to the service that does without a queue. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import type { LogList } from '../../serving/details/log';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { ORDER_DESK } from '../kinds';
+import type { DeskContext, DeskState } from './state';
+
+function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
+  const clients = world.nodes.filter(({ params }) => params.to === node.id);
+  const failed = (overUs: number): number =>
+    Math.round(clients.reduce((sum, { id }) => sum + count(`${id}.failures`, overUs), 0));
+  const callees = String(node.params.calls).split(' ');
+  const down = world.nodes.find(({ id, up }) => callees.includes(id) && !up);
+  const steps: LogList = {
+    is: 'log',
+    form: 'list',
+    shows: 'oldest',
+    most: 3,
+    isSpread: true,
+    entries: [
+      { at: 1, text: '1. Make each call|1. Call', state: 'settled' },
+      down
+        ? { at: 2, text: `2. Wait for ${down.id}, in vain|2. Wait in vain`, state: 'waits' }
+        : { at: 2, text: '2. Wait for the answer|2. Wait', state: 'settled' },
+      failed(2 * secondUs) > 0
+        ? { at: 3, text: '3. Answer “failed”', state: 'harm' }
+        : { at: 3, text: '3. Answer “done”', state: 'settled' },
+    ],
+  };
+  const level = failed(nowUs);
+  const lost: Vessel = {
+    is: 'vessel',
+    name: 'orders failed',
+    holds: 'items',
+    level,
+    limit: null,
+    isDamage: true,
+    items: Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, id) => ({ id, text: '', look: 'wrong' })),
+  };
+  return {
+    noun: 'shop',
+    setting: 'calls while the customer waits',
+    said: NO_NUMBER,
+    strip: { is: 'off', says: ['No queue: a failed order is lost', 'No queue'] },
+    instruments: [lost, steps],
+  };
+}
+
+export const detail = defineDetail<DeskState, DeskContext['params']>({
+  kind: ORDER_DESK,
+  head: () => ({ noun: 'shop', setting: 'answers at once', said: NO_NUMBER }),
+  parts: {
+    steps: ({ params: { outbox, queue } }) => ({
+      is: 'log',
+      form: 'list',
+      shows: 'oldest',
+      entries: [
+        {
+          at: 1,
+          text: `1. Put the order into ${outbox ? 'the outbox' : queue}|1. Store the order`,
+          state: 'settled',
+        },
+        { at: 2, text: '2. Answer “accepted”', state: 'settled' },
+        { at: 3, text: '3. Tell the result later', state: 'settled' },
+      ],
+    }),
+  },
+  lends: { direct },
+});

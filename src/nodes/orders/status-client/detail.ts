@@ -1,0 +1,126 @@
+/** The detail of clients with orders: the phone of one customer, and the way of that customer's order. */
+import { US_PER_S } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { answerOf, hasFailed, sentOf, steadyUs, tripOf, type Sent } from '../../serving/details/sent';
+import { SERVICE } from '../../serving/kinds';
+import type { OrderVerdict } from '../../serving/messages';
+import { STATUS_CLIENT } from '../kinds';
+import type { OrderMessages, OrderStatus } from '../messages';
+import type { StatusClientContext } from './state';
+
+type Clients = Watched<StatusClientContext['params']>;
+
+const NEWS = {
+  failed: { state: 'harm', look: 'wrong', verdict: 'Your order is lost.' },
+  declined: { state: 'harm', look: 'wrong', verdict: 'Sorry, cancelled.' },
+  accepted: { state: 'good', look: 'answers', verdict: 'It will be done later.' },
+  done: { state: 'good', look: 'answers', verdict: 'It is on its way.' },
+} as const;
+type News = { is: keyof typeof NEWS; atUs: number };
+
+/** The order in sight is old enough to have its news. Clients with another way have other orders, but the same time. */
+const chosenUs = (seen: Clients): number => steadyUs(seen, { first: 0.2, every: 2, ago: 3.6 });
+
+function orderOf(seen: Clients): Sent | undefined {
+  const orders = sentOf(seen).filter(
+    ({ message }) => message.from === seen.node.id && message.type === 'write',
+  );
+  const fromUs = chosenUs(seen);
+  return orders.find(({ message }) => message.sentAtUs >= fromUs) ?? orders.at(-1);
+}
+
+/** What the customer has been told, the oldest first. */
+function newsOf(seen: Clients, order: Sent): News[] {
+  const { message } = order;
+  const atUs = order.reply?.arrivedUs ?? message.deadlineUs;
+  if (hasFailed(seen, order)) return [{ is: 'failed', atUs }];
+  if (!answerOf(order)) return [];
+  const answer = answerOf(order)?.body as OrderMessages['write']['answer'] | null;
+  if (!answer?.accepted) return [{ is: answer?.declinedBy ? 'declined' : 'done', atUs }];
+  const ends = sentOf(seen).flatMap((check): News[] => {
+    const { type, body } = check.message;
+    if (type !== 'status' || (body as { order: number }).order !== message.request) return [];
+    const status = answerOf(check)?.body as OrderStatus | null | undefined;
+    if (status?.is !== 'ended') return [];
+    return [{ is: status.declinedBy ? 'declined' : 'done', atUs: check.reply?.arrivedUs ?? atUs }];
+  });
+  return [{ is: 'accepted', atUs }, ...ends.slice(0, 1)];
+}
+
+function screen(seen: Clients): Screen {
+  const phone = { is: 'screen', title: 'Your order', of: '', who: 'one customer' } as const;
+  const order = orderOf(seen);
+  if (!order)
+    return { ...phone, title: seen.params.ratePerSec === 0 ? 'Not in use' : phone.title, items: [] };
+  const news = newsOf(seen, order);
+  const items = news.map(({ is, atUs }): ScreenItem => ({
+    form: 'row',
+    text: `Order ${is}`,
+    small: `after ${((atUs - order.message.sentAtUs) / US_PER_S).toFixed(1)} s`,
+    state: NEWS[is].state,
+  }));
+  const last = news.at(-1);
+  const verdict: Screen['verdict'] = last
+    ? { text: NEWS[last.is].verdict, stress: NEWS[last.is].state === 'harm' ? 'hurts' : 'calm' }
+    : { text: 'Please wait.', stress: 'warns' };
+  return { ...phone, items: [{ form: 'row', text: 'Order sent' }, ...items], verdict };
+}
+
+/** A message of the order. A step that has answered has an arrow back. */
+function arrowsOf({ world }: Clients, sent: Sent): Arrow[] {
+  const {
+    message: { from, to, type, body, attempt },
+    fate,
+  } = sent;
+  const endOf = (verdict: unknown): Pick<Arrow, 'text' | 'look'> =>
+    (verdict as Partial<OrderVerdict> | null)?.declinedBy
+      ? { text: 'declined|no', look: 'wrong' }
+      : { text: 'done', look: 'answers' };
+  if (type === 'verdict') return [{ from, to, fate, ...endOf(body) }];
+  const isCall = [from, to].every((end) =>
+    world.nodes.some(({ id, kind }) => id === end && kind === SERVICE),
+  );
+  const look = attempt > 1 ? 'repeat' : 'asks';
+  const arrow: Arrow = {
+    from,
+    to,
+    fate,
+    look,
+    text: isCall ? 'call' : 'order',
+    ...(world.nodes.some(({ id, params }) => id === from && params.queue === to) && { across: 0.5 }),
+    ...(fate === 'lost' && { note: 'no answer' }),
+  };
+  const answer = isCall ? answerOf(sent) : undefined;
+  if (!answer) return [arrow];
+  const end =
+    answer.status === 'completed' ? endOf(answer.body) : ({ text: 'error', look: 'wrong' } as const);
+  return [arrow, { from: to, to: from, ...end }];
+}
+
+function arrows(seen: Clients): Arrow[] {
+  const order = orderOf(seen);
+  if (!order) return [];
+  const trip = tripOf(seen, order).filter(({ message }) => message.type !== 'status');
+  const lastOfEachLink = new Map(trip.map((sent) => [sent.message.link, sent]));
+  const { from: to, to: from } = order.message;
+  // An order that has timed out got no message back.
+  const news = answerOf(order) ? newsOf(seen, order) : [];
+  return [
+    ...[...lastOfEachLink.values()].flatMap((sent) => arrowsOf(seen, sent)),
+    ...news.map(({ is }, i): Arrow => ({
+      from,
+      to,
+      text: i > 0 ? `${is} later|${is}` : is,
+      look: NEWS[is].look,
+    })),
+  ];
+}
+
+export const detail = defineDetail<unknown, StatusClientContext['params']>({
+  kind: STATUS_CLIENT,
+  lasting: { screen },
+  arrows,
+  follows: (seen) => orderOf(seen) && `the first order after ${chosenUs(seen)} µs`,
+});

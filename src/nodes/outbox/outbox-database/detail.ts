@@ -1,0 +1,201 @@
+/**
+ * The detail of a database with an outbox: some orders, and below each its event. It lends the same columns to the
+ * broker and to the consumer, and a customer's phone to the ledger.
+ */
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { counted } from '../../serving/phrases';
+import { OUTBOX_DATABASE, PUBLISHING_SERVICE, RELAY } from '../kinds';
+import { COLUMNS, ordersSeen, type Order, type SeenOrders } from '../orders-seen';
+
+type Row = (all: SeenOrders, seen: Watched) => LogRow;
+
+function entriesOf({ orders }: SeenOrders, lookOf: (one: Order) => Omit<LogEntry, 'at'> | null): LogEntry[] {
+  return orders.flatMap((one) => {
+    const look = lookOf(one);
+    return look ? [{ at: one.key, ...look }] : [];
+  });
+}
+
+const stored: Row = (all) => ({
+  name: 'orders',
+  entries: entriesOf(all, (one) => ({
+    state: one.trouble ? 'fresh' : 'settled',
+    isFollowed: one === all.followed,
+  })),
+});
+
+const outbox: Row = (all, { world }) => {
+  const isUsed = world.nodes.some(
+    ({ kind, params }) => kind === PUBLISHING_SERVICE && params.events === 'outbox',
+  );
+  if (!isUsed && !all.orders.some(({ waits }) => waits))
+    return {
+      name: 'outbox',
+      entries: [],
+      off: ['No outbox: the event is not stored with its order', 'No outbox'],
+    };
+  const entries = entriesOf(all, ({ hasEvent, waits, trouble }) =>
+    hasEvent ? { state: waits ? 'late' : trouble === 'kept' ? 'good' : 'settled' } : null,
+  );
+  const note =
+    noteOver(entries, 'good', ['kept with their orders, and sent later', 'sent later']) ??
+    noteOver(entries, 'late', ['they stay here until the broker confirms them', 'not confirmed yet']);
+  return { name: 'outbox', entries, note };
+};
+
+const events: Row = (all, { node }) => {
+  const entries = entriesOf(all, ({ key, trouble, publishedUs: { length } }) => {
+    if (length > 1 && trouble === 'repeated') return { state: 'waits', text: `${key} ×${length}|×${length}` };
+    return {
+      state: length > 0 ? (trouble === 'kept' ? 'late' : 'settled') : trouble === 'lost' ? 'gap' : 'due',
+    };
+  });
+  const why = all.troubled.some(({ metDown }) => metDown)
+    ? [`${node.id} was down: these events never came`]
+    : [];
+  const note =
+    noteOver(entries, 'gap', [...why, 'stored, but never announced'], 'hurts') ??
+    noteOver(entries, 'waits', ['the same events were sent again', 'sent again'], 'warns') ??
+    noteOver(entries, 'late', ['they came late, but they came', 'came late']);
+  return { name: 'events', entries, note };
+};
+
+const inbox: Row = (all) => {
+  const entries = entriesOf(all, ({ parcels, ignored }) =>
+    parcels === 1 ? (ignored > 0 ? { state: 'waits' } : { state: 'settled' }) : null,
+  );
+  const repeats = counted(
+    all.orders.reduce((sum, { ignored }) => sum + ignored, 0),
+    'repeat',
+  );
+  return {
+    name: 'inbox',
+    entries,
+    note: noteOver(entries, 'waits', [`the inbox ignored ${repeats}`, repeats], 'warns'),
+  };
+};
+
+const parcels: Row = (all) => {
+  const entries = entriesOf(all, ({ trouble, parcels: count }) => {
+    if (count > 1) return { state: 'harm', text: `${count}×` };
+    return { state: count === 1 ? 'settled' : trouble === 'lost' ? 'gap' : 'due' };
+  });
+  const lost = counted(entries.filter(({ state }) => state === 'gap').length, 'order');
+  const note =
+    noteOver(entries, 'gap', [`${lost} never shipped`], 'hurts') ??
+    noteOver(entries, 'harm', ['shipped more than once'], 'hurts');
+  return { name: 'parcels', entries, note };
+};
+
+function logOf(seen: Watched, rows: readonly Row[]): LogRows {
+  const all = ordersSeen(seen);
+  const [first, last] = [all.troubled.at(0)?.key, all.troubled.at(-1)?.key];
+  const keep = first === undefined || last === undefined ? [] : [first, last, first - 1, first + 1];
+  return {
+    is: 'log',
+    form: 'row',
+    group: 'orders',
+    rows: rows.map((row) => row(all, seen)),
+    keep,
+    most: COLUMNS,
+  };
+}
+
+function fateOf({ trouble, parcels: count }: Order): [ScreenItem, Screen['verdict']] {
+  if (trouble === 'lost')
+    return [
+      { form: 'hole', text: 'No parcel will come' },
+      { text: 'Never shipped.', stress: 'hurts' },
+    ];
+  if (count === 0)
+    return [
+      { form: 'row', text: 'No parcel yet', state: 'waits' },
+      { text: 'Not shipped yet.', stress: 'warns' },
+    ];
+  const item = { form: 'value', small: 'On its way to you', text: counted(count, 'parcel') } as const;
+  if (count > 1)
+    return [
+      { ...item, state: 'harm' },
+      { text: 'Shipped too often.', stress: 'hurts' },
+    ];
+  const text = trouble === 'kept' ? 'Late, but shipped.' : trouble ? 'Shipped only once.' : 'Shipped.';
+  return [item, { text, stress: 'calm' }];
+}
+
+function customer(seen: Watched): CardDetail {
+  const { followed } = ordersSeen(seen);
+  const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one customer', items: [] };
+  if (!followed) return { said: NO_NUMBER, instruments: [empty] };
+  const [fate, verdict] = fateOf(followed);
+  const order = {
+    form: 'value',
+    text: `Order ${followed.key}`,
+    end: 'stored',
+    state: 'good',
+  } as const;
+  return { said: NO_NUMBER, instruments: [{ ...empty, items: [order, fate], verdict }] };
+}
+
+/** The writes of the order that is followed. */
+function arrows(seen: Watched): Arrow[] {
+  const { followed } = ordersSeen(seen);
+  const service = seen.world.nodes.find(({ kind }) => kind === PUBLISHING_SERVICE);
+  if (!followed || !service) return [];
+  const [{ key, hasEvent, trouble, publishedUs, metDown, waits, isUnconfirmed }, broker] = [
+    followed,
+    String(service.params.broker),
+  ];
+  const store = { from: service.id, to: seen.node.id, look: 'asks' } as const;
+  const publish = { to: broker, text: `publish ${key}|publish`, look: 'asks' } as const;
+  const relay = seen.world.nodes.find(({ kind }) => kind === RELAY)?.id;
+  if (!hasEvent || !relay) {
+    const fate = trouble === 'lost' ? 'lost' : publishedUs.length === 0 ? 'on-its-way' : undefined;
+    return [
+      { ...store, text: `store ${key}|store`, order: 1 },
+      { ...publish, from: service.id, order: 2, fate },
+    ];
+  }
+  const all: Arrow[] = [{ ...store, text: 'order + event|both' }];
+  if (!metDown && publishedUs.length === 0) return all;
+  all.push({ from: seen.node.id, to: relay, text: `event ${key}|${key}`, look: 'answers' });
+  const [again, back] = [{ ...publish, from: relay, look: 'repeat' } as const, { from: broker, to: relay }];
+  if (metDown) all.push({ ...publish, from: relay, fate: 'lost' });
+  if (publishedUs.length > 1)
+    all.push({ ...again, text: `publish ${key}, ${publishedUs.length}×|${publishedUs.length}×` });
+  else if (publishedUs.length > 0)
+    all.push(metDown ? { ...again, text: `${key} again|again` } : { ...publish, from: relay });
+  if (isUnconfirmed && waits)
+    all.push({ ...back, text: 'confirmation lost|lost', look: 'answers', fate: 'lost' });
+  return all;
+}
+
+const lent =
+  (...rows: Row[]) =>
+  (seen: Watched): CardDetail => ({ said: NO_NUMBER, instruments: [logOf(seen, rows)] });
+
+// A name that ends with `Repeats` follows the events that were sent again.
+export const detail = defineDetail({
+  kind: OUTBOX_DATABASE,
+  head: () => ({ said: NO_NUMBER }),
+  lasting: {
+    tables: (seen) => logOf(seen, [stored, outbox]),
+    tablesRepeats: (seen) => (seen.shows.includes('tablesRepeats') ? logOf(seen, [stored, outbox]) : null),
+  },
+  lends: {
+    events: lent(events),
+    parcels: lent(parcels),
+    customer,
+    eventsRepeats: lent(events),
+    parcelsRepeats: lent(inbox),
+    customerRepeats: customer,
+  },
+  arrows,
+  follows: (seen) => {
+    const { followed } = ordersSeen(seen);
+    return followed && `order ${followed.key}`;
+  },
+});

@@ -1,0 +1,35 @@
+/** The detail of a coordinator: the records of one partition that count as done. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER, noteOver, type LogRow } from '../../serving/details/log';
+import { GROUP_COORDINATOR } from '../kinds';
+import { entriesOf, isRepeating, logOf, partitionSeen, type SeenPartition } from '../partition-seen';
+
+function committedRow(one: SeenPartition): LogRow[] {
+  const { reader, done, committed, isDown, next } = one;
+  const early = isDown || next ? 'harm' : 'tentative';
+  const entries = entriesOf(one, (at) =>
+    at < committed
+      ? { state: at < done ? 'fresh' : early }
+      : at < done && isRepeating(one) && { state: 'due' },
+  );
+  const words = [`${reader} committed these before the work`, 'before the work'];
+  const note =
+    noteOver(entries, early, words, early === 'harm' ? 'hurts' : 'calm') ??
+    noteOver(
+      entries,
+      'due',
+      [...(next ? [`${reader} did these, but no commit of them arrived`] : []), 'done, but not committed'],
+      isDown || next ? 'warns' : 'calm',
+    ) ??
+    noteOver(entries, 'fresh', [
+      ...(next ? [`${reader} committed only what was done`] : []),
+      'done and committed',
+    ]);
+  return [{ name: 'committed', entries, note }];
+}
+
+export const detail = defineDetail({
+  kind: GROUP_COORDINATOR,
+  head: () => ({ setting: 'remembers which records count as done', said: NO_NUMBER }),
+  lasting: { committed: (seen: Watched) => logOf(partitionSeen(seen), committedRow) },
+});

@@ -1,0 +1,56 @@
+/** The detail of consumers: the records of one partition that its reader has handled, and those of the next reader. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { noteOver, type LogRow } from '../../serving/details/log';
+import { counted } from '../../serving/phrases';
+import { LOG_CONSUMER } from '../kinds';
+import { entriesOf, isRepeating, logOf, partitionSeen, type SeenPartition } from '../partition-seen';
+
+function readerRow(one: SeenPartition): LogRow {
+  const { reader, done, committed, isDown, next } = one;
+  const isGone = isDown || next !== undefined;
+  const left = isDown ? 'crashed' : 'stopped';
+  const entries = entriesOf(one, (at) => {
+    if (at < done) return { state: 'settled' };
+    if (!isGone) return { state: 'due' };
+    return at < committed ? { state: 'gap' } : at === done && { state: 'gap', text: `${left}|gone` };
+  });
+  const skipped = counted(committed - done, 'record');
+  const words = [`${reader} ${left} before the work: ${skipped} skipped`, `${skipped} skipped`];
+  const note = committed > done ? noteOver(entries, 'gap', words, 'hurts') : undefined;
+  return { name: `${reader} did`, entries, note };
+}
+
+function nextRow(one: SeenPartition): LogRow {
+  const { done, committed, next } = one;
+  if (!next)
+    return {
+      name: 'next one',
+      entries: [],
+      empty: 'after a crash, another consumer begins after the commit|begins after the commit',
+    };
+  const isSafe = committed <= done && !isRepeating(one);
+  const entries = entriesOf(one, (at) => {
+    if (at < committed || at >= next.done) return at >= committed && { state: 'due' };
+    if (at < done) return isSafe ? { state: 'waits', text: 'again' } : { state: 'harm' };
+    return { state: isSafe ? 'good' : 'settled' };
+  });
+  const began = `${next.reader} began after the commit`;
+  const twice = counted(done - committed, 'record');
+  const words = isSafe ? [`${began}: none is skipped`, 'none is skipped'] : [began];
+  const note = noteOver(entries, 'harm', [`${began}: ${twice} done twice`, `${twice} twice`], 'hurts') ?? {
+    from: committed,
+    to: next.done - 1,
+    words,
+  };
+  return { name: `${next.reader} did`, entries, note };
+}
+
+export const detail = defineDetail({
+  kind: LOG_CONSUMER,
+  head: ({ params }: Watched<{ commits: string }>) => ({
+    said: { value: params.commits === 'before' ? 'Commit, then work' : 'Work, then commit', says: '' },
+  }),
+  lasting: {
+    handled: (seen: Watched) => logOf(partitionSeen(seen), (one) => [readerRow(one), nextRow(one)]),
+  },
+});

@@ -1,0 +1,42 @@
+/** The detail of the results: the phone of the customer whose order is one record. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { RESULTS } from '../kinds';
+import { partitionSeen } from '../partition-seen';
+
+function screen(seen: Watched): Screen {
+  const one = partitionSeen(seen);
+  const empty = { is: 'screen', title: 'Your order', of: '', who: 'one customer' } as const;
+  if (!one || one.followed < 0) return { ...empty, items: [] };
+  const { followed: at, reader, done, committed, next } = one;
+  const order = { form: 'value', text: `Order ${at}`, end: 'in the log', state: 'good' } as const;
+  const by = [
+    ...(at < done ? [reader] : []),
+    ...(next && at >= committed && at < next.done ? [next.reader] : []),
+  ];
+  if (by.length === 0)
+    return {
+      ...empty,
+      items: [order, { form: 'hole', text: 'Nobody will handle it' }],
+      verdict: { text: 'Your order is lost.', stress: 'hurts' },
+    };
+  const handled = by.map((id, i): ScreenItem => ({
+    form: 'row',
+    text: i > 0 ? 'Handled again' : 'Handled',
+    end: `by ${id}`,
+    ...(i > 0 && { state: 'harm' }),
+  }));
+  const verdict: Screen['verdict'] =
+    by.length > 1
+      ? { text: 'You get it twice.', stress: 'hurts' }
+      : { text: 'You get it once.', stress: 'calm' };
+  return { ...empty, items: [order, ...handled], verdict };
+}
+
+/** A reader that commits first works at other times, so a crash can meet it one record earlier or later. */
+function follows(seen: Watched): string | undefined {
+  const one = partitionSeen(seen);
+  return one && `an order of partition ${one.partition}`;
+}
+
+export const detail = defineDetail({ kind: RESULTS, lasting: { screen }, follows });

@@ -1,0 +1,65 @@
+/** The prepaid balances of a ledger. */
+import { diskOf, stateOf } from '../../../kernel/index';
+import type { Watched } from '../../serving/details/contract';
+import { keyWord, type Slot, type Slots } from '../../serving/details/slots';
+import { counted, euros } from '../../serving/phrases';
+import { waitingCount } from '../../serving/station';
+import { booksOf, followedIn } from '../books-seen';
+import { ACCOUNT_LEDGER } from '../kinds';
+
+const OTHERS = 2;
+
+const accountsOf = ({ node }: Watched): number => Number(node.params.prepaidAccounts);
+
+export const hasBalances = (seen: Watched): boolean => accountsOf(seen) > 0;
+
+function ownSlot(seen: Watched, id: number, cents: number | undefined): Slot {
+  const name = keyWord(seen, id);
+  const slot = { id: 'own', title: `${name}’s balance`, short: name, value: euros(cents ?? 0) };
+  if (cents !== undefined) return { ...slot, state: 'held' };
+  const was = booksOf(seen).get(id)?.cents;
+  return {
+    ...slot,
+    state: 'missed',
+    note: was ? [`${euros(was)} lost at the restart`, 'lost'] : ['no record'],
+  };
+}
+
+/** The followed balance stands level with the read of a use, and the mode level with its write. */
+export function balances(seen: Watched): Slots | null {
+  if (!hasBalances(seen)) return null;
+  const [held, state] = [diskOf(seen.node, ACCOUNT_LEDGER)?.balances, stateOf(seen.node, ACCOUNT_LEDGER)];
+  const [id, waiting] = [followedIn(booksOf(seen), seen), state ? waitingCount(state.station) : 0];
+  const others = Array.from({ length: Math.min(OTHERS + 1, accountsOf(seen)) }, (_, i) => i)
+    .filter((one) => one !== id)
+    .slice(0, OTHERS);
+  const isEmpty = held?.size === 0;
+  const middle: Slot =
+    waiting > 1
+      ? {
+          id: 'queue',
+          title: `${counted(waiting, 'request')} wait`,
+          short: `${waiting} wait`,
+          state: 'warns',
+          dots: [{ look: 'repeat', count: waiting }],
+        }
+      : {
+          id: 'others',
+          title: 'Other balances',
+          short: 'Others',
+          state: isEmpty ? 'missed' : 'dim',
+          note: [
+            others.map((one) => `${keyWord(seen, one)} ${euros(held?.get(one) ?? 0)}`).join(', '),
+            others.map((one) => euros(held?.get(one) ?? 0)).join(', '),
+          ],
+        };
+  const mode: Slot = state?.isReadOnly
+    ? { id: 'mode', title: 'Read-only', state: 'stale', note: ['no balance can change'] }
+    : { id: 'mode', title: 'Writable', state: state ? 'held' : 'absent', note: ['balances can change'] };
+  const caption: Slots['caption'] = isEmpty
+    ? { words: ['restarted without its data', 'restarted empty'], stress: 'hurts' }
+    : waiting > 1
+      ? { words: ['overloaded'], stress: 'warns' }
+      : { words: [state ? 'answers at once' : 'is down'] };
+  return { is: 'slots', slots: [ownSlot(seen, id, held?.get(id)), middle, mode], more: 0, caption };
+}

@@ -1,0 +1,48 @@
+/** The detail of an account ledger: the charges of the followed order, and some of other orders. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
+import { euros } from '../../serving/phrases';
+import { ACCOUNT_LEDGER } from '../kinds';
+import { followedIn, LEVELS, LISTED, paymentsSeen } from '../payments-seen';
+import { balances, hasBalances } from './detail-balances';
+
+function charges(seen: Watched): LogList | null {
+  if (hasBalances(seen)) return null;
+  const all = paymentsSeen(seen);
+  const followed = followedIn(all, seen);
+  const booked = all
+    .flatMap((one) => one.charges)
+    .filter(({ ledger }) => ledger === seen.node.id)
+    .sort((a, b) => a.number - b.number);
+  const rowOf = ({ order, cents, isRepeat }: (typeof booked)[number], state: LogEntry['state']) => ({
+    text: isRepeat ? `order ${order} again|order ${order}` : `order ${order}`,
+    end: euros(cents),
+    state: isRepeat ? 'harm' : state,
+  });
+  const own = booked.filter(({ order }) => order === followed?.payment.order);
+  const [first, second] = [own.at(0), own.at(1)];
+  const entries = booked
+    .filter((one) => !own.includes(one) && one.number <= (first?.number ?? Infinity) + LISTED)
+    .slice(-LISTED)
+    .map((one, at): LogEntry => ({ at, ...rowOf(one, 'settled') }));
+  const value = Math.round(seen.count('chargedAgain', seen.nowUs));
+  const isSpared = first !== undefined && (followed?.receipts ?? 0) > 1;
+  return {
+    is: 'log',
+    form: 'list',
+    levels: LEVELS,
+    above: first && rowOf(first, 'fresh'),
+    below: second ? rowOf(second, 'harm') : isSpared ? { text: 'no second charge', state: 'due' } : undefined,
+    name: 'Other orders',
+    entries,
+    empty: 'no charge yet',
+    said: { value, says: 'double charges', stress: value > 0 ? 'hurts' : 'calm' },
+    most: LISTED,
+  };
+}
+
+export const detail = defineDetail({
+  kind: ACCOUNT_LEDGER,
+  head: (seen) => ({ setting: hasBalances(seen) ? 'the balances' : 'every charge', said: NO_NUMBER }),
+  lasting: { charges, balances },
+});

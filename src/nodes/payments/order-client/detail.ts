@@ -1,0 +1,90 @@
+/** The detail of paying clients: the statement of one customer, and that customer's messages. */
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { counted, lasting, euros } from '../../serving/phrases';
+import { followedIn, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
+
+type Clients = Watched<{ users: number }>;
+
+function followedOf(seen: Clients): SeenPayment | undefined {
+  const own = paymentsSeen(seen).filter(({ client }) => client === seen.node.id);
+  return followedIn(own, seen);
+}
+
+function itemsOf({ payment, charges, tries, lostAnswers, isPaid }: SeenPayment): ScreenItem[] {
+  const rows = charges.map(({ number, cents, atUs, isRepeat }): ScreenItem => ({
+    id: number,
+    form: 'row',
+    text: `Order ${payment.order}`,
+    end: `−${euros(cents)}`,
+    small: `charged ${isRepeat ? 'again ' : ''}at ${lasting(atUs)}`,
+    ...(isRepeat && { state: 'harm' }),
+  }));
+  const text = lostAnswers > 0 ? 'The answer was lost' : 'No receipt came';
+  const small = tries > 1 ? 'so the app tried again' : 'the app waits';
+  const wait: ScreenItem[] =
+    tries > 1 || lostAnswers > 0 ? [{ form: 'row', text, small, state: 'waits' }] : [];
+  if (rows.length === 1 && tries > 1 && isPaid)
+    return [
+      ...rows,
+      ...wait,
+      { form: 'row', text: 'The receipt came', small: 'no second charge', state: 'good' },
+    ];
+  return [...rows.slice(0, 1), ...wait, ...rows.slice(1, 3)];
+}
+
+function verdictOf({ charges: { length }, isPaid }: SeenPayment): Screen['verdict'] {
+  if (length > 1)
+    return { text: `You paid ${length > 2 ? counted(length, 'time') : 'twice'}.`, stress: 'hurts' };
+  if (!isPaid) return { text: 'No receipt yet.', stress: 'warns' };
+  return length === 1 ? { text: 'You paid once.', stress: 'calm' } : undefined;
+}
+
+function screen(seen: Clients): Screen {
+  const one = followedOf(seen);
+  return {
+    is: 'screen',
+    title: 'Your payment',
+    of: '',
+    who: `one of ${counted(seen.params.users, 'customer')}`,
+    items: one ? itemsOf(one) : [],
+    verdict: one && verdictOf(one),
+  };
+}
+
+function arrows(seen: Clients): Arrow[] {
+  const one = followedOf(seen);
+  if (!one) return [];
+  const { payment, client, service, legs } = one;
+  const all = legs.map(({ key, fate, attempt }): Arrow => {
+    if (key === null) {
+      const note = fate === 'lost' ? 'answer lost|lost' : undefined;
+      return { from: service, to: client, text: 'paid', look: 'answers', fate, note };
+    }
+    const [pay, isAgain] = [`pay ${euros(payment.cents)}`, attempt > 1];
+    const text = hasKeys(seen, service)
+      ? `${pay}, key ${shortKey(key)}|key ${shortKey(key)}|pay`
+      : `${pay}|pay`;
+    const note =
+      fate === 'lost'
+        ? 'request lost|lost'
+        : isAgain
+          ? 'no answer, so it tries again|tries again'
+          : undefined;
+    return { from: client, to: service, text, look: isAgain ? 'repeat' : 'asks', fate, note, order: attempt };
+  });
+  const shown = all.length > ROWS.length ? [...all.slice(0, 2), ...all.slice(-2)] : all;
+  return shown.map((arrow, i) => ({ ...arrow, at: ROWS[i] }));
+}
+
+function hasKeys({ named }: Clients, service: string): boolean {
+  return named(service).some(({ params }) => (params as { keys?: string }).keys !== 'none');
+}
+
+function follows(seen: Clients): string | undefined {
+  const payment = followedOf(seen)?.payment;
+  return payment && `order ${payment.order} for ${euros(payment.cents)}`;
+}
+
+export const detail = defineDetail({ kind: 'order-client', lasting: { screen }, follows, arrows });

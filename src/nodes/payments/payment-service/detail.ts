@@ -1,0 +1,81 @@
+/** The detail of a payment service: its idempotency keys, and what it decided about the payment that is followed. */
+import { diskOf } from '../../../kernel/index';
+import type { KeyStore } from '../../../patterns/idempotency/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
+import { euros } from '../../serving/phrases';
+import { ACCOUNT_LEDGER } from '../kinds';
+import { followedIn, LEVELS, LISTED, paymentsSeen, ROWS, shortKey, type SeenPayment } from '../payments-seen';
+import type { PaymentServiceState, ServiceContext } from './index';
+import { recharge, rechargeArrows, rechargeHead, statement } from './detail-recharging';
+
+type Service = Seen<PaymentServiceState, ServiceContext['params']>;
+
+function storeOf({ params, state, world }: Service): Readonly<KeyStore> | undefined {
+  if (params.keys !== 'ledger') return params.keys === 'disk' ? state.durable.keys : state.memory;
+  const ledger = world.nodes.find(({ id }) => id === params.ledger);
+  return ledger && diskOf(ledger, ACCOUNT_LEDGER)?.keys;
+}
+
+function stepsOf(
+  { payment, keys: sent, charges, receipts }: SeenPayment,
+  hasKeys: boolean,
+): Pick<LogList, 'above' | 'below'> {
+  if (charges.length === 0) return {};
+  const [first, last] = [sent[0], sent[sent.length - 1]].map(shortKey);
+  const name = hasKeys ? `Key ${first}` : `Order ${payment.order}`;
+  const above = { text: `${name} is new: charge`, state: 'fresh' } as const;
+  const why = hasKeys && sent.length > 1 ? `Key ${last} is new` : 'It looks new';
+  if (charges.length > 1) return { above, below: { text: `${why}: charge again`, state: 'harm' } };
+  if (receipts < 2 || !hasKeys) return { above };
+  return { above, below: { text: `Key ${last} is known: no charge`, state: 'good' } };
+}
+
+function keys(seen: Service): LogList | null {
+  const { params } = seen;
+  if (params.balances !== '') return null;
+  const all = paymentsSeen(seen);
+  const followed = followedIn(all, seen);
+  const steps: Pick<LogList, 'above' | 'below'> =
+    followed?.service === seen.node.id ? stepsOf(followed, params.keys !== 'none') : {};
+  const list = { is: 'log', form: 'list', levels: LEVELS, ...steps } as const;
+  if (params.keys === 'none')
+    return { ...list, entries: [], off: { name: 'No idempotency keys', says: 'nothing is remembered' } };
+  const records = storeOf(seen)?.records;
+  const stored = all.flatMap((one) =>
+    one.keys.flatMap((key, i) =>
+      records?.has(key) && (i === 0 || one === followed) ? [{ one, key, i }] : [],
+    ),
+  );
+  const entries = stored.map(({ one, key, i }, at): LogEntry => {
+    const isFollowed = one === followed;
+    const own = i > 0 ? 'harm' : 'late';
+    const end = records?.get(key)?.answer ? `order ${one.payment.order}` : 'open';
+    return { at, text: `key ${shortKey(key)}`, end, state: isFollowed ? own : 'settled' };
+  });
+  const last = stored.findLastIndex(({ one }) => one === followed);
+  const shown = (last < 0 ? entries : entries.slice(0, last + 1)).slice(-LISTED);
+  return { ...list, name: 'Idempotency keys', entries: shown, empty: 'none yet', most: LISTED };
+}
+
+function arrows(seen: Watched): Arrow[] {
+  const one = followedIn(paymentsSeen(seen), seen);
+  if (one?.service !== seen.node.id) return [];
+  return one.charges.slice(0, 2).map(({ ledger, cents, isRepeat }, i) => ({
+    from: one.service,
+    to: ledger,
+    text: isRepeat ? 'charge again|again' : `charge ${euros(cents)}|charge`,
+    look: isRepeat ? 'wrong' : 'asks',
+    at: ROWS[2 * i],
+  }));
+}
+
+export const detail = defineDetail<PaymentServiceState, ServiceContext['params']>({
+  kind: 'payment-service',
+  head: (seen) =>
+    seen.params.balances === '' ? { setting: 'takes payments', said: NO_NUMBER } : rechargeHead(seen),
+  parts: { keys, recharge },
+  lends: { statement },
+  arrows: (seen) => (seen.params.balances === '' ? arrows(seen) : rechargeArrows(seen)),
+});

@@ -1,0 +1,80 @@
+/** The detail of a hash router: the keys of each node, and those of them that the last change has moved there. */
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/notes';
+import type { Slot, Slots } from '../../serving/details/slots';
+import { counted } from '../../serving/phrases';
+import { HASH_ROUTER } from '../kinds';
+import type { HashRouterState, RouterContext } from './state';
+
+type Router = Seen<HashRouterState, RouterContext['params']>;
+
+/** With more keys, a dot stands for several. */
+const MOST_DOTS = 400;
+/** A node with so many times the mean number of keys is marked. */
+const OVERFULL = 1.8;
+
+function head({ state: { layout }, params }: Router): Pick<CardDetail, 'setting' | 'said'> {
+  const rules: Partial<Record<string, string>> = {
+    modulo: `owner = hash modulo ${layout.ids.length}`,
+    ring: `a ring: each node has ${counted(params.virtualNodes, 'part')} of it`,
+  };
+  return { setting: rules[params.scheme] ?? `owner by ${params.scheme}`, said: NO_NUMBER };
+}
+
+function owners({ state: { layout, last } }: Router): Slots {
+  const counts = layout.ids.map(() => ({ kept: 0, moved: 0 }));
+  for (const [key, owner] of layout.owners.entries()) {
+    const isMoved = last !== null && last.from.ids[last.from.owners[key]] !== layout.ids[owner];
+    if (owner >= 0) counts[owner][isMoved ? 'moved' : 'kept']++;
+  }
+  const unit = Math.ceil(layout.owners.length / MOST_DOTS);
+  const mean = layout.owners.length / layout.ids.length;
+  const most = Math.max(...counts.map(({ kept, moved }) => kept + moved));
+  const slots = layout.ids.map((id, place): Slot => {
+    const { kept, moved } = counts[place];
+    const isFullest = kept + moved === most && most > OVERFULL * mean;
+    const isNew = last !== null && !last.from.ids.includes(id);
+    return {
+      id,
+      title: isNew ? `${id}, new` : id,
+      state: isNew ? 'loading' : moved > kept ? 'stale' : isFullest ? 'warns' : 'held',
+      note: [moved > 0 ? `${moved} keys moved here` : counted(kept, 'key'), String(kept + moved)],
+      dotRoom: Math.ceil(most / unit) + 1,
+      dots: [
+        { look: isFullest ? 'repeat' : 'asks', count: Math.ceil(kept / unit) },
+        { look: 'wrong', count: Math.ceil(moved / unit) },
+      ],
+    };
+  });
+  return { is: 'slots', slots, more: 0, caption: captionOf(counts, most, mean) };
+}
+
+function captionOf(
+  counts: readonly { kept: number; moved: number }[],
+  most: number,
+  mean: number,
+): Slots['caption'] {
+  const moved = counts.reduce((sum, one) => sum + one.moved, 0);
+  if (most > OVERFULL * mean) {
+    const words = `One node has ${most} keys`;
+    return { words: [`${words}, where ${Math.round(mean)} would be fair`, words], stress: 'warns' };
+  }
+  if (moved === 0)
+    return { words: ['Each node caches the keys that it owns. A dot is a key.', 'A dot is a key'] };
+  const words = `${counted(moved, 'key')} moved`;
+  if (moved > (mean * counts.length) / 2)
+    return { words: [`${words}, and each must be loaded again`, words], stress: 'hurts' };
+  return {
+    words: [
+      `Only ${words}. The other ${Math.round(mean * counts.length) - moved} stay where they are.`,
+      words,
+    ],
+  };
+}
+
+export const detail = defineDetail<HashRouterState, RouterContext['params']>({
+  kind: HASH_ROUTER,
+  head,
+  parts: { owners },
+});

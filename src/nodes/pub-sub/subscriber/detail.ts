@@ -1,0 +1,56 @@
+/** The detail of a subscriber: the copies that it has got, waits for, or has lost. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { keptAround, NO_NUMBER, noteOver, type LogRows } from '../../serving/details/log';
+import { COLUMNS, copiesFor } from '../copies-seen';
+import { SUBSCRIBER } from '../kinds';
+
+type Subscriber = Watched<{ broker: string; subscription: keyof typeof SETTINGS }>;
+
+const SETTINGS = {
+  ephemeral: 'subscriber: nothing is kept for it',
+  durable: 'durable subscriber: its copies are kept',
+  resuming: 'subscriber: asks for what it missed',
+};
+
+/** A trouble stays in sight for so many further messages. */
+const HELD = 30;
+
+function copies(seen: Subscriber): LogRows {
+  const { world, params, node } = seen;
+  const broker = world.nodes.find(({ id }) => id === params.broker);
+  const entries = broker ? copiesFor(node.id, broker, seen) : [];
+  const count = (state: string): number => entries.filter((one) => one.state === state).length;
+  const note =
+    noteOver(
+      entries,
+      'gap',
+      [`${count('gap')} messages are lost for good`, `${count('gap')} lost`],
+      'hurts',
+    ) ??
+    noteOver(entries, 'late', ['they came late, but none is lost', 'came late']) ??
+    (node.up || params.subscription === 'ephemeral'
+      ? undefined
+      : noteOver(
+          entries,
+          'due',
+          [`${count('due')} are not received yet: they wait in ${params.broker}`, `${count('due')} wait`],
+          'warns',
+        ));
+  const isLate = note && note.to > (entries.at(-1)?.at ?? 0) - HELD;
+  const keep = isLate ? [...keptAround(note.from), note.to] : [];
+  return {
+    is: 'log',
+    form: 'row',
+    group: params.broker,
+    rows: [{ name: 'received', entries: entries.filter(({ state }) => state !== 'due'), note }],
+    keep,
+    ...(isLate && { until: note.to + 1 }),
+    most: COLUMNS,
+  };
+}
+
+export const detail = defineDetail({
+  kind: SUBSCRIBER,
+  head: ({ params }: Subscriber) => ({ setting: SETTINGS[params.subscription], said: NO_NUMBER }),
+  lasting: { copies },
+});

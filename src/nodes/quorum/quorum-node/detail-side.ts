@@ -1,0 +1,80 @@
+/** A node of a store that detects partitions: its rule, its last values of one key, and what it does on its side. */
+import { stateOf, type SeenNode } from '../../../kernel/index';
+import type { Watched } from '../../serving/details/contract';
+import type { LogEntry, LogList, LogStep } from '../../serving/details/log';
+import { QUORUM_NODE } from '../kinds';
+import { detectsSplits, heldBy, isSplit, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
+import { takenNow } from './splitting';
+import type { QuorumParams } from './state';
+
+type Node = Watched<QuorumParams>;
+
+const RULES: Readonly<Record<QuorumParams['whenSplit'], string>> = {
+  unaware: '',
+  goOn: 'Available (AP)|AP',
+  majority: 'Consistent (CP)|CP',
+  readOnly: 'Writes need a majority',
+  stop: 'CA: needs all copies',
+};
+
+function takenBy(node: SeenNode) {
+  const state = stateOf(node, QUORUM_NODE);
+  return state ? takenNow(state, node.params as QuorumParams) : 'nothing';
+}
+
+function actionOf({ node, params }: Node, isMinority: boolean): LogStep {
+  const taken = takenBy(node);
+  if (taken === 'markedReads') return { text: 'Only reads', state: 'waits' };
+  if (taken === 'nothing')
+    return { text: isMinority ? 'Minority: refuses|It refuses' : 'It refuses', state: 'waits' };
+  if (!isSplit(node)) return { text: 'It answers', state: 'settled' };
+  return params.whenSplit === 'goOn'
+    ? { text: 'Answers anyway|It answers', state: 'settled' }
+    : { text: 'Majority: answers|It answers', state: 'good' };
+}
+
+function entriesOf(seen: Node, sides: readonly Side[]): LogEntry[] {
+  const { node } = seen;
+  const own = heldBy(node, sides);
+  const writer = sides.find(({ wrote }) => wrote);
+  const newest = Math.max(0, ...sides.flatMap(({ values }) => values));
+  const isBehind = newest > (own ?? 0);
+  const isServed = isBehind && isSplit(node) && takenBy(node) === 'all';
+  const state = isServed ? 'harm' : isBehind ? 'settled' : 'fresh';
+  const held: LogEntry = {
+    at: 1,
+    text: sharedWordsFor(seen, own),
+    end: isBehind ? 'old copy' : 'its copy',
+    state,
+  };
+  if (writer?.server === node.id && writer.wrote?.outcome !== 'ok') {
+    const text = sharedWordsFor(seen, writtenBy(writer.wrote));
+    const end = writer.wrote?.outcome === 'failed' ? 'refused' : 'in doubt';
+    return [...(isBehind ? [] : [held]), { at: 2, text, end, state: 'waits' }];
+  }
+  if (!isBehind) return [held];
+  const end = isSplit(node) ? 'missing' : 'on its way';
+  return [held, { at: 2, text: sharedWordsFor(seen, newest), end, state: isServed ? 'gap' : 'due' }];
+}
+
+export function side(seen: Node): LogList | null {
+  const { node, named, params } = seen;
+  if (!detectsSplits(node)) return null;
+  const sides = sidesOf(seen, params.group);
+  const list = {
+    is: 'log',
+    form: 'list',
+    entries: entriesOf(seen, sides),
+    shows: 'oldest',
+    most: 2,
+  } as const;
+  const reached = stateOf(node, QUORUM_NODE)?.split?.side.length;
+  if (reached === undefined || !sides.some(({ server }) => server === node.id)) return list;
+  const { length } = named(params.group);
+  return {
+    ...list,
+    name: `Reaches ${reached} of ${length}`,
+    above: { text: RULES[params.whenSplit], state: 'late' },
+    below: actionOf(seen, 2 * reached <= length),
+  };
+}

@@ -1,0 +1,122 @@
+/** The user on one side of a store that detects partitions: one who sets the key, or else reads it. */
+import type { SeenNode } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import type { Watched } from '../../serving/details/contract';
+import { hasFaultyLink } from '../../serving/details/notes';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { isUnanswered } from '../read-seen';
+import { detectsSplits, heldBy, sharedWordsFor, sidesOf, writtenBy, type Side } from '../sides-seen';
+
+export type Clients = Watched<{ to: string; script: number }>;
+
+export const titleOf = ({ names }: Clients): string => names.words?.title ?? 'Key 0';
+export const nounOf = ({ names }: Clients): string => names.words?.noun ?? 'value';
+
+/** The node that it asks, where that detects partitions. */
+export function sidedServer({ named, params }: Clients): SeenNode | undefined {
+  return named(params.to).slice(0, 1).find(detectsSplits);
+}
+
+function ownSide(seen: Clients): [own: Side | undefined, all: Side[]] {
+  const server = sidedServer(seen);
+  const all = server ? sidesOf(seen, server.params.group) : [];
+  return [all.find(({ client }) => client === seen.node.id), all];
+}
+
+/** A confirmed write is old news once its user is refused. */
+const isWriter = ({ wrote, isRefused }: Side): boolean => !!wrote && !(isRefused && wrote.outcome === 'ok');
+
+function shownOn({ values }: Side, seen: Clients): string {
+  return values.map((value) => sharedWordsFor(seen, value)).join(' or ') || sharedWordsFor(seen, undefined);
+}
+
+function asWriter(seen: Clients, { wrote }: Side): Pick<Screen, 'items' | 'verdict'> {
+  const text = sharedWordsFor(seen, writtenBy(wrote));
+  const item = { form: 'value', small: `You set the ${nounOf(seen)}`, text, isLarge: true } as const;
+  if (wrote?.outcome === 'ok')
+    return {
+      items: [{ ...item, end: 'saved', state: 'good' }],
+      verdict: { text: 'Your change is saved.', stress: 'calm' },
+    };
+  const isRefused = wrote?.outcome === 'failed';
+  return {
+    items: [{ ...item, end: isRefused ? 'refused' : 'no answer', state: 'waits' }],
+    verdict: { text: isRefused ? 'Nothing changed. Try again later.' : 'Try again later.', stress: 'warns' },
+  };
+}
+
+function asReader(seen: Clients, own: Side, all: readonly Side[]): Pick<Screen, 'items' | 'verdict'> {
+  const [small, noun] = [titleOf(seen), nounOf(seen)];
+  if (own.isRefused) {
+    const text = isUnanswered(seen, seen.node) ? 'No answer' : 'Refused';
+    return {
+      items: [{ form: 'value', small, text, end: 'try again later', state: 'waits' }],
+      verdict: { text: `You get no ${noun}.`, stress: 'warns' },
+    };
+  }
+  if (!own.last) return { items: [] };
+  const shown: ScreenItem = { form: 'value', small, text: shownOn(own, seen), isLarge: true };
+  if (own.newer !== undefined)
+    return {
+      items: [
+        { ...shown, state: 'harm' },
+        { form: 'hole', text: `It was changed to ${sharedWordsFor(seen, own.newer)}` },
+      ],
+      verdict: { text: `You see an old ${noun}.`, stress: 'hurts' },
+    };
+  return all.some(({ values }) => Math.max(...values) > Math.max(...own.values))
+    ? { items: [{ ...shown, end: 'read before the change' }] }
+    : { items: [shown], verdict: { text: `The right ${noun}.`, stress: 'calm' } };
+}
+
+export function side(seen: Clients): Screen | null {
+  const [own, all] = ownSide(seen);
+  if (!own) return null;
+  const title = seen.names.clients?.[seen.params.script - 1] ?? 'Your app';
+  const shown = isWriter(own) ? asWriter(seen, own) : asReader(seen, own, all);
+  return { is: 'screen', title, of: '', who: 'one user', ...shown };
+}
+
+/** The way of a confirmed write to the nodes of the other sides. */
+function copying(seen: Clients, own: Side, all: readonly Side[]): Arrow[] {
+  const [value, server] = [writtenBy(own.wrote), sidedServer(seen)];
+  const others = all.filter((one) => one.server !== own.server).flatMap((one) => seen.named(one.server));
+  const text = sharedWordsFor(seen, value);
+  return others.map((other): Arrow => {
+    const sent = { from: own.server, to: other.id, text, look: 'asks' } as const;
+    if (heldBy(other, all) === value) return { ...sent, note: 'copied' };
+    const isCut = !!server && hasFaultyLink(seen.world, server, other);
+    return { ...sent, isCut, fate: isCut || !other.up ? 'lost' : 'on-its-way' };
+  });
+}
+
+export function sideArrows(seen: Clients): Arrow[] {
+  const [own, all] = ownSide(seen);
+  if (!own) return [];
+  const [there, back] = [
+    { from: own.client, to: own.server },
+    { from: own.server, to: own.client },
+  ];
+  const failed = isUnanswered(seen, seen.node)
+    ? ({ look: 'refused', fate: 'lost', note: 'no answer' } as const)
+    : ({ look: 'refused', fate: 'turned-back', note: 'refused' } as const);
+  if (isWriter(own)) {
+    const value = sharedWordsFor(seen, writtenBy(own.wrote));
+    const set = { ...there, text: `set ${value}|${value}` };
+    if (own.wrote?.outcome !== 'ok') return [{ ...set, ...failed }];
+    return [
+      { ...set, look: 'asks' },
+      { ...back, text: 'saved', look: 'answers' },
+      ...copying(seen, own, all),
+    ];
+  }
+  if (own.isRefused) return [{ ...there, text: 'read', ...failed }];
+  if (!own.last) return [];
+  const value = shownOn(own, seen);
+  return [{ ...back, text: `read ${value}|${value}`, look: own.newer ? 'wrong' : 'answers' }];
+}
+
+export function followedWrite(seen: Clients): string | undefined {
+  const wrote = ownSide(seen)[1].find((one) => one.wrote)?.wrote;
+  return wrote && `the write of ${sharedWordsFor(seen, writtenBy(wrote))}`;
+}

@@ -1,0 +1,69 @@
+/** The detail of users: for each region a field, with a dot for each user who has its address. */
+import { stateOf, US_PER_MS } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { Crowd } from '../../serving/details/crowd';
+import type { Strip } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/log';
+import { lasting } from '../../serving/phrases';
+import { REGION_USERS } from '../kinds';
+import { usersAt } from './addresses';
+import type { RegionUsersState } from './state';
+
+type Users = Seen<RegionUsersState, { regions: string; names: string }>;
+
+function addresses({ members, named, params }: Users): Crowd[] {
+  const size = members.flatMap((node) => stateOf(node, REGION_USERS)?.addresses ?? []).length;
+  return named(params.regions).map(({ id, up }) => {
+    const count = usersAt(members, id);
+    const isImpacted = !up && count > 0;
+    const says = isImpacted ? [`still call ${id}, and fail`, `still call ${id}`, `at ${id}`] : [`call ${id}`];
+    const state = isImpacted ? 'harmed' : 'reached';
+    return { is: 'crowd', noun: 'users', size, form: 'spreads', parts: [{ state, count, says }] };
+  });
+}
+
+/** A time to live up to this is short. */
+const SHORT_MS = 2000;
+
+function keptFor({ named, params }: Users): Strip | undefined {
+  const ttlMs = Number(named(params.names).at(0)?.params.ttlMs);
+  if (Number.isNaN(ttlMs)) return undefined;
+  const time = lasting(ttlMs * US_PER_MS);
+  return { is: ttlMs <= SHORT_MS ? 'on' : 'off', says: [`Keep an address for ${time}`, `TTL ${time}`] };
+}
+
+/** While a region is down: the calls that still go there, or else the address that has replaced it. */
+function arrows({ node, members, named, params }: Watched<Users['params']>): Arrow[] {
+  const regions = named(params.regions);
+  const [down, other] = [regions.find(({ up }) => !up), regions.find(({ up }) => up)];
+  // The card of the group speaks for all users.
+  if (!down || !node.up || members.length < 2) return [];
+  if (usersAt(members, down.id) > 0)
+    return [
+      {
+        from: node.id,
+        to: down.id,
+        text: 'old address|call',
+        look: 'wrong',
+        fate: 'lost',
+        note: 'no answer',
+      },
+    ];
+  if (!other) return [];
+  return [
+    {
+      from: params.names,
+      to: node.id,
+      text: `call ${other.id}|${other.id}`,
+      look: 'answers',
+    },
+  ];
+}
+
+export const detail = defineDetail<RegionUsersState, Users['params']>({
+  kind: REGION_USERS,
+  head: (seen) => ({ said: NO_NUMBER, strip: keptFor(seen) }),
+  parts: { addresses },
+  arrows,
+});

@@ -1,0 +1,72 @@
+/** The detail of a region: its servers, and after a crash the writes that it had not copied. */
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { Crowd, CrowdPart } from '../../serving/details/crowd';
+import type { LogEntry, LogList } from '../../serving/details/log';
+import { copiesOf } from '../copies-seen';
+import { REGION } from '../kinds';
+import type { RegionContext, RegionState } from './state';
+
+type Region = Seen<RegionState, RegionContext['params']>;
+
+/** Of more uncopied writes only the first and the last are listed. */
+const LISTED = 3;
+
+const leads = ({ state, node }: Region): boolean => state.durable.primary === node.id;
+
+function servers(seen: Region): Crowd {
+  const { state, params, rate, named } = seen;
+  const count = state.servers;
+  // While all regions are live, each has the servers for the users of the others too.
+  const hasSpares = params.readiness === 'activeActive' && named(params.group).every(({ up }) => up);
+  const busy = Math.min(count, Math.round((count * rate('load')) / 100));
+  const running: CrowdPart = { state: 'reached', count, says: ['servers run', 'run'] };
+  const off = Math.max(0, params.servers - state.servers);
+  return {
+    is: 'crowd',
+    noun: 'servers',
+    isSquare: true,
+    size: params.servers,
+    form: 'spreads',
+    parts: hasSpares
+      ? [
+          { ...running, count: busy, says: ['servers are busy', 'busy'] },
+          { state: 'waits', count: count - busy, says: ['are spares, paid but idle', 'are spares', 'idle'] },
+        ]
+      : [running, { state: 'calm', count: off, says: ['are switched off', 'are off'] }],
+  };
+}
+
+/** Confirmed writes that no other region has. They are lost once another region has taken over. */
+function stranded({ node, world, params }: Watched<RegionContext['params']>): LogList | null {
+  const copies = node.up ? null : copiesOf(world, params.group);
+  const own = copies?.all.find(({ id }) => id === node.id);
+  if (!copies || !own) return null;
+  const isReplaced = own !== copies.primary;
+  const copied = isReplaced
+    ? own.kept
+    : Math.max(0, ...copies.all.map((one) => (one === own ? 0 : one.kept)));
+  const count = own.disk.acknowledged - copied;
+  if (count <= 0) return null;
+  const writes = count === 1 ? 'write' : 'writes';
+  const [state, end, stress] = isReplaced
+    ? (['harm', 'lost', 'hurts'] as const)
+    : (['waits', 'stuck', 'warns'] as const);
+  const places = count > LISTED ? [1, count] : Array.from({ length: count }, (_, i) => i + 1);
+  const entries = places.map((i): LogEntry => ({ at: copied + i, text: `write ${copied + i}`, end, state }));
+  const says = `${writes} ${isReplaced ? 'never copied' : 'not copied yet'}`;
+  return { is: 'log', form: 'list', entries, said: { value: count, says, stress } };
+}
+
+function roleOf(seen: Region): string {
+  if (seen.node.mode === 'warmingUp') return 'is only now taking over';
+  if (leads(seen) || seen.node.mode === 'writer')
+    return `${seen.params.readiness === 'activeActive' ? 'is live' : 'the primary'}: it takes the writes`;
+  return `${seen.params.readiness === 'activeActive' ? 'is live' : 'a standby'}: it copies the writes`;
+}
+
+export const detail = defineDetail<RegionState, RegionContext['params']>({
+  kind: REGION,
+  head: (seen) => ({ noun: 'region', said: { value: '', says: roleOf(seen) } }),
+  parts: { servers },
+  lasting: { stranded },
+});

@@ -1,0 +1,113 @@
+/** The detail of a replica: its log, in the same columns as those of its group. */
+import { US_PER_MS } from '../../../kernel/index';
+import { lastIndex, type Entry } from '../../../patterns/replication/index';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
+import { lasting } from '../../serving/phrases';
+import { copiesOf, entriesOf, numberOf, tailOf, type Copies, type Copy } from '../copies-seen';
+import { REPLICA } from '../kinds';
+import { followedWrite } from '../saved-write';
+import { callers } from './detail-callers';
+import { copyArrows, fork, forkHead } from './detail-fork';
+import type { ReplicaContext, ReplicaState } from './state';
+
+type Params = ReplicaContext['params'];
+
+/** So many of the newest entries are given, and so many on each side of the end of a log that stands still. */
+const WINDOW = { newest: 120, around: 12 };
+
+const WAITS = ['first copied, then “saved”', 'waits for a copy'];
+
+function shownOf(copy: Copy, { primary, former, fork }: Copies): Entry[] {
+  const [last, end] = [lastIndex(primary.disk.store), (former ?? fork).kept];
+  const from = Math.max(1, last - WINDOW.newest);
+  return [
+    ...entriesOf(copy, end - WINDOW.around, Math.min(from - 1, end + WINDOW.around)),
+    ...entriesOf(copy, from),
+  ];
+}
+
+function stateOf({ index, term }: Entry, own: Copy, { primary, all }: Copies): LogEntry['state'] {
+  const isConfirmed = index <= own.disk.acknowledged;
+  if (index > own.kept) return isConfirmed ? 'harm' : 'tentative';
+  if (own !== primary) return 'settled';
+  if (!isConfirmed && term === own.disk.term) return 'tentative';
+  return all.some((other) => other !== own && other.kept >= index) ? 'settled' : 'fresh';
+}
+
+function entriesFor(own: Copy, copies: Copies): LogEntry[] {
+  const { primary, fork } = copies;
+  const found = new Map<number, LogEntry['state']>();
+  // A primary that was replaced waits for nothing.
+  if (own !== copies.former)
+    for (const entry of shownOf(primary, copies)) found.set(numberOf(copies, primary, entry), 'due');
+  for (const { index } of shownOf(fork, copies))
+    if (index > fork.kept && index <= fork.disk.acknowledged) found.set(index, 'gap');
+  for (const entry of shownOf(own, copies))
+    found.set(numberOf(copies, own, entry), stateOf(entry, own, copies));
+  return [...found].map(([at, state]) => ({ at, state })).sort((a, b) => a.at - b.at);
+}
+
+function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Copies): LogRow['note'] {
+  const saved = former?.disk.acknowledged ?? 0;
+  const hasAll = own === primary && former !== undefined && saved > 0 && saved <= former.kept;
+  return (
+    noteOver(entries, 'harm', ['users were told “saved”'], 'hurts') ??
+    noteOver(entries, 'gap', ['never copied'], 'hurts') ??
+    (hasAll ? { from: saved - 2, to: saved, words: ['has every write that was “saved”'] } : undefined) ??
+    noteOver(entries, 'tentative', own === primary ? WAITS : ['never confirmed']) ??
+    noteOver(entries, 'fresh', ['“saved”, but not copied yet', 'not copied yet'], 'warns')
+  );
+}
+
+function labelledValueOf(own: Copy, { primary, former }: Copies): LogRow['said'] {
+  const [lost, behind] = [own.disk.acknowledged - own.kept, primary.kept - own.kept];
+  if (lost > 0) return { value: lost, says: 'lost', stress: 'hurts' };
+  if (own === former) return { value: 0, says: 'lost' };
+  if (own === primary) return { value: '', says: own.isUp ? 'takes the writes' : '' };
+  // After a failover a second count would be taken for that of the lost writes.
+  if (former && behind > 0) return { value: '', says: own.isUp ? 'catches up' : '' };
+  return behind > 0 ? { value: behind, says: 'behind' } : { value: '', says: 'up to date' };
+}
+
+function log(seen: Watched<Params>): LogRows | null {
+  const { world, params, node } = seen;
+  const copies = copiesOf(world, params.group);
+  const own = copies?.all.find(({ id }) => id === node.id);
+  if (!copies || !own) return null;
+  const saved = followedWrite(seen, copies);
+  const followed = saved && numberOf(copies, saved.copy, saved.entry);
+  const entries = entriesFor(own, copies).map((one) => ({ ...one, isFollowed: one.at === followed }));
+  const end = (copies.former ?? copies.fork).kept;
+  const tail = Array.from({ length: Math.min(4, tailOf(copies.fork)) }, (_, i) => end + 1 + i);
+  const keep = copies.former || tail.length > 0 ? [...tail, end, end - 1, end - 2] : [];
+  const hasWaited = saved?.copy === own && own === copies.primary && !copies.former && saved.waitedUs > 0;
+  const note =
+    hasWaited && followed ? { from: followed, to: followed, words: WAITS } : noteOf(entries, own, copies);
+  const row = { entries, said: labelledValueOf(own, copies), note };
+  return { is: 'log', form: 'row', group: params.group, rows: [row], keep };
+}
+
+function head({ state, params }: Seen<ReplicaState, Params>): Pick<CardDetail, 'setting' | 'said'> {
+  if (state.role === 'replica') return { setting: 'replica: copies the primary’s writes', said: NO_NUMBER };
+  const role = state.durable.term > 1 ? 'new primary' : 'primary';
+  const every = lasting(params.shipEveryMs * US_PER_MS);
+  if (params.waitsFor === 'none')
+    return {
+      setting: params.shipEveryMs > 0 ? `${role}: sends copies every ${every}` : role,
+      said: NO_NUMBER,
+    };
+  return {
+    setting: `${role}: waits for a copy of each write`,
+    said: NO_NUMBER,
+  };
+}
+
+export const detail = defineDetail<ReplicaState, Params>({
+  kind: REPLICA,
+  head: (seen) => (seen.shows.includes('fork') ? forkHead(seen) : head(seen)),
+  lasting: { log, fork },
+  lends: { callers },
+  arrows: copyArrows,
+});

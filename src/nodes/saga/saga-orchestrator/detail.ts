@@ -1,0 +1,118 @@
+/** The detail of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
+import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/details/log';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { SAGA_ORCHESTRATOR } from '../kinds';
+import { orderSeen, type SeenOrder } from '../order-seen';
+import { taskOf } from '../wording';
+
+const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
+  waiting: { state: 'due' },
+  running: { state: 'tentative' },
+  done: { state: 'settled', end: 'done' },
+  refused: { state: 'waits', end: 'refused' },
+  unknown: { state: 'waits', end: 'unknown' },
+  undoing: { state: 'tentative', end: 'undoing' },
+  undone: { state: 'good', end: 'undone' },
+  stuck: { state: 'harm', end: 'stuck' },
+};
+
+const stepOf = (name: string): number => ORDER_SAGA.findIndex(({ id }) => id === name);
+
+function endOf({ saga: { mode, steps } }: SeenOrder): LogStep | undefined {
+  if (mode === 'needsPerson') return { text: 'A person must step in|Needs a person', state: 'harm' };
+  if (!steps.includes('undone')) return undefined;
+  return { text: 'Compensation undoes them|Compensation', state: 'good' };
+}
+
+function steps(seen: Watched<Record<string, unknown>>): LogList {
+  const order = orderSeen(seen);
+  const states = order?.saga.steps ?? [];
+  const entries = states.slice(0, states.indexOf('refused') + 1 || undefined).map((state, at): LogEntry => ({
+    at,
+    text: `${taskOf({ step: at, undo: false })}|${ORDER_SAGA[at].id}`,
+    ...LOOKS[state],
+  }));
+  const list = {
+    is: 'log',
+    form: 'list',
+    entries,
+    shows: 'oldest',
+    empty: 'no order yet',
+    isSpread: true,
+  } as const;
+  if (seen.params.compensates === false)
+    return { ...list, off: { name: 'No compensation', says: 'no step is undone' } };
+  return { ...list, below: order && endOf(order) };
+}
+
+function fateOf({ saga, price, isAbandoned }: SeenOrder): [ScreenItem, Screen['verdict']] {
+  const money = { form: 'value', small: 'Your money', text: price, isLarge: true } as const;
+  const held = saga.steps[stepOf('hold')];
+  if (saga.steps[stepOf('capture')] === 'done')
+    return [
+      { ...money, end: 'paid' },
+      { text: 'Bought.', stress: 'calm' },
+    ];
+  if (held === 'undone')
+    return [
+      { ...money, end: 'given back', state: 'good' },
+      { text: 'You have lost nothing.', stress: 'calm' },
+    ];
+  if (held === 'waiting' || held === 'running' || held === 'refused')
+    return [{ ...money, end: 'not held' }, undefined];
+  if (!isAbandoned && saga.mode !== 'needsPerson') return [{ ...money, end: 'held for now' }, undefined];
+  const text = isAbandoned ? 'No goods, and no money.' : 'You must wait for a person.';
+  return [
+    { ...money, end: 'is still held', state: 'harm' },
+    { text, stress: 'hurts' },
+  ];
+}
+
+function buyer(seen: Watched): CardDetail {
+  const order = orderSeen(seen);
+  const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
+  if (!order) return { said: NO_NUMBER, instruments: [empty] };
+  const { id, mode, steps: states } = order.saga;
+  const small = states.includes('refused') ? 'no delivery' : mode === 'done' ? 'confirmed' : 'under way';
+  const [money, verdict] = fateOf(order);
+  const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
+  return { said: NO_NUMBER, instruments: [{ ...empty, items, verdict }] };
+}
+
+/** The steps up to a refusal in their order, and then their undos on the way back. */
+function arrows(seen: Watched<Record<string, unknown>>): Arrow[] {
+  const states = orderSeen(seen)?.saga.steps ?? [];
+  const refused = states.indexOf('refused');
+  const isReverse = seen.params.undoOrder === 'reverse';
+  return ORDER_SAGA.slice(0, stepOf('book') + 1).flatMap(({ id, at }, i): Arrow[] => {
+    const state = states.at(i) ?? 'waiting';
+    if (state === 'waiting') return [];
+    const ends = { from: seen.node.id, to: String(seen.params[at]) };
+    const step: Arrow = { ...ends, text: id, look: 'asks', order: i + 1 };
+    const order = isReverse && refused > i ? 2 * refused + 1 - i : undefined;
+    const undo: Arrow = { ...ends, text: 'undo', look: 'repeat', order };
+    if (state === 'running') return [{ ...step, fate: 'on-its-way' }];
+    if (state === 'refused') return [{ ...step, fate: 'turned-back', note: 'refused' }];
+    if (state === 'undoing') return [step, { ...undo, fate: 'on-its-way' }];
+    if (state === 'stuck') return [step, { ...undo, look: 'wrong', fate: 'turned-back' }];
+    return state === 'undone' ? [step, undo] : [step];
+  });
+}
+
+function follows(seen: Watched): string | undefined {
+  const order = orderSeen(seen);
+  return order && `order ${order.saga.id} for ${order.price}`;
+}
+
+export const detail = defineDetail({
+  kind: SAGA_ORCHESTRATOR,
+  head: () => ({ said: NO_NUMBER }),
+  lasting: { steps },
+  lends: { buyer },
+  arrows,
+  follows,
+});

@@ -1,0 +1,55 @@
+/** The card of a service that passes calls on over a link that may lose them: its last packets, and who waits for them. */
+import type { LostMessage, Message } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import type { Lent, Watched } from '../../serving/details/contract';
+import { NO_NUMBER, remark } from '../../serving/details/notes';
+import type { List } from '../../serving/details/slots';
+
+const PACKETS = 60;
+
+/** The share of packets that the links from a node lose. */
+function lossOf({ node, world }: Watched): number {
+  const rules = world.links.flatMap((link) => (link.from === node.index ? link.rules : []));
+  return 1 - rules.reduce((kept, { kind, value }) => (kind === 'loss' ? kept * (1 - value) : kept), 1);
+}
+
+function packetsOf({ node, recent }: Watched): List['pieces'] {
+  const far = node.params.downstream;
+  return recent()
+    .flatMap(({ kind, subject }): List['pieces'] => {
+      if (kind !== 'deliver' && kind !== 'drop') return [];
+      const { from, to } = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
+      return from === far || to === far ? [{ text: '', look: kind === 'drop' ? 'failed' : 'asks' }] : [];
+    })
+    .slice(-PACKETS);
+}
+
+export function network(seen: Watched): Lent {
+  const { node, world, count, nowUs } = seen;
+  const loss = lossOf(seen);
+  const callers = world.nodes.filter(
+    ({ id, present, params }) =>
+      present && params.downstream === node.id && count(`${id}.requests.arrived`, nowUs) > 0,
+  );
+  // Callers with the same number of workers are one group, and share their arrows.
+  const arrows = [...new Map(callers.map(({ id, params }) => [params.workers, id])).values()].flatMap(
+    (id): Arrow[] => [
+      { from: id, to: node.id, text: 'calls', look: 'asks', ...(loss > 0 && { fate: 'lost' }) },
+      loss > 0
+        ? { from: id, to: node.id, text: 'sent again|again', look: 'repeat' }
+        : { from: node.id, to: id, text: 'answers', look: 'answers' },
+    ],
+  );
+  const lost = `${Math.round(100 * loss)} %`;
+  const list: List = {
+    title: loss > 0 ? `${lost} are lost` : 'none is lost',
+    stress: loss > 0 ? 'hurts' : 'calm',
+    pieces: packetsOf(seen),
+  };
+  const caption = remark('calm', `packets to the ${String(node.params.downstream)}`, 'packets');
+  return {
+    said: NO_NUMBER,
+    instruments: [{ is: 'slots', slots: [], more: 0, caption, lists: [list] }],
+    arrows,
+  };
+}

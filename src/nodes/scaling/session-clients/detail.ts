@@ -1,0 +1,49 @@
+/** The detail of clients with sessions: the phone of one user, with the last pages and who has served them. */
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { counted } from '../../serving/phrases';
+import { followedVisits, type Visit } from '../visits';
+
+type Clients = Watched<{ to: string; clients: number }>;
+
+function itemOf({ request: id, server, end, session }: Visit): ScreenItem {
+  const row = { id, form: 'row', text: server === undefined ? 'Page' : `Page from ${server}` } as const;
+  if (end !== 'answer') return { ...row, small: 'error', state: 'harm' };
+  if (session === 'lost') return { ...row, small: 'Please log in again', state: 'harm' };
+  return { ...row, small: 'logged in', state: 'good' };
+}
+
+function screen(seen: Clients): Screen {
+  const { params } = seen;
+  const visits = followedVisits(seen, params.to);
+  const last = visits.at(-1);
+  const phone = {
+    is: 'screen',
+    title: 'Your account',
+    who: `one of ${counted(params.clients, 'user')}`,
+    of: '',
+  } as const;
+  if (!last) return { ...phone, items: [] };
+  const items = visits.map(itemOf);
+  if (last.end !== 'answer')
+    return { ...phone, items, verdict: { text: 'The page does not load.', stress: 'hurts' } };
+  if (last.session === 'lost')
+    return { ...phone, items, verdict: { text: 'You were logged out.', stress: 'hurts' } };
+  return {
+    ...phone,
+    items,
+    verdict: {
+      text: visits[0].server !== last.server ? 'You are still logged in.' : 'Logged in.',
+      stress: 'calm',
+    },
+  };
+}
+
+export const detail = defineDetail<unknown, Clients['params']>({
+  kind: 'session-clients',
+  lasting: { screen },
+  follows: (seen) =>
+    followedVisits(seen, seen.params.to)
+      .map(({ client }) => `user ${client}`)
+      .at(0),
+});

@@ -1,0 +1,82 @@
+/** The detail of a server with sessions: the logins that it has, and its workers. */
+import { kindName } from '../../../kernel/index';
+import { clientFields } from '../../serving/client-fields';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import type { CardDetail, Piece, LabelledValue } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { seatsOf, type Seats } from '../../serving/details/seats';
+import type { Slot, Slots } from '../../serving/details/slots';
+import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { followedVisits, LATELY_SEC, visitsOf } from '../visits';
+import type { ServerContext, SessionServerState } from './index';
+
+type Server = Seen<SessionServerState, ServerContext['params']>;
+
+const nameOf = (client: number): string => `u${client}`;
+
+/** The users who had to log in again here, and those who had to elsewhere although their login is here. */
+function movedOf(seen: Server): { came: number[]; left: number[] } {
+  const { node, state, nowUs, secondUs } = seen;
+  const lost = visitsOf(seen).filter(
+    ({ session, fromUs }) => session === 'lost' && fromUs > nowUs - LATELY_SEC * secondUs,
+  );
+  const clientsOf = (isHere: boolean): number[] =>
+    lost
+      .filter(({ server, client }) => (server === node.id) === isHere && state.sessions.has(client))
+      .map(({ client }) => client);
+  return { came: clientsOf(true), left: clientsOf(false) };
+}
+
+function stateless({ params: { store }, named }: Server): Slots | null {
+  const slot: Slot = named(store).some(({ up }) => !up)
+    ? { id: 'store', title: 'cannot find any login', short: 'no logins', state: 'missed', isWide: true }
+    : { id: 'store', title: `asks ${store} for the login`, short: 'stateless', state: 'held', isWide: true };
+  return store === '' ? null : { is: 'slots', slots: [slot], more: 0 };
+}
+
+function logins(seen: Server): Vessel | Slots | null {
+  if (!seen.params.inMemory) return stateless(seen);
+  const { came, left } = movedOf(seen);
+  const items = [...seen.state.sessions].slice(-MOST_ITEMS).map((id): Piece => ({
+    id,
+    text: '',
+    look: came.includes(id) ? 'wrong' : left.includes(id) ? 'repeat' : 'asks',
+  }));
+  return {
+    is: 'vessel',
+    name: 'logins in memory',
+    holds: 'items',
+    level: seen.state.sessions.size,
+    limit: null,
+    items,
+    isCounted: true,
+    ringed: came.length + left.length > 0 ? followedVisits(seen).at(0)?.client : undefined,
+  };
+}
+
+function seats({ state, params, nowUs }: Server): Seats {
+  return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, (message) => ({
+    text: message.type === 'task' ? 'job' : nameOf(clientFields(message).client ?? 0),
+    look: 'asks',
+  }));
+}
+
+function loginsLabel(seen: Server): LabelledValue {
+  const { came, left } = movedOf(seen);
+  if (came.length > 0) return { value: came.length, says: 'users logged out', stress: 'hurts' };
+  if (left.length > 0) return { value: left.length, says: 'logins left behind', stress: 'warns' };
+  return { value: seen.state.sessions.size, says: 'logins in memory' };
+}
+
+function head(seen: Server): Pick<CardDetail, 'setting' | 'said'> {
+  const { inMemory, store } = seen.params;
+  if (inMemory) return { said: loginsLabel(seen) };
+  if (store === '') return {};
+  return { setting: 'keeps no logins', said: NO_NUMBER };
+}
+
+export const detail = defineDetail<SessionServerState, ServerContext['params']>({
+  kind: kindName<SessionServerState>('session-server'),
+  head,
+  parts: { logins, seats },
+});

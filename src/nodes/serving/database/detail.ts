@@ -1,0 +1,184 @@
+/** The detail of a database: the keys of the queries that it works on, and the values that it has. */
+import { diskOf, US_PER_MS, US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
+import { versionsAt } from '../acknowledged';
+import { clientFields } from '../client-fields';
+import { defineDetail, type KindDetail, type Seen, type Watched } from '../details/contract';
+import type { CardDetail, Wire } from '../details/instruments';
+import { NO_NUMBER } from '../details/notes';
+import { seatsOf, type Seats } from '../details/seats';
+import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../details/slots';
+import { DATABASE } from '../kinds';
+import { grouped, lasting } from '../phrases';
+import { logins } from './detail-logins';
+import { shards } from './detail-shards';
+import type { DatabaseState } from './index';
+import type { databaseParams } from './params';
+
+type Params = ParamsOf<typeof databaseParams>;
+type Database = Seen<DatabaseState, Params>;
+
+const ROWS_SHOWN = 6;
+
+/** The reads in the database by their key, the oldest first. */
+function readsOf({ state: { station } }: Database): Map<number, Message[]> {
+  const reads = new Map<number, Message[]>();
+  const jobs = [...station.workers, ...station.queue.slice(station.head)].filter((job) => job !== null);
+  for (const { message } of jobs.sort((a, b) => a.arrivedAtUs - b.arrivedAtUs)) {
+    if (message.type !== 'read') continue;
+    const { key } = message.body;
+    if (reads.has(key)) reads.get(key)?.push(message);
+    else reads.set(key, [message]);
+  }
+  return reads;
+}
+
+/** The reads of a key that were refused since a time. */
+function refusedSince({ recent, node }: Database, key: number, fromUs: number): number {
+  let [count, arrivedIn] = [0, -1];
+  for (const { kind, subject, atUs, event } of recent()) {
+    if (atUs < fromUs || (kind !== 'deliver' && kind !== 'send')) continue;
+    const message = subject as Message;
+    if (kind === 'deliver' && message.to === node.id && clientFields(message).key === key) arrivedIn = event;
+    if (kind === 'send' && event === arrivedIn && message.status === 'rejected') count++;
+  }
+  return count;
+}
+
+/** The key with the most reads in the database, their number, and that of its reads that were refused meanwhile. */
+function hottest(seen: Database): { key: number; inside: number; refused: number; fromUs: number } {
+  const [key, reads] = [...readsOf(seen)].reduce((a, b) => (b[1].length > a[1].length ? b : a), [0, []]);
+  return {
+    key,
+    inside: reads.length,
+    fromUs: reads.at(0)?.sentAtUs ?? seen.nowUs,
+    refused: reads.length > 0 ? refusedSince(seen, key, reads[0].sentAtUs) : 0,
+  };
+}
+
+function head(seen: Database): Pick<CardDetail, 'setting' | 'said'> {
+  const { params, rate, shows, state } = seen;
+  const said = { value: Math.round(rate('reads')), says: 'reads/s' };
+  const setting = `the database: ${lasting(params.serviceTimeMs * US_PER_MS)} a read`;
+  if (shows.includes('funnel') && shows.length === 1) return { setting: 'has all the data', said: NO_NUMBER };
+  if (!shows.includes('seats'))
+    return shows.includes('values') ? { setting: 'the database', said: NO_NUMBER } : { setting, said };
+  if (state.station.busy === 0) return { setting, said: { value: '', says: 'idle' } };
+  const { key, inside, refused, fromUs } = hottest(seen);
+  if (inside === 0 || (inside === 1 && state.station.busy > 1)) return { setting, said };
+  // The chart counts from the fault on, so this number names its own period.
+  const period = refused > 0 ? `in ${((seen.nowUs - fromUs) / US_PER_S).toFixed(1)} s` : 'now';
+  const says = `${inside + refused === 1 ? 'load' : 'loads'} of ${keyWord(seen, key)} ${period}`;
+  return {
+    setting,
+    said: { value: inside + refused, says, stress: inside > params.workers ? 'hurts' : 'calm' },
+  };
+}
+
+/** The reads that have found no place in the queue. */
+function failures(seen: Database): Slots | null {
+  const { key, refused } = hottest(seen);
+  if (seen.shows.length === 0 || refused === 0) return null;
+  const pieces = Array.from(
+    { length: refused },
+    () => ({ text: keyWord(seen, key), look: 'wrong' }) as const,
+  );
+  return {
+    is: 'slots',
+    slots: [],
+    more: 0,
+    lists: [{ title: `${refused} refused: no room`, stress: 'hurts', pieces }],
+  };
+}
+
+/** The wires of many callers lie close to each other, and one says enough. */
+function wires(sampled: readonly Wire[]): Wire[] {
+  return sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) }));
+}
+
+function textOf(message: Message, seen: Watched): string {
+  const { key, value = 0 } = clientFields(message);
+  if (typeof key !== 'number') return message.type === 'write' ? 'writes' : message.type;
+  return message.type === 'write'
+    ? `${keyWord(seen, key)} ← ${valueWord(seen, key, value)}`
+    : keyWord(seen, key);
+}
+
+/** A read of a key that an older one is reading too is a repeat. */
+function seats(seen: Database): Seats {
+  const { state, params, nowUs } = seen;
+  const repeats = new Set([...readsOf(seen).values()].flatMap((same) => same.slice(1)));
+  return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, (message) => ({
+    text: message.type === 'write' ? 'write' : textOf(message, seen),
+    look: repeats.has(message) ? 'repeat' : 'asks',
+  }));
+}
+
+function values(seen: Watched<Params>): Slots {
+  const { node } = seen;
+  const table = diskOf(node, DATABASE)?.table ?? new Map<number, never>();
+  const written = Array.from({ length: ROWS_SHOWN }, (_, key) => key).filter((key) => table.has(key));
+  const keys = firstKeys([...written, ...keysAsked(seen)], ROWS_SHOWN);
+  const slots = keys.map((key): Slot => {
+    const { value, version } = rowOf(node, key);
+    const isOld = versionsAt(seen.world, node.id, key).some((one) => one > version);
+    return {
+      id: key,
+      title: keyWord(seen, key),
+      state: isOld ? 'dim' : 'held',
+      note: isOld ? [`the old ${seen.names.words?.thing ?? 'value'}`, 'old'] : [],
+      value: valueWord(seen, key, value),
+    };
+  });
+  return { is: 'slots', slots, more: table.size - keys.filter((key) => table.has(key)).length };
+}
+
+/** The end of a chain of caches. */
+function funnel({ rate, shows, params }: Database): Slots | null {
+  if (shows.length === 0) return null;
+  const [reach, limit] = [
+    rate('requests.arrived'),
+    (params.workers * 1000) / Math.max(1, params.serviceTimeMs),
+  ];
+  const most = `${grouped(Math.round(limit))}/s`;
+  const slot: Slot =
+    reach > limit
+      ? { id: 'limit', title: `overloaded: can serve ${most}`, short: 'overloaded', state: 'stale' }
+      : { id: 'limit', title: `keeps up: can serve ${most}`, short: 'keeps up', state: 'dim' };
+  return {
+    is: 'slots',
+    slots: [slot],
+    more: 0,
+    funnel: { reach, passed: Math.min(reach, limit), limit },
+  };
+}
+
+/** Tells whether a read was sent while the answer to another read of its key was still awaited. */
+function isNeedless(read: Message, { recent }: Watched): boolean {
+  const open = new Map<string, number>();
+  for (const { kind, subject } of recent()) {
+    const other = subject as Message;
+    if (other === read) break;
+    if (kind === 'deliver' && other.from === read.to) open.delete(`${other.to} ${other.call}`);
+    const isSame = kind === 'send' && other.to === read.to && other.type === 'read';
+    if (isSame && clientFields(other).key === clientFields(read).key)
+      open.set(`${other.from} ${other.call}`, other.deadlineUs);
+  }
+  return [...open.values()].some((untilUs) => untilUs === 0 || untilUs > read.sentAtUs);
+}
+
+const piece: KindDetail<DatabaseState, Params>['piece'] = (message, seen) => {
+  if (message.role !== 'request' || !seen.shows.includes('seats')) return null;
+  if (message.type === 'write') return { text: textOf(message, seen), look: 'asks' };
+  if (message.type !== 'read') return null;
+  return { text: textOf(message, seen), look: isNeedless(message, seen) ? 'repeat' : 'asks' };
+};
+
+export const detail = defineDetail<DatabaseState, Params>({
+  kind: DATABASE,
+  head: (seen) => (seen.shows.includes('logins') ? { said: NO_NUMBER } : head(seen)),
+  parts: { seats, funnel, failures },
+  lasting: { values, logins },
+  lends: { shards },
+  piece,
+  wires,
+});

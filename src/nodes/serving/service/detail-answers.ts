@@ -1,0 +1,87 @@
+/** The phone of one user of a service: a real page, a fallback or an error. The card is that of the clients. */
+import type { Message } from '../../../kernel/index';
+import type { Arrow } from '../details/arrows';
+import type { Lent, Watched } from '../details/contract';
+import type { Screen, ScreenItem } from '../details/screen';
+import { sentOf, type Sent } from '../details/sent';
+import { lasting } from '../phrases';
+
+/** In real seconds: so long the worst answer stays on the phone. */
+const STAYS = 1.5;
+/** A reply within this part of a second has not waited for anything. */
+const AT_ONCE = 0.25;
+
+const KINDS: readonly (Pick<Arrow, 'text' | 'look'> & Pick<Screen, 'verdict'> & { item: ScreenItem })[] = [
+  {
+    text: 'full page|page',
+    look: 'answers',
+    item: { form: 'photo', text: 'Your offers' },
+    verdict: { text: 'Gets the full page.', stress: 'calm' },
+  },
+  {
+    text: 'fallback',
+    look: 'repeat',
+    item: { form: 'hole', text: 'No offers right now', small: 'a fallback', state: 'waits' },
+    verdict: { text: 'Gets a page, but no offers.', stress: 'warns' },
+  },
+  {
+    text: 'error',
+    look: 'wrong',
+    item: { form: 'hole', text: 'The page did not load' },
+    verdict: { text: 'Gets no page at all.', stress: 'hurts' },
+  },
+];
+
+/** `kind` is a place in `KINDS`. */
+type End = { kind: number; atUs: number; tookUs: number; reply?: Message };
+
+function endOf({ message: { sentAtUs, deadlineUs }, reply }: Sent, nowUs: number): End | [] {
+  const limitUs = deadlineUs > 0 ? deadlineUs : Infinity;
+  const atUs = Math.min(reply?.arrivedUs ?? Infinity, limitUs);
+  if (atUs > nowUs) return [];
+  const got = atUs < limitUs ? reply?.message : undefined;
+  const kind = got?.status === 'completed' ? 0 : got?.status === 'degraded' ? 1 : 2;
+  return { kind, atUs, tookUs: atUs - sentAtUs, reply: got };
+}
+
+function arrowOf({ kind, tookUs, reply }: End, { node, secondUs }: Watched): Arrow[] {
+  if (!reply) return [];
+  const { text, look } = KINDS[kind];
+  const note = tookUs < AT_ONCE * secondUs ? 'at once' : `after ${lasting(Math.round(tookUs / 1e5) * 1e5)}`;
+  const isRefused = reply.status === 'rejected';
+  return [
+    {
+      from: reply.from,
+      to: node.id,
+      text: isRefused ? 'refused' : text,
+      look,
+      ...(kind > 0 && !isRefused && { note }),
+    },
+  ];
+}
+
+export function answers(seen: Watched): Lent {
+  const { node, nowUs, secondUs } = seen;
+  const sent = sentOf(seen).filter(({ message }) => message.from === node.id && message.role === 'request');
+  const worst = sent
+    .flatMap((one) => endOf(one, nowUs))
+    .filter(({ atUs }) => atUs > nowUs - STAYS * secondUs)
+    .sort((a, b) => a.kind - b.kind)
+    .at(-1);
+  const screen = { is: 'screen', title: 'Web shop', of: '', who: 'one of the users' } as const;
+  const to = sent.at(-1)?.message.to;
+  if (!worst || to === undefined) return { instruments: [{ ...screen, items: [] }] };
+  const { item, verdict } = KINDS[worst.kind];
+  const rest: ScreenItem[] =
+    worst.kind < 2
+      ? [
+          { form: 'row', text: 'Search' },
+          { form: 'row', text: 'Your cart' },
+        ]
+      : [];
+  return {
+    instruments: [{ ...screen, items: [...rest, item], verdict }],
+    follows: 'the user with the worst answer',
+    arrows: [{ from: node.id, to, text: 'request', look: 'asks' }, ...arrowOf(worst, seen)],
+  };
+}

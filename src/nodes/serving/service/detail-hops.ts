@@ -1,0 +1,191 @@
+/** One request on its way through a chain of services. Each card shows the calls of its own hop. */
+import { policyName, policyStateOf, type TraceEntry } from '../../../kernel/index';
+import type { Arrow } from '../details/arrows';
+import type { Bar } from '../details/attempts';
+import type { Seen, Watched } from '../details/contract';
+import { isWell } from '../details/notes';
+import type { Slot, Slots } from '../details/slots';
+import { triesOf, type Parts, type Try } from '../details/tries';
+import { TRAFFIC_SOURCE } from '../kinds';
+import { counted } from '../phrases';
+import type { ServiceContext } from './context';
+import { policyKey } from './dependencies';
+import type { ServiceState } from './state';
+
+type Service = Seen<ServiceState, ServiceContext['params']>;
+
+/** The call of a client, and the tries of each hop below it. */
+type Trip = { root: Try; hops: Try[][] };
+
+const RETRY = policyName<unknown>('retry');
+/** In real seconds: so long the first request with an error stays after an input, and so long any other. */
+const STAYS_SEC = { first: 10, other: 3 };
+/** The places of three servers along the edge of their card. */
+const PLACES = { first: 0.33, all: 0.66 };
+
+const hasFailed = ({ end }: Bar): boolean => end !== undefined && end !== 'answer';
+const hasError = ({ hops }: Trip): boolean => hops.flat().some(({ bar }) => hasFailed(bar));
+
+function choose(seen: Watched): Trip | undefined {
+  const { world, nowUs, secondUs, troubleUs, recent } = seen;
+  const byRequest = new Map<number, Try[]>();
+  for (const one of triesOf(seen, ({ role, request }) => role === 'request' && request > 0)) {
+    const { request } = one.message;
+    if (!byRequest.get(request)?.push(one)) byRequest.set(request, [one]);
+  }
+  const sources = world.nodes.filter(({ kind }) => kind === TRAFFIC_SOURCE).map(({ id }) => id);
+  const trips = [...byRequest.values()].flatMap(([root, ...rest]): Trip | [] => {
+    if (!sources.includes(root.message.from)) return [];
+    const below = rest.filter(({ message }) => message.hops > root.message.hops);
+    const depths = [...new Set(below.map(({ message }) => message.hops))];
+    return { root, hops: depths.map((depth) => below.filter(({ message }) => message.hops === depth)) };
+  });
+  const ended = trips.filter(({ root }) => root.bar.end);
+  // A break and its fix are the same run up to the first error.
+  const isKnown =
+    troubleUs !== null &&
+    troubleUs >= Math.max(nowUs - STAYS_SEC.first * secondUs, recent().at(0)?.atUs ?? 0);
+  const first = isKnown
+    ? ended.find((trip) => trip.root.bar.fromUs >= troubleUs && hasError(trip))
+    : undefined;
+  const stepOf = (trip?: Trip): number => Math.floor((2 * (trip?.root.bar.fromUs ?? NaN)) / secondUs);
+  const sample = trips.filter((trip, i) => trip.root.bar.end && stepOf(trip) > stepOf(trips[i - 1]));
+  const isNew = ({ root }: Trip): boolean => (root.bar.untilUs ?? 0) > nowUs - STAYS_SEC.other * secondUs;
+  return first ?? sample.findLast((trip) => isNew(trip) && hasError(trip)) ?? sample.at(-1) ?? ended.at(-1);
+}
+
+/** All cards of one frame share their entries. */
+const known = new WeakMap<readonly TraceEntry[], Trip | undefined>();
+
+function tripOf(seen: Watched): Trip | undefined {
+  if (!seen.shows.includes('hops')) return undefined;
+  if (!known.has(seen.recent())) known.set(seen.recent(), choose(seen));
+  return known.get(seen.recent());
+}
+
+export function followedTrip(seen: Watched): string | undefined {
+  const trip = tripOf(seen);
+  return trip && `request ${trip.root.message.request}`;
+}
+
+/** The name under which an instance is called: `pay` for `pay2`. */
+function serviceOf(id: string, { world, named }: Watched): string {
+  const called = world.nodes.flatMap(({ params: { downstream } }) =>
+    typeof downstream === 'string' ? downstream : [],
+  );
+  return called.find((one) => named(one).some((member) => member.id === id)) ?? id;
+}
+
+function notesOf({ hops }: Trip): string[] {
+  const deepest = (hops.at(-1) ?? []).map(({ bar }) => bar);
+  const [bad, good] = [deepest.filter(hasFailed), deepest.find(({ end }) => end === 'answer')];
+  if (bad.length === 0) return [];
+  if (good) return [`${bad[0].to} failed, the retry went to ${good.to}`, `${good.to} took the retry`];
+  return bad.length === 1
+    ? [`the error of ${bad[0].to} goes all the way back`, `error from ${bad[0].to}`]
+    : ['each sidecar repeats all calls below it', 'retries multiply'];
+}
+
+/** The servers at the end of the chain, with what each did for the request. */
+function servers({ members }: Watched, trip?: Trip): Slots {
+  const slots = members.map((server, column): Slot => {
+    const bars = (trip?.hops.at(-1) ?? []).flatMap(({ bar }) => (bar.to === server.id ? bar : []));
+    const [tile, errors] = [{ id: server.id, title: server.id, column }, bars.filter(hasFailed).length];
+    if (errors > 0)
+      return { ...tile, state: 'stale', note: [errors > 1 ? `fails ${errors} times` : 'fails'] };
+    if (!isWell(server)) return { ...tile, state: 'off', note: [server.up ? 'in trouble' : 'down'] };
+    return bars.length > 0 ? { ...tile, state: 'hit', note: ['answers'] } : { ...tile, state: 'dim' };
+  });
+  return { is: 'slots', slots, more: 0, columns: slots.length };
+}
+
+/** It is shown only on request. */
+export function hops(seen: Service): Parts | Slots | null {
+  const { node, members, shows, state, secondUs } = seen;
+  if (!shows.includes('hops')) return null;
+  const trip = tripOf(seen);
+  if (seen.params.downstream === '') return servers(seen, trip);
+  const retries = state.dependencies.some((to) =>
+    policyStateOf(node, policyKey(state.dependencies, to), RETRY),
+  );
+  const callees = seen.named(seen.params.downstream);
+  const proxy = {
+    says: [retries ? 'retries' : 'no retries'],
+    isOff: !retries,
+    isFront: trip?.root.bar.to === node.id,
+    ...(callees.every(({ params }) => params.downstream === '') && { callees: callees.map(({ id }) => id) }),
+  };
+  const chart = { is: 'attempts', form: 'parts', proxy } as const;
+  if (!trip) return { ...chart, spanUs: secondUs, rows: [] };
+  const { root, hops: all } = trip;
+  const own = all.flat().filter(({ message }) => members.some(({ id }) => id === message.from));
+  const bars = own.map((one): Bar => {
+    const { to, try: number } = one.bar;
+    if (own.length > 3) return { ...one.bar, says: `try ${number}|${number}` };
+    const callee = all.at(-1)?.includes(one) ? to : serviceOf(to, seen);
+    return { ...one.bar, says: number === 1 ? `calls ${callee}` : callee === to ? `retry: ${to}` : 'retry' };
+  });
+  const said = { value: bars.length, says: 'calls', stress: bars.length > 1 ? 'warns' : 'calm' } as const;
+  const { fromUs, untilUs } = root.bar;
+  const lanes = [{ name: serviceOf(node.id, seen), bars, said }];
+  return {
+    ...chart,
+    spanUs: secondUs,
+    rows: [
+      {
+        request: root.message.request,
+        fromUs,
+        untilUs,
+        hasFailed: hasFailed(root.bar),
+        lanes,
+        notes: notesOf(trip),
+      },
+    ],
+  };
+}
+
+/** The calls between two cards, and how they have ended. */
+function pairOf(from: string, to: string, tries: readonly Try[], first: string): Arrow[] {
+  const errors = tries.filter(({ bar }) => hasFailed(bar)).length;
+  const isGood = errors < tries.length;
+  return [
+    {
+      from,
+      to,
+      text: tries.length > 1 ? counted(tries.length, 'call') : first,
+      look: tries.length > 1 ? 'repeat' : 'asks',
+    },
+    {
+      from: to,
+      to: from,
+      text: isGood ? 'answer' : errors > 1 ? `${errors} errors` : 'error',
+      look: isGood ? 'answers' : 'wrong',
+    },
+  ];
+}
+
+/** The service that the client has asked gives the arrows of all hops. */
+export function tripArrows(seen: Watched): Arrow[] {
+  const trip = tripOf(seen);
+  if (trip?.root.bar.to !== seen.node.id) return [];
+  const below = trip.hops.flatMap((tries): Arrow[] => {
+    const [from, to] = [tries[0].message.from, tries[0].bar.to].map((id) => serviceOf(id, seen));
+    const callees = seen.named(to);
+    if (callees.some(({ params }) => params.downstream !== ''))
+      return pairOf(from, to, tries, 'call').map((arrow, i) => ({ ...arrow, across: 0.33 + 0.25 * i }));
+    return callees.flatMap(({ id }, i): Arrow | [] => {
+      const bars = tries.flatMap(({ bar }) => (bar.to === id ? bar : []));
+      if (bars.length === 0) return [];
+      const [across, isRetry] = [
+        PLACES.first + (PLACES.all * i) / Math.max(3, callees.length),
+        bars[0].try > 1,
+      ];
+      if (bars.length > 1) return { from, to, across, text: counted(bars.length, 'call'), look: 'repeat' };
+      if (isRetry) return { from, to, across, text: 'retry', look: 'repeat' };
+      return hasFailed(bars[0])
+        ? { from, to, across, text: 'call fails', look: 'wrong' }
+        : { from, to, across, text: 'call', look: 'asks' };
+    });
+  });
+  return [...pairOf(trip.root.message.from, seen.node.id, [trip.root], 'request'), ...below];
+}

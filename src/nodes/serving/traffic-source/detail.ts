@@ -1,0 +1,95 @@
+/** The detail of clients: their requests with all tries, and the retry budget. */
+import { policyName, policyStateOf, US_PER_MS, US_PER_S, type Message } from '../../../kernel/index';
+import { backoffUs } from '../../../patterns/retrying/index';
+import { attemptsOf, type AttemptRow, type Attempts } from '../details/attempts';
+import { defineDetail, type Seen, type Watched } from '../details/contract';
+import type { CardDetail, Wire } from '../details/instruments';
+import { tryPiece } from '../details/pieces';
+import type { Vessel } from '../details/vessel';
+import { TRAFFIC_SOURCE } from '../kinds';
+import { counted, lasting } from '../phrases';
+import type { RetryPolicyState } from '../policies/retry/index';
+import type { SourceContext, SourceState } from './index';
+
+type Clients = Seen<SourceState, SourceContext['params']>;
+
+const RETRY = policyName<RetryPolicyState>('retry');
+const ENDS = ['completed', 'failed', 'rejected', 'timedOut', 'dropped'];
+/** From so many tries a request on, the retries are a load of their own. */
+const MANY_TRIES = 1.5;
+
+function head({ params, rate }: Clients): Pick<CardDetail, 'setting' | 'said'> {
+  const ended = ENDS.reduce((sum, how) => sum + rate(`requests.${how}`), 0);
+  const setting = params.timeoutMs > 0 ? `wait ${lasting(params.timeoutMs * US_PER_MS)} for an answer` : '';
+  if (!params.retry || !(ended > 0))
+    return { setting, said: { value: Math.round(rate('requests.arrived')), says: 'offered/s' } };
+  const tries = Math.round(10 * (1 + rate('retries') / ended)) / 10;
+  const says = `${tries === 1 ? 'try' : 'tries'} per request`;
+  return { setting, said: { value: tries, says, stress: tries >= MANY_TRIES ? 'warns' : 'calm' } };
+}
+
+/** Tells whether nothing but the budget can have stopped the retries of a request that has failed. */
+function lacksToken({ params, node }: Clients, { bars }: AttemptRow): boolean {
+  const settings = policyStateOf(node, 'request', RETRY)?.settings;
+  const last = bars[bars.length - 1];
+  if (!settings?.budget || last.try >= settings.attempts || last.end === 'cancelled') return false;
+  if (last.end === 'refused' && !settings.retriesRefused) return false;
+  const againUs = (last.untilUs ?? 0) + backoffUs(settings, last.try, settings.capUs, () => 1);
+  const isInTime = !params.deadline || againUs < bars[0].fromUs + params.deadlineAfterMs * US_PER_MS;
+  return isInTime && !params.throttle && !params.limiter;
+}
+
+function attempts(seen: Clients): Attempts {
+  const all = attemptsOf(seen);
+  const rows = all.rows.map((row) =>
+    row.end === 'failed' && lacksToken(seen, row) ? { ...row, why: 'no token' } : row,
+  );
+  return { ...all, rows };
+}
+
+function budget({ node }: Clients): Vessel | null {
+  const retry = policyStateOf(node, 'request', RETRY);
+  if (!retry) return null;
+  const { budget: isOn, budgetRatio, budgetTokens } = retry.settings;
+  const earning = Math.round(10 / budgetRatio) / 10;
+  return {
+    is: 'vessel',
+    name: 'retry budget',
+    holds: 'tokens',
+    isOff: !isOn,
+    level: retry.budget.thousandths / 1000,
+    limit: budgetTokens,
+    ...(budgetRatio > 0 && { refill: `${counted(earning, 'request earns', 'requests earn')} one token` }),
+    drain: 'a retry costs one',
+  };
+}
+
+/** Cards read their rates over so many real seconds too. */
+const RATE_SEC = 2.5;
+
+/** The rate of tries on their way out, and on the way back that nobody waits for the answers. */
+function labelledValueOf(
+  { from, to, pieces }: Wire,
+  { node, recent, nowUs, secondUs }: Watched,
+): Wire['said'] {
+  if (from !== node.id)
+    return pieces.every(({ look }) => look === 'gone')
+      ? { value: '', says: 'too late', stress: 'hurts' }
+      : undefined;
+  const fromUs = Math.max(nowUs - RATE_SEC * secondUs, recent()[0].atUs);
+  if (nowUs - fromUs < secondUs) return undefined;
+  const tries = recent()
+    .flatMap(({ kind, subject, atUs }) => (kind === 'send' && atUs > fromUs ? [subject as Message] : []))
+    .filter((sent) => sent.from === from && sent.to === to && sent.role === 'request');
+  const isMany = tries.length >= MANY_TRIES * tries.filter(({ attempt }) => attempt === 1).length;
+  const value = Math.round((tries.length * US_PER_S) / (nowUs - fromUs));
+  return { value, says: 'tries/s', stress: isMany ? 'warns' : 'calm' };
+}
+
+export const detail = defineDetail<SourceState, SourceContext['params']>({
+  kind: TRAFFIC_SOURCE,
+  head,
+  parts: { attempts, budget },
+  piece: (message, seen) => (seen.params.retry ? tryPiece(message, seen) : null),
+  wires: (sampled, seen) => sampled.map((wire) => ({ ...wire, said: labelledValueOf(wire, seen) })),
+});

@@ -1,0 +1,62 @@
+/** The detail of a shard: its load, and those of the last requests that came to it. All shards share their columns. */
+import { diskOf } from '../../../kernel/index';
+import { keepsOrder } from '../../../patterns/sharding/index';
+import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
+import type { CardDetail } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/notes';
+import type { Slot, Slots } from '../../serving/details/slots';
+import { waitingCount } from '../../serving/station';
+import { SHARD } from '../kinds';
+import { lastRouted, refusersOf, ROUTED_SHOWN, rowWord, type Routed } from '../routed';
+import type { ShardContext, ShardState } from './state';
+
+type Params = ShardContext['params'];
+
+function slotOf(seen: Watched, one: Routed): Slot {
+  const { request: id, type, key, ends } = one;
+  const end = ends.get(seen.node.id);
+  const named = type === 'scan' ? { id, title: 'report' } : { id, title: rowWord(seen), value: String(key) };
+  if (refusersOf(one).includes(seen.node.id)) return { ...named, state: 'stale', note: ['refused'] };
+  if (!end && !seen.node.up) return { ...named, state: 'missed', note: ['no answer', 'lost'] };
+  if (!end) return { ...named, state: 'warns', note: ['waits'] };
+  if (type !== 'scan') return { ...named, state: 'held' };
+  const map = diskOf(seen.node, SHARD)?.map;
+  const isSpread = map && !keepsOrder(map) && ends.size > 1;
+  return isSpread ? { ...named, state: 'warns' } : { ...named, state: 'loading' };
+}
+
+function requests(seen: Watched<Params>): Slots {
+  const slots = lastRouted(seen).flatMap((one, column) =>
+    one.ends.has(seen.node.id) ? { ...slotOf(seen, one), column } : [],
+  );
+  const { workers, serviceTimeMs } = seen.params;
+  const [reach, limit] = [
+    seen.rate('requests.arrived'),
+    (workers * 1000) / Math.max(1, serviceTimeMs * seen.node.slow),
+  ];
+  return {
+    is: 'slots',
+    slots,
+    more: 0,
+    columns: ROUTED_SHOWN,
+    funnel: { reach, passed: Math.min(reach, limit), limit },
+  };
+}
+
+function head(seen: Seen<ShardState, Params>): Pick<CardDetail, 'setting' | 'said'> {
+  const { state, params, count, secondUs } = seen;
+  const { map, leaving } = state.durable;
+  const part =
+    map?.scheme === 'range'
+      ? `${rowWord(seen)}s ${state.part.replaceAll('–', 'to')}`
+      : map?.scheme === 'hash'
+        ? `shard for ${rowWord(seen)}s by their hash`
+        : state.part;
+  const setting = leaving ? `moves keys to ${leaving.transfer.to}` : state.part === '' ? 'has no keys' : part;
+  if (waitingCount(state.station) > params.queueCapacity / 2)
+    return { setting, said: { value: '', says: 'overloaded', stress: 'hurts' } };
+  const isIdle = count('requests.arrived', 2 * secondUs) === 0;
+  return { setting, said: isIdle ? { value: '', says: 'idle' } : NO_NUMBER };
+}
+
+export const detail = defineDetail<ShardState, Params>({ kind: SHARD, head, lasting: { requests } });

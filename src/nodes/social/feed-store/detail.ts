@@ -1,0 +1,187 @@
+/** The detail of a feed store: the feeds of the celebrity's followers, and how far her newest photo has come. */
+import { diskOf } from '../../../kernel/index';
+import { heldUp } from '../../../patterns/feed/backlog';
+import { CELEBRITY } from '../../../patterns/feed/follows';
+import type { Arrow } from '../../serving/details/arrows';
+import { defineDetail, type Lent, type Watched } from '../../serving/details/contract';
+import type { Crowd, CrowdPart } from '../../serving/details/crowd';
+import { NO_NUMBER } from '../../serving/details/log';
+import type { Screen, ScreenItem } from '../../serving/details/screen';
+import { answerOf, hasFailed, sentOf } from '../../serving/details/sent';
+import type { Slot } from '../../serving/details/slots';
+import { FEED_STORE, FEED_WRITER, POST_STORE } from '../kinds';
+import type { FeedStoreState } from './state';
+
+type Feeds = Watched<{ posts: string }>;
+
+const storeOf = ({ world, params }: Feeds) => world.nodes.find(({ id }) => id === params.posts);
+
+/** Tells whether all followers of nova fetch her posts when they read. */
+const isFetched = (seen: Feeds): boolean => ['hybrid', 'pull'].includes(String(storeOf(seen)?.params.way));
+
+function photoOf(seen: Feeds) {
+  const store = storeOf(seen);
+  return (
+    store &&
+    diskOf(store, POST_STORE)?.posts.findLast(({ author, audience }) => author === CELEBRITY && audience)
+  );
+}
+
+function partsOf(seen: Feeds): CrowdPart[] | null {
+  const [{ world }, store] = [seen, storeOf(seen)];
+  const books = store && diskOf(store, POST_STORE);
+  if (!store || !books) return null;
+  const photo = photoOf(seen);
+  if (!photo?.audience) {
+    const count = Number(store.params.celebrityFollowers);
+    return isFetched(seen)
+      ? [
+          {
+            state: 'waits',
+            count,
+            says: ['feeds need a second fetch when read', 'feeds need a second fetch', 'need two fetches'],
+          },
+        ]
+      : [{ state: 'calm', count, says: ['users follow the celebrity nova', 'follow nova'] }];
+  }
+  const spread = books.outbox.find(({ post }) => post === photo.id);
+  const writers = world.nodes.flatMap((node) => diskOf(node, FEED_WRITER) ?? []);
+  const isDone = !spread || writers.some(({ finished }) => finished.includes(spread.id));
+  const taken = writers.flatMap(({ backlog }) => backlog).find((one) => one.spread.id === spread?.id);
+  const written = isDone ? photo.pushed : (taken?.written ?? 0);
+  const parts: CrowdPart[] = [
+    {
+      state: 'reached',
+      count: written,
+      says: ['feeds have a copy of nova’s photo', 'feeds have her photo', 'have a copy'],
+    },
+    { state: 'lacks', count: photo.pushed - written, says: ['still wait for their copy', 'wait for it'] },
+    {
+      state: 'calm',
+      count: photo.audience.count - photo.pushed,
+      says: ['feeds need no copy: readers fetch the photo', 'feeds need no copy', 'need no copy'],
+    },
+  ];
+  return photo.pushed === 0 ? parts.slice(2) : parts;
+}
+
+function followers(seen: Feeds): Crowd | null {
+  const parts = partsOf(seen);
+  return parts && { is: 'crowd', noun: 'feeds', size: 0, form: 'spreads', parts };
+}
+
+/** The state of the feed that is written last. */
+const lastOf = (parts: readonly CrowdPart[]): CrowdPart =>
+  parts.findLast(({ count }) => count > 0) ?? parts[0];
+
+function shownOf(seen: Feeds, { state }: CrowdPart): Pick<Screen, 'items' | 'verdict'> {
+  const isStuck = seen.world.nodes.some(
+    (node) => heldUp(diskOf(node, FEED_WRITER)?.backlog ?? []).length > 0,
+  );
+  const feed: ScreenItem = isStuck
+    ? { form: 'hole', text: 'Posts of some friends are late' }
+    : { form: 'row', text: 'Posts of friends', small: 'copied to the feed' };
+  if (!photoOf(seen) && state === 'calm')
+    return { items: [feed], verdict: { text: 'A read needs one fetch.', stress: 'calm' } };
+  if (state === 'lacks')
+    return {
+      items: [feed, { form: 'hole', text: 'nova’s photo is missing' }],
+      verdict: { text: 'My feed is old.', stress: 'hurts' },
+    };
+  if (state === 'waits')
+    return {
+      items: [feed, { form: 'row', text: 'Posts of nova?', small: 'asked: nothing new', state: 'waits' }],
+      verdict: { text: 'A read needs two fetches.', stress: 'warns' },
+    };
+  const photo = { form: 'photo', text: isFetched(seen) ? 'nova, fetched' : 'nova' } as const;
+  return { items: [feed, photo], verdict: { text: 'I see her photo.', stress: 'calm' } };
+}
+
+/** How the photo comes into a feed: a writer copies it, or each read fetches it. */
+function wayOf(seen: Feeds, { state }: CrowdPart): Arrow[] {
+  const [feeds, posts, photo] = [seen.node.id, seen.params.posts, photoOf(seen)];
+  const writer = seen.world.nodes.find((node) =>
+    diskOf(node, FEED_WRITER)?.backlog.some(({ spread }) => spread.post === photo?.id),
+  );
+  if (writer && state === 'lacks')
+    return [
+      {
+        from: writer.id,
+        to: feeds,
+        text: 'copy her photo|copy',
+        look: 'asks',
+        note: 'into one feed after the other|feed by feed',
+      },
+    ];
+  if (!isFetched(seen)) return [];
+  const look = state === 'waits' ? 'repeat' : 'asks';
+  const answer = photo
+    ? ({ text: 'her photo|photo', look: 'answers' } as const)
+    : ({ text: 'nothing new|none', look: 'dim' } as const);
+  return [
+    { from: feeds, to: posts, text: 'fetch nova’s posts|fetch', look, note: 'at every read' },
+    { from: posts, to: feeds, ...answer },
+  ];
+}
+
+/** The first feed store, for the cards of other nodes. */
+function feedsOf(seen: Watched): Feeds {
+  const node = seen.world.nodes.find(({ kind }) => kind === FEED_STORE) ?? seen.node;
+  return { ...seen, node, params: { posts: String(node.params.posts) } };
+}
+
+/** The phone of the follower whose feed is written last. The card is that of the readers. */
+function phone(readers: Watched): Lent {
+  const seen = feedsOf(readers);
+  const [parts, from, to] = [partsOf(seen), readers.node.id, seen.node.id];
+  const screen = { is: 'screen', title: 'My feed', of: '', who: 'a follower of nova' } as const;
+  const asked: Arrow = { from, to, text: 'get feed|get', look: 'asks' };
+  const read = sentOf(seen).findLast(
+    (one) => one.message.from === from && (answerOf(one) ?? hasFailed(seen, one)),
+  );
+  if (!parts || (read && hasFailed(seen, read))) {
+    const items = [{ form: 'hole', text: 'The feed did not load' }] as const;
+    return {
+      instruments: [{ ...screen, items, verdict: { text: 'Gets an error.', stress: 'hurts' } }],
+      arrows: [asked],
+    };
+  }
+  const last = lastOf(parts);
+  const isOld = last.state === 'lacks';
+  const answer: Arrow = {
+    from: to,
+    to: from,
+    text: isOld ? 'old feed|old' : 'feed',
+    look: isOld ? 'wrong' : 'answers',
+  };
+  return {
+    instruments: [{ ...screen, ...shownOf(seen, last) }],
+    follows: 'the last follower of nova',
+    arrows: seen.node.up ? [asked, answer, ...wayOf(seen, last)] : [],
+  };
+}
+
+/** The one photo, for the card of the post store. */
+function photo(posts: Watched): Lent {
+  const slot: Slot = photoOf(feedsOf(posts))
+    ? { id: 'photo', title: 'nova’s photo', state: 'hit', isWide: true, note: ['stored once'] }
+    : { id: 'photo', title: 'no new post by nova', state: 'absent' };
+  return {
+    setting: 'has each post once',
+    said: NO_NUMBER,
+    instruments: [{ is: 'slots', slots: [slot], more: 0 }],
+  };
+}
+
+function settingOf(seen: Feeds): string {
+  if (storeOf(seen)?.params.way === 'hybrid') return 'fetches the posts of celebrities';
+  if (isFetched(seen)) return 'fan-out on read';
+  return storeOf(seen)?.params.way === 'push' ? 'gets a copy of every post' : 'has a feed for each user';
+}
+
+export const detail = defineDetail<FeedStoreState, Feeds['params']>({
+  kind: FEED_STORE,
+  head: (seen) => ({ noun: 'feed store', setting: settingOf(seen), said: NO_NUMBER }),
+  parts: { followers },
+  lends: { phone, photo },
+});

@@ -1,0 +1,80 @@
+/** The detail of a feed writer: the post that it writes, and those that wait behind it. */
+import type { Message } from '../../../kernel/index';
+import { heldUp, type Spread, type Waiting } from '../../../patterns/feed/backlog';
+import { CELEBRITY } from '../../../patterns/feed/follows';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
+import { entriesOf } from '../../serving/details/own-entries';
+import { grouped } from '../../serving/phrases';
+import { FEED_WRITER } from '../kinds';
+import type { FeedWriterState } from './state';
+
+type Writer = Seen<FeedWriterState, { writesPerSec: number }>;
+
+const SHOWN = 8;
+const DONE = 4;
+
+function entryOf({ spread, written }: Waiting, at: number, isStuck: boolean): LogEntry {
+  const { author, audience, post } = spread;
+  const feeds = `${grouped(audience.count)} feeds`;
+  if (author === CELEBRITY) {
+    const percent = Math.floor((100 * written) / audience.count);
+    return {
+      at,
+      text: `nova’s photo, for ${feeds}|nova’s photo`,
+      end: `${percent} % copied`,
+      state: 'fresh',
+    };
+  }
+  const name = `post ${post}`;
+  return {
+    at,
+    text: `${name}, for ${feeds}|${name}`,
+    end: isStuck ? 'stuck' : 'next',
+    state: isStuck ? 'harm' : 'fresh',
+  };
+}
+
+/** The last posts that it has taken and no longer has to write. */
+function doneBy({ node, recent, state }: Writer): LogEntry[] {
+  const taken = entriesOf(node, recent).flatMap(({ kind, subject }) =>
+    kind === 'deliver' ? (((subject as Message).body as { spreads?: Spread[] } | null)?.spreads ?? []) : [],
+  );
+  const done = taken.filter(
+    ({ id, author }) => author !== CELEBRITY && state.durable.backlog.every(({ spread }) => spread.id !== id),
+  );
+  return [...new Map(done.map((spread) => [spread.id, spread])).values()]
+    .slice(-DONE)
+    .map((spread, i, { length }) => ({
+      ...entryOf({ spread, taken: 0, written: 0 }, i + 1 - length, false),
+      end: 'copied',
+      state: 'settled',
+    }));
+}
+
+function backlog(seen: Writer): LogList {
+  const { backlog: waiting } = seen.state.durable;
+  const behind = heldUp(waiting);
+  const open = waiting.flatMap((one, i) =>
+    i < SHOWN || i === waiting.length - 1 ? [entryOf(one, i + 1, behind.includes(one))] : [],
+  );
+  return {
+    is: 'log',
+    form: 'list',
+    name: 'it copies posts into feeds, in turn',
+    shows: 'oldest',
+    entries: waiting.length > 2 || behind.length > 0 ? open : [...doneBy(seen), ...open],
+    empty: 'no post waits',
+    ...(behind.length > 0 && { said: { value: '', says: 'All are stuck behind nova', stress: 'hurts' } }),
+  };
+}
+
+export const detail = defineDetail<FeedWriterState, Writer['params']>({
+  kind: FEED_WRITER,
+  head: ({ params }) => ({
+    noun: 'writer',
+    setting: `${grouped(params.writesPerSec)} copies a second`,
+    said: NO_NUMBER,
+  }),
+  parts: { backlog },
+});

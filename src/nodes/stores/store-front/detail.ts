@@ -1,0 +1,146 @@
+/** The detail of a database: one transfer that all databases got, with its two writes. */
+import type { SeenNode } from '../../../kernel/index';
+import { AMOUNT, shardOf, type Family } from '../../../patterns/access-paths/index';
+import type { Coins, Purse } from '../../serving/details/coins';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { STORE_FRONT } from '../kinds';
+import { TRANSFERS, type Transfer, type Transfers } from '../transfers';
+import type { FrontContext, FrontState } from './state';
+
+type Params = FrontContext['params'];
+
+/** These families write one row at a time, unless they are told otherwise. A transaction is extra work for them. */
+const SINGLE_WRITERS: readonly Family[] = ['keyValue', 'wideColumn'];
+
+const SHAPES: Readonly<Record<Family, Coins['shape']>> = {
+  relational: 'table',
+  document: 'document',
+  keyValue: 'pairs',
+  wideColumn: 'row',
+};
+
+function transfersOf({ world }: Watched): Transfers {
+  return (world.notes.get(TRANSFERS) ?? new Map()) as Transfers;
+}
+
+function shardsOf({ params, named }: Watched<Params>, { accounts }: Transfer): (SeenNode | undefined)[] {
+  const shards = named(params.shards);
+  return accounts.map((account) => shards.at(shardOf(account, shards.length)));
+}
+
+const wayOf = (seen: Watched<Params>, transfer: Transfer): string =>
+  shardsOf(seen, transfer)
+    .map((shard) => shard?.id)
+    .join(' to ');
+
+/**
+ * The transfer that is followed: the newest that has failed at its second account, or else the newest of all.
+ * Only those between two shards count, and those that have ended in all databases. The users wait for their answers, so
+ * two runs share no transfer. Both prefer the first shards in their order, so the payer's shard is mostly the same.
+ */
+function followed(seen: Watched<Params>): Transfer | undefined {
+  const { node, nowUs, secondUs } = seen;
+  const all = transfersOf(seen);
+  const own = all.get(node.id)?.last ?? [];
+  const lists = [...all.values()].map(({ last }) => last);
+  const cases = own
+    .toSorted((a, b) => a.startedAtUs - b.startedAtUs)
+    .flatMap((mine) => {
+      const alike = lists.flatMap((last) => last.find((one) => one.startedAtUs === mine.startedAtUs) ?? []);
+      const [first, second] = shardsOf(seen, mine);
+      const isSplit = alike.some(
+        ({ status, trips }) => status !== 'completed' && (trips > 0 || (first?.up && !second?.up)),
+      );
+      const isWhole =
+        alike.length === lists.length && (first !== second || seen.named(seen.params.shards).length < 2);
+      return isWhole ? [{ mine, isSplit, endedAtUs: Math.max(...alike.map((one) => one.endedAtUs)) }] : [];
+    });
+  const wanted = cases.some(({ isSplit }) => isSplit) ? cases.filter(({ isSplit }) => isSplit) : cases;
+  const way = wanted
+    .map(({ mine }) => wayOf(seen, mine))
+    .sort()
+    .at(0);
+  const alike = wanted.filter(({ mine }) => wayOf(seen, mine) === way);
+  const settled = alike.findLast(({ endedAtUs }) => endedAtUs <= Math.floor(nowUs / secondUs) * secondUs);
+  return (settled ?? alike.at(0))?.mine ?? own.at(-1);
+}
+
+type Pieces = Coins['steps'][number]['pieces'];
+
+/** The calls of a write that has worked, or else what has become of it. @param step 0 takes the coins, and 1 gives them */
+function piecesOf(seen: Watched<Params>, transfer: Transfer, step: number): Pieces {
+  const { status, trips, isTransaction } = transfer;
+  if (status === 'completed' && isTransaction)
+    return [
+      { text: 'prepare', look: SINGLE_WRITERS.includes(seen.params.family) ? 'repeat' : 'asks' },
+      { text: 'commit', look: 'asks' },
+    ];
+  if (status === 'completed' || step < trips) return [{ text: 'write', look: 'asks' }];
+  if (trips > 0) return [{ text: 'no answer', look: 'wrong' }];
+  if (status === 'timedOut' || shardsOf(seen, transfer)[step]?.up === false)
+    return [{ text: step > 0 && !isTransaction ? 'not tried' : 'no answer', look: 'dim' }];
+  return [{ text: isTransaction ? 'undone' : step === 0 ? 'failed' : 'not tried', look: 'dim' }];
+}
+
+function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] {
+  const { status, trips, isTransaction } = transfer;
+  if (status !== 'completed' && trips > 0)
+    return { words: ['The first write stays', 'Half done'], stress: 'hurts' };
+  if (status !== 'completed')
+    return {
+      words: isTransaction ? ['Both writes or neither', 'Both or neither'] : ['It has failed'],
+      stress: 'calm',
+    };
+  const calls = `${isTransaction ? 2 * new Set(shardsOf(seen, transfer)).size : 2} calls`;
+  return calls === '4 calls' && SINGLE_WRITERS.includes(seen.params.family)
+    ? { words: [`${calls} to shards, in place of 2`, `${calls}, not 2`], stress: 'warns' }
+    : { words: [`${calls} to shards`, calls], stress: 'calm' };
+}
+
+function transfer(seen: Watched<Params>): Coins {
+  const one = followed(seen);
+  const isOn = one?.isTransaction ?? seen.params.transactions;
+  const shards = one ? shardsOf(seen, one) : [];
+  const purse = (name: string, shard?: SeenNode): Purse => ({
+    name,
+    place: shard?.id ?? 'a shard',
+    isDown: shard?.up === false,
+  });
+  const value = transfersOf(seen).get(seen.node.id)?.halfDone ?? 0;
+  return {
+    is: 'coins',
+    amount: AMOUNT,
+    shape: SHAPES[seen.params.family],
+    purses: [purse('payer', shards.at(0)), purse('receiver', shards.at(1))],
+    are: one?.status === 'completed' ? 'given' : one?.trips ? 'lost' : 'kept',
+    frame: {
+      name: !isOn
+        ? 'No transaction'
+        : SINGLE_WRITERS.includes(seen.params.family)
+          ? 'Transaction added'
+          : 'One transaction',
+      isOn,
+    },
+    steps: ['take', 'give'].map((verb, step) => ({
+      name: `${verb} ${AMOUNT}`,
+      pieces: one ? piecesOf(seen, one, step) : [],
+    })),
+    verdict: one ? verdictOf(seen, one) : { words: ['No transfer yet'], stress: 'calm' },
+    lost: {
+      value,
+      says: `${value === 1 ? 'transfer' : 'transfers'} half done`,
+      stress: value > 0 ? 'hurts' : 'calm',
+    },
+  };
+}
+
+export const detail = defineDetail<FrontState, Params>({
+  kind: STORE_FRONT,
+  head: () => ({ setting: 'database', said: NO_NUMBER }),
+  lasting: { transfer },
+  follows: (seen) => {
+    const one = followed(seen);
+    return one && `a transfer to ${shardsOf(seen, one)[1]?.id ?? 'a shard'}`;
+  },
+});

@@ -1,0 +1,30 @@
+/** The detail of leaves: which of them are slow, and which work on copies. */
+import type { Message, SeenNode } from '../../../kernel/index';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
+import type { Slot, Slots } from '../../serving/details/slots';
+import { LEAF } from '../kinds';
+
+const RECENT_SEC = 2;
+
+function slotOf({ id, up, slow }: SeenNode, copies: readonly string[]): Slot {
+  const place = { id, title: id };
+  if (!up) return { ...place, state: 'off', note: ['down'] };
+  if (copies.includes(id)) return { ...place, state: 'warns', note: ['+ copies', 'copies'] };
+  return slow > 1 ? { ...place, state: 'off', note: [`slow ×${slow}`, 'slow'] } : { ...place, state: 'held' };
+}
+
+function servers({ members, recent, nowUs, secondUs }: Watched): Slots {
+  const copies = recent().flatMap(({ kind, subject, atUs }) => {
+    if (kind !== 'send' || atUs <= nowUs - RECENT_SEC * secondUs) return [];
+    const { role, attempt, to } = subject as Message;
+    return role === 'request' && attempt > 1 ? to : [];
+  });
+  return { is: 'slots', slots: members.map((member) => slotOf(member, copies)), more: 0 };
+}
+
+export const detail = defineDetail({
+  kind: LEAF,
+  head: ({ members }) => (members.length > 1 ? { setting: 'servers', said: NO_NUMBER } : {}),
+  lasting: { servers },
+});

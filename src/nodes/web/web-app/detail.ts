@@ -1,0 +1,200 @@
+/** The detail of a shop: the rows that a text reaches, or else its defences as gates, with a lane for each recent attack. */
+import { ORDERS } from '../../../patterns/web-defences/index';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import type { Gate, GateLane, GateQuote, Gates, GateTable } from '../../serving/details/gates';
+import type { Strip } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/log';
+import { counted } from '../../serving/phrases';
+import { ATTACKS, type Attack, type Layer } from '../attacks';
+import { WEB_APP } from '../kinds';
+import { userOf } from '../messages';
+import {
+  commentsIn,
+  exchangesOf,
+  LETTERS,
+  ordersIn,
+  SHOWN_SEC,
+  typedIn,
+  usualSearch,
+  type Exchange,
+} from '../tries';
+import type { WebAppContext, WebAppState } from './state';
+
+type Shop = Seen<WebAppState, WebAppContext['params']>;
+
+/** For each attack its name, the layers that look at it, and what it does behind them. */
+const WAYS: Readonly<Record<Attack, { who: string; layers: readonly Layer[]; does: string }>> = {
+  injection: { who: 'SQL injection', layers: ['filter', 'validation', 'binding'], does: 'leaked orders' },
+  script: {
+    who: 'script',
+    layers: ['filter', 'validation', 'output', 'csp'],
+    does: 'ran in the browsers of readers',
+  },
+  forgery: { who: 'forgery', layers: ['sameSite', 'postOnly'], does: 'made visitors pay' },
+  guessing: { who: 'guesses', layers: ['loginLimit'], does: 'got through' },
+  object: { who: 'others’ orders', layers: ['ownership'], does: 'leaked orders' },
+};
+/** These layers are always shown. */
+const USUAL: readonly Layer[] = ['binding', 'output'];
+/** These are shown only when they are on. */
+const EXTRA: readonly Layer[] = ['filter', 'validation', 'csp'];
+
+/** In the order in which a request meets them. The first stands in front of the shop, and the last in the browser. */
+function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
+  const edge = world.nodes.find((one) => one.present && one.params.to === node.id && 'filters' in one.params);
+  const gate = (name: string, hint: string, isOn: boolean): Gate => ({ name, hint, isOff: !isOn });
+  return [
+    ['filter', gate('Edge filter|Filter', 'known texts', edge?.params.filters === true)],
+    ['sameSite', gate('SameSite', 'cookie', params.sameSite !== 'None')],
+    ['postOnly', gate('POST only|POST', 'to pay', params.postOnly)],
+    ['validation', gate('Validation', 'of letters', params.validates)],
+    ['binding', gate('Bound values|Binding', 'protects only SQL', params.binds)],
+    ['ownership', gate('Owner check|Owner', 'of an order', params.checksOwner)],
+    ['loginLimit', gate('Login limit|Limit', 'per account', params.limitsLogins)],
+    ['output', gate('HTML encoding|Encoding', 'text is no HTML', params.output !== 'raw')],
+    ['csp', gate('Script policy|Scripts', 'in the browser', params.csp !== 'off')],
+  ];
+}
+
+function attacksOn({ count, secondUs }: Shop): Attack[] {
+  return ATTACKS.filter((one) =>
+    ['through', 'stopped'].some((end) => count(`${one}.${end}`, SHOWN_SEC * secondUs) > 0),
+  );
+}
+
+/** Binding and encoding refuse nothing. While no other layer has a say, the card shows what the text does. */
+function targetOf(seen: Shop): 'orders' | 'comments' | undefined {
+  const [attack = 'injection', other] = attacksOn(seen) as Partial<Attack[]>;
+  if (other || layersOf(seen).some(([layer, { isOff }]) => EXTRA.includes(layer) && !isOff)) return undefined;
+  return attack === 'injection' ? 'orders' : attack === 'script' ? 'comments' : undefined;
+}
+
+function ordersTable(search: Exchange | undefined): GateTable {
+  const [found, user] = search ? [ordersIn(search.response), userOf(search.request)] : [[], null];
+  const rows = ORDERS.map((order): GateTable['rows'][number] => {
+    const cells = [String(order.id), order.customer, order.item];
+    if (!found.includes(order))
+      return {
+        cells,
+        says: !search ? '' : order.customer === user ? 'no match' : 'another customer|no match',
+      };
+    return order.customer === user
+      ? { cells, says: 'matches: own order|own', state: 'found' }
+      : { cells, says: `matches: leaks to ${user ?? 'a stranger'}|leaks`, state: 'harm' };
+  });
+  return { title: user ? `The table of orders, searched by ${user}` : 'The table of orders', rows };
+}
+
+function commentsTable(exchanges: readonly Exchange[]): GateTable {
+  const rows = commentsIn(exchanges).map(({ html, runs }): GateTable['rows'][number] =>
+    runs ? { cells: [html], says: 'runs', state: 'harm' } : { cells: [html], says: 'harmless' },
+  );
+  return { title: 'The comments, as readers get them', rows };
+}
+
+function stripOf(seen: Shop): Strip | undefined {
+  const [{ binds, output }, target] = [seen.params, targetOf(seen)];
+  if (target === 'orders')
+    return binds
+      ? { is: 'on', says: ['Bound values: a text never becomes SQL', 'Bound values'] }
+      : { is: 'off', says: ['No bound values: a text can become SQL', 'No bound values'] };
+  if (!target) return undefined;
+  if (output !== 'raw') return { is: 'on', says: ['Comments are made harmless'] };
+  return {
+    is: 'off',
+    says: [...(binds ? ['Bound values, but comments go out as raw HTML'] : []), 'No HTML encoding'],
+  };
+}
+
+function gates(seen: Shop): Gates {
+  const count = (metric: string): number => seen.count(metric, SHOWN_SEC * seen.secondUs);
+  const attacks = attacksOn(seen);
+  const shown = layersOf(seen).filter(([layer, { isOff }]) =>
+    EXTRA.includes(layer)
+      ? !isOff || attacks.some((one) => count(`${one}.${layer}`) > 0)
+      : USUAL.includes(layer) || attacks.some((one) => WAYS[one].layers.includes(layer)),
+  );
+  const exchanges = exchangesOf(seen);
+  const lanes = attacks.flatMap((attack): GateLane[] => {
+    const { who, layers, does } = WAYS[attack];
+    const typed = exchanges.flatMap(({ request }) => (request.attack === attack ? [typedIn(request)] : []));
+    const skips = shown.flatMap(([layer], i) => (layers.includes(layer) ? [] : [i]));
+    const ends = [...shown.map(([layer]) => count(`${attack}.${layer}`)), count(`${attack}.through`)];
+    return ends.flatMap((tries, passed) => {
+      if (tries === 0) return [];
+      const words = `${attack === 'script' ? counted(tries, 'script') : counted(tries, 'try', 'tries')} ${passed < shown.length ? 'did no harm' : does}`;
+      // Where the tries end differently, one text cannot stand for a lane.
+      const isAlike = ends.filter((one) => one > 0).length === 1;
+      const carries = isAlike ? typed.find(({ length }) => length <= LETTERS) : undefined;
+      return { who, carries, isHarmful: true, passed, skips, ends: [words, String(tries)] };
+    });
+  });
+  const search = usualSearch(exchanges, seen);
+  const honest = search && {
+    who: 'a user',
+    carries: typedIn(search.request),
+    passed: shown.length,
+    skips: shown.flatMap(([layer], i) => (WAYS.injection.layers.includes(layer) ? [] : [i])),
+    ends: ['finds own orders', 'own orders', '200'],
+  };
+  const tries = exchanges.filter(({ request, response }) => request.attack && response.status < 400);
+  const attack = tries.at(-1)?.request.attack;
+  const quoted =
+    attack === 'injection' || attack === 'script'
+      ? tries.find(({ request }) => request.attack === attack)
+      : search;
+  const [quote, target] = [quoted && quoteOf(quoted, seen), targetOf(seen)];
+  if (target)
+    return {
+      is: 'gates',
+      gates: [],
+      lanes: [],
+      quote,
+      table: target === 'orders' ? ordersTable(quoted) : commentsTable(exchanges),
+    };
+  return {
+    is: 'gates',
+    gates: shown.map(([, gate]) => gate),
+    lanes: honest ? [honest, ...lanes] : lanes,
+    quote,
+  };
+}
+
+/** What the shop has made of the text of the last attack, or else of the search of a user. */
+function quoteOf({ request }: Exchange, { params }: Shop): GateQuote {
+  const [{ attack }, isQuoted] = [request, request.attack !== undefined];
+  const quote = { text: typedIn(request), isHarmful: isQuoted, before: '', after: '' };
+  if (attack === 'script') {
+    const isApart = params.output !== 'raw';
+    const title = isApart
+      ? 'This comment is made harmless before readers get it'
+      : 'Every reader gets this comment as HTML';
+    return { ...quote, title, isApart };
+  }
+  const customer = params.binds ? '?' : `'${userOf(request) ?? ''}'`;
+  const query = (end: string): string => `WHERE customer = ${customer} AND item = ${end}|… AND item = ${end}`;
+  return params.binds
+    ? {
+        ...quote,
+        title: 'The text travels beside the query, only as a value',
+        before: query('? ←'),
+        isApart: true,
+      }
+    : {
+        ...quote,
+        title: isQuoted
+          ? typedIn(request).includes("'1'='1")
+            ? 'The pasted text becomes SQL that is always true'
+            : 'The text is pasted into the query, and becomes SQL'
+          : 'The search text of a user is pasted into the query',
+        before: query("'"),
+        after: "'",
+        isApart: false,
+      };
+}
+
+export const detail = defineDetail<WebAppState, Shop['params']>({
+  kind: WEB_APP,
+  head: (seen) => ({ said: NO_NUMBER, strip: stripOf(seen) }),
+  parts: { gates },
+});

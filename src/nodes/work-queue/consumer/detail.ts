@@ -1,0 +1,99 @@
+/** The detail of a consumer: its workers and the messages that it has fetched ahead, or what it took with it when it crashed. */
+import { stateOf, type Message } from '../../../kernel/index';
+import { defineDetail, type Watched } from '../../serving/details/contract';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { seatsOf } from '../../serving/details/seats';
+import { answerOf } from '../../serving/details/sent';
+import type { List, Slots } from '../../serving/details/slots';
+import type { DeliveryBody } from '../../serving/messages';
+import { counted } from '../../serving/phrases';
+import { CONSUMER, QUEUE } from '../kinds';
+import { deliveryPiece, messageName } from '../pieces';
+import { bodyOf, doneTwice, troublesOf } from '../queue/detail-arrows';
+import { booksOf, lostJobs } from '../queue/state';
+import type { ConsumerContext, ConsumerState } from './index';
+
+type Params = ConsumerContext['params'];
+
+const piecesOf = (ids: Iterable<number>, look: List['pieces'][number]['look']): List['pieces'] =>
+  [...ids].map((id) => ({ text: messageName(id), look }));
+
+/** The jobs of the arrows beside a running consumer. While there are some, they stand in place of its workers. */
+function troubled(seen: Watched<Params>): List | null {
+  const { unheard, again } = troublesOf(seen, seen.node.id);
+  const queue = seen.named(seen.params.queue).at(0);
+  if (!queue || queue.params.delivery === 'atMostOnce') return null;
+  const [lost, resent] = [unheard, again].map((jobs) => [...new Set(jobs.map((one) => bodyOf(one).id))]);
+  if (lost.length > 0) return { title: 'It has done these jobs', pieces: piecesOf(lost, 'asks') };
+  if (resent.length === 0) return null;
+  const isRescue = seen.named(String(queue.params.consumers)).some(({ up }) => !up);
+  const repeats = doneTwice(seen);
+  const twice = isRescue ? [] : resent.filter((id) => repeats.includes(id));
+  if (twice.length > 0)
+    return {
+      title: `${counted(twice.length, 'job')} done a second time`,
+      stress: 'hurts',
+      pieces: piecesOf(twice, 'wrong'),
+    };
+  const isDone = again.every((one) => answerOf(one)?.status === 'completed');
+  return { title: isDone ? 'Sent again, and done here' : 'Sent again', pieces: piecesOf(resent, 'repeat') };
+}
+
+/** The jobs that went to a consumer that is down now: lost, or still owed by the queue. */
+function unfinished(seen: Watched<Params>): Slots | null {
+  const { node, params, named, recent } = seen;
+  const queue = named(params.queue)
+    .flatMap((one) => stateOf(one, QUEUE) ?? [])
+    .at(0);
+  if (node.up || !queue) return null;
+  const [{ leases }, lost] = [booksOf(queue), lostJobs(queue)];
+  const [own, again] = [new Set<number>(), new Set<number>()];
+  for (const { kind, subject } of recent()) {
+    const { type, role, to, body } = subject as Message;
+    if (kind !== 'send' || type !== 'delivery' || role !== 'request') continue;
+    const { id } = body as DeliveryBody;
+    if (to === node.id) own.add(id);
+    else if (own.has(id)) again.add(id);
+  }
+  const held = [...leases.values()].filter(({ holders }) => holders.includes(node.id));
+  const kept = held.map(({ entry }) => entry.message.id).filter((id) => !again.has(id));
+  const gone = [...own].filter((id) => lost.includes(id));
+  // A job that was finished just before the crash is sent again too, but would not have been lost.
+  const finished = doneTwice(seen).filter((id) => again.has(id));
+  const open = [...again, ...kept].filter((id) => !finished.includes(id));
+  const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
+  const owed: List =
+    again.size > 0
+      ? {
+          title: 'It never said “done”',
+          ...(finished.length > 0 && { note: `${open.length} unfinished, ${finished.length} finished` }),
+          pieces: [...piecesOf(open, 'repeat'), ...piecesOf(finished, 'asks')],
+        }
+      : {
+          title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',
+          pieces: piecesOf(kept, isForgotten ? 'wrong' : 'answers'),
+        };
+  const list: List =
+    gone.length > 0
+      ? {
+          title: `${counted(gone.length, 'job')} sent here: lost`,
+          stress: 'hurts',
+          pieces: piecesOf(gone, 'wrong'),
+        }
+      : owed;
+  return { is: 'slots', slots: [], more: 0, lists: list.pieces.length > 0 ? [list] : [] };
+}
+
+export const detail = defineDetail<ConsumerState, Params>({
+  kind: CONSUMER,
+  head: () => ({ setting: 'a consumer', said: NO_NUMBER }),
+  parts: {
+    seats: (seen) => {
+      const [{ state, params, nowUs }, list] = [seen, troubled(seen)];
+      if (list) return { is: 'slots', slots: [], more: 0, lists: [list] };
+      const all = seatsOf(state.station, { word: 'worker', limit: params.prefetch, nowUs }, deliveryPiece);
+      return { ...all, queue: { ...all.queue, says: 'waiting' } };
+    },
+  },
+  lasting: { unfinished },
+});

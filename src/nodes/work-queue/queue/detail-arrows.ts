@@ -1,0 +1,69 @@
+/** The jobs whose acknowledgement has not come, as arrows: to their consumer, and again to another one. */
+import type { Message } from '../../../kernel/index';
+import type { Arrow } from '../../serving/details/arrows';
+import type { Watched } from '../../serving/details/contract';
+import { answerOf, sentOf, type Sent } from '../../serving/details/sent';
+import type { DeliveryBody } from '../../serving/messages';
+import type { QueueContext } from './state';
+
+/** A job stays in sight for so many real seconds after it was sent. */
+const HELD_SEC = 8;
+
+export const bodyOf = ({ message }: Sent): DeliveryBody => message.body as DeliveryBody;
+
+/** The jobs that have reached a ledger for the second time. */
+export function doneTwice({ recent }: Watched): number[] {
+  const [jobs, twice] = [new Map<number, number>(), new Set<number>()];
+  for (const { kind, subject } of recent()) {
+    if (kind !== 'send') continue;
+    const { type, role, request, body } = subject as Message;
+    if (type === 'delivery' && role === 'request') jobs.set(request, (body as DeliveryBody).id);
+    const id = jobs.get(request);
+    if (
+      type === 'booking' &&
+      role === 'reply' &&
+      id !== undefined &&
+      (body as { repeated?: boolean } | null)?.repeated
+    )
+      twice.add(id);
+  }
+  return [...twice];
+}
+
+/** The recent deliveries to a consumer that went wrong: those whose “done” was lost, and those that repeat one. */
+export function troublesOf(seen: Watched, consumer: string): Record<'all' | 'unheard' | 'again', Sent[]> {
+  const all = sentOf(seen).filter(
+    ({ message: { type, to, sentAtUs } }) =>
+      type === 'delivery' && to === consumer && sentAtUs > seen.nowUs - HELD_SEC * seen.secondUs,
+  );
+  return {
+    all,
+    unheard: all.filter(({ reply }) => reply?.fate === 'lost'),
+    again: all.filter((one) => bodyOf(one).attempt > 1),
+  };
+}
+
+export function troubledJobs(seen: Watched<QueueContext['params']>): Arrow[] {
+  const { node, params, named } = seen;
+  const isAcknowledged = params.delivery !== 'atMostOnce';
+  return named(params.consumers).flatMap(({ id, up }): Arrow[] => {
+    const { all: own, unheard, again } = troublesOf(seen, id);
+    const [there, back] = [
+      { from: node.id, to: id },
+      { from: id, to: node.id },
+    ];
+    if (isAcknowledged && up && unheard.length > 0)
+      return [
+        { ...there, text: 'jobs', look: 'asks' },
+        { ...back, text: '“done” is lost|done', look: 'answers', fate: 'lost' },
+      ];
+    if (!up && own.some(({ reply }) => !reply)) {
+      const note = isAcknowledged ? 'no “done” comes back|no “done”' : 'sent, and forgotten|forgotten';
+      return [{ ...there, text: 'jobs', look: 'dim', note }];
+    }
+    if (again.length === 0 || !up) return [];
+    const resent: Arrow = { ...there, text: 'sent again|again', look: 'repeat' };
+    const isDone = again.some((one) => answerOf(one)?.status === 'completed');
+    return isDone ? [resent, { ...back, text: 'done', look: 'answers' }] : [resent];
+  });
+}

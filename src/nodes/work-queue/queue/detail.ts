@@ -1,0 +1,101 @@
+/** The detail of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that are given up. */
+import { US_PER_MS, type Message } from '../../../kernel/index';
+import type { Entry } from '../../../patterns/work-queue/index';
+import { defineDetail, type Seen } from '../../serving/details/contract';
+import type { Piece } from '../../serving/details/instruments';
+import { NO_NUMBER } from '../../serving/details/notes';
+import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
+import { lasting } from '../../serving/phrases';
+import { QUEUE } from '../kinds';
+import { messageName } from '../pieces';
+import { troubledJobs } from './detail-arrows';
+import { clients, handler, subscription } from './detail-poison';
+import { booksOf, lostJobs, type QueueContext, type QueueState } from './state';
+
+type Queue = Seen<QueueState, QueueContext['params']>;
+
+function pileOf<T>(name: string, all: readonly T[], pieceOf: (one: T) => Piece): Vessel {
+  const items = all.slice(0, MOST_ITEMS).map(pieceOf);
+  return { is: 'vessel', name, holds: 'items', level: all.length, limit: null, items };
+}
+
+function pieceOf({ message: { id } }: Entry, look: Piece['look']): Piece {
+  return { id, text: messageName(id), look };
+}
+
+function waiting({ state }: Queue): Vessel {
+  const books = booksOf(state);
+  const all = [...books.waiting, ...books.postponed.map(({ entry }) => entry)];
+  return pileOf('jobs wait', all, (entry) => pieceOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
+}
+
+/** The waiting jobs alone and without names, or the place for them while nobody sends any. */
+function backlog(seen: Queue): Vessel {
+  const pile = waiting(seen);
+  const { node, recent } = seen;
+  const isUsed =
+    pile.level > 0 ||
+    recent().some(
+      ({ kind, subject }) =>
+        kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).request > 0,
+    );
+  if (!isUsed) return { ...pile, name: 'job goes through the queue', isOff: true };
+  return {
+    ...pile,
+    name: 'kept for later',
+    items: pile.items?.map((item) => ({ ...item, text: '' })),
+  };
+}
+
+function kept({ state, params }: Queue): Vessel {
+  const leases = [...booksOf(state).leases.values()].filter(({ atMostOnce }) => !atMostOnce);
+  const pile = pileOf('kept until done', leases, ({ entry }) =>
+    pieceOf(entry, entry.attempts > 1 ? 'repeat' : 'answers'),
+  );
+  if (params.delivery === 'atMostOnce' && leases.length === 0)
+    return { ...pile, name: 'copy is kept', isOff: true };
+  return pile;
+}
+
+/** A consumer that is down shows the jobs that were lost with it. */
+function impact(seen: Queue): Vessel[] {
+  const [{ dead }, lost] = [booksOf(seen.state), lostJobs(seen.state)];
+  const wrong = (id: number): Piece => ({ id, text: messageName(id), look: 'wrong' });
+  const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
+  const piles = [
+    pileOf('given up', dead, (entry) => pieceOf(entry, 'wrong')),
+    ...(isDown ? [] : [pileOf('jobs lost', lost, wrong)]),
+  ];
+  return piles
+    .filter(({ level }) => level > 0)
+    .slice(0, 1)
+    .map((pile) => ({ ...pile, isDamage: true }));
+}
+
+export const detail = defineDetail<QueueState, QueueContext['params']>({
+  kind: QUEUE,
+  head: ({ params, shows }) => ({
+    said: NO_NUMBER,
+    setting: shows.includes('waiting')
+      ? ''
+      : params.delivery === 'atMostOnce'
+        ? 'no acknowledgements'
+        : `waits ${lasting(params.visibilityTimeoutMs * US_PER_MS)} for an acknowledgement`,
+  }),
+  parts: {
+    messages: (seen) => [...[waiting(seen)].filter(({ level }) => level > 0), kept(seen), ...impact(seen)],
+    waiting: (seen) => (seen.shows.includes('waiting') ? backlog(seen) : null),
+  },
+  lends: { subscription, handler, clients },
+  // A job is drawn where it is. The wires show only the acknowledgements.
+  piece: ({ type, role, status }, { params, shows }) =>
+    !shows.includes('waiting') &&
+    type === 'delivery' &&
+    role === 'reply' &&
+    status === 'completed' &&
+    params.delivery !== 'atMostOnce'
+      ? { text: 'done', look: 'answers' }
+      : null,
+  wires: (sampled) => sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
+  arrows: (seen) => (seen.shows.includes('waiting') ? [] : troubledJobs(seen)),
+});

@@ -1,0 +1,17 @@
+/** The details of opened cards, with the code that their kinds need for them. */
+import { lentIn, viewOfDetails, type DetailsAsk, type DetailsView } from '../run/cards/details';
+import type { Session } from '../run/session';
+import { loadDetails } from '../scenario/parts';
+import { loading } from './loading';
+
+export async function detailsOf(
+  session: Session,
+  ask: DetailsAsk,
+  say: (loading: boolean) => void,
+): Promise<DetailsView> {
+  const opened = ask.cards.flatMap(({ id }) => session.model.groups.get(id) ?? []);
+  const lenders = ask.cards.map(({ shows }) => lentIn(shows)[0]);
+  const code = loadDetails([...opened.map((index) => session.sim.world.nodes[index].kind), ...lenders]);
+  if (code) await loading(code, say);
+  return viewOfDetails(session, ask);
+}
