@@ -1,8 +1,8 @@
-/** Released links and guides name views that instruments have replaced. They open on the lab's first picture. */
+/** Released links and guides name views that widgets have replaced. They open on the lab's first picture. */
 import { deflateRawSync } from 'node:zlib';
 import { expect, momentLink, node, test } from './support';
 
-/** Each view with its lab, an opened card of the first picture, and words that only its instrument has. */
+/** Each view with its lab, an opened card of the first picture, and words that only its widget has. */
 const FORMER = [
   ['tally', 'live-voting', 'display', 'Live result'],
   ['copies', 'quorum-store', 's1', 'must answer'],

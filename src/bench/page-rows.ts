@@ -186,7 +186,7 @@ export function manyParts(stage: Stage): SingleRow {
   });
 }
 
-/** Labs whose opened cards have, together, every instrument. */
+/** Labs whose opened cards have, together, every widget. */
 const OPENED = ['retries', 'cache-stampede', 'idempotency', 'distributed-lock', 'zero-trust', 'chat'];
 const LESSON_STEP_MS = 2_000;
 /** A lesson step pauses the run to tell its outcome. The measurement ends this long before. */

@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { askOf, detailsAt, lookAt, stillAt, svgOf } from '../app/diagram/instruments/testing/look';
+import { askOf, detailsAt, lookAt, stillAt, svgOf } from '../app/diagram/widgets/testing/look';
 import type { Message } from '../kernel/message';
 import { findInFlight } from '../kernel/network';
 import { inputsOf } from '../labs/testing/runs';
@@ -190,7 +190,7 @@ it('shows what a read would give without node.show, and the run does not notice'
   const [run, played] = [await open(), await open()];
   run.session.advance(10_000);
   await detailsOf(run);
-  expect((await detailsOf(run)).cards.n1?.instruments).toMatchObject([
+  expect((await detailsOf(run)).cards.n1?.widgets).toMatchObject([
     { fields: [{ name: 'a read gives', text: '1' }] },
   ]);
   for (const { session } of [run, played]) session.advance(3_000_000);

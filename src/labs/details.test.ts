@@ -2,23 +2,23 @@
 import { expect, it } from 'vitest';
 import { play } from '../run/lesson/play';
 import { gaugeOf } from '../run/lesson/figure';
-import { viewOfDetails, type Instrument } from '../run/cards/details';
+import { viewOfDetails, type Widget } from '../run/cards/details';
 import { viewOf } from '../run/metrics/view';
 import { lessonStepsOf } from '../scenario/lesson';
 import { builtIn, loadDetails } from '../scenario/parts';
 import { loadLesson } from './lessons';
 import { openLab } from './testing/open-lab';
 
-/** The run of a lesson step at its end or some seconds after the press, and the instruments of one node in it. */
+/** The run of a lesson step at its end or some seconds after the press, and the widgets of one node in it. */
 async function after(id: string, lessonStep: number, node: string, sec?: number) {
   const [{ lab }, lesson] = await Promise.all([openLab(id), loadLesson(id)]);
   if (!lesson) throw new Error(`${id} has no beats.`);
   const { session } = play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, { seed: 3, atSec: 12.7 });
   if (sec !== undefined) session.seek(Math.round((12.7 + sec) * 1e6));
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
-  const all = viewOfDetails(session, { cards: [{ id: node }], names: {} }).cards[node]?.instruments ?? [];
-  const of = <N extends Instrument['is']>(name: N) =>
-    all.filter((one): one is Extract<Instrument, { is: N }> => one.is === name);
+  const all = viewOfDetails(session, { cards: [{ id: node }], names: {} }).cards[node]?.widgets ?? [];
+  const of = <N extends Widget['is']>(name: N) =>
+    all.filter((one): one is Extract<Widget, { is: N }> => one.is === name);
   return { session, of };
 }
 

@@ -15,7 +15,7 @@ async function after(id: string, lessonStep: number) {
   const { session } = play(builtIn, lab, lessonStepsOf(lesson)[lessonStep].now, { seed: 3, atSec: 4 });
   await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
   const first = (node: string, shows?: string[]) =>
-    viewOfDetails(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.instruments[0];
+    viewOfDetails(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.widgets[0];
   const { model, sim, playheadUs } = session;
   return {
     first,

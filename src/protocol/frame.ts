@@ -88,7 +88,7 @@ export const DIAL_STRIDE = 3;
 /** The part of a frame from which links and messages are drawn. */
 export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
 
-/** What a picture of a film needs besides its frame: the line, and the details whose instruments must be loaded. */
+/** What a picture of a film needs besides its frame: the line, and the details whose widgets must be loaded. */
 export interface Still {
   narration: Narration | null;
   details?: DetailsView;

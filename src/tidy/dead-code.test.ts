@@ -16,7 +16,7 @@ const ENTRIES = [
   /^cli\/serve\.ts$/,
   /^nodes\/[^/]+\/[^/]+\/(index|detail)\.ts$/,
   /^nodes\/serving\/traits\/details\//,
-  /^app\/diagram\/instruments\/[^/]+\/draw\.ts$/,
+  /^app\/diagram\/widgets\/[^/]+\/draw\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/invariants\/[^/]+\.ts$/,
   /^labs\/[^/]+\/(card|keywords|lab|lesson|claims|guide|talk)\.ts$/,

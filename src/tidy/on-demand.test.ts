@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { importsOf, sources } from './testing/sources';
 
 const ONLY_FOR_OWN_CODE = [
-  /^(exercises|nodes\/own-code|app\/(pages\/exercise|state\/programs|diagram\/(sketch|instruments\/values)))\//,
+  /^(exercises|nodes\/own-code|app\/(pages\/exercise|state\/programs|diagram\/(sketch|widgets\/values)))\//,
   /^app\/(diagram\/layout\/(crowd|facing|for-programs)|state\/exercise|features\/share\/linked-code)$/,
   /^run\/(cases|history\/found|stepping\/(losses|trail|trail-step)|trace\/case-story)$/,
   /^worker\/(checks|life-signs|programs)$/,

@@ -20,8 +20,8 @@ export function otherViews(all: readonly string[], opening: Opening): string[] {
 }
 
 /**
- * The chosen views that a lab has. Links, guides and preferences can name a view that an instrument has replaced.
- * Alone or beside the topology, it leads to the first picture, which has that instrument.
+ * The chosen views that a lab has. Links, guides and preferences can name a view that a widget has replaced.
+ * Alone or beside the topology, it leads to the first picture, which has that widget.
  */
 export function knownViews(chosen: readonly string[], all: readonly string[]): string[] {
   const known = chosen.filter((id) => all.includes(id));

@@ -122,7 +122,7 @@ describe('a bulkhead', () => {
     viewOfDetails(session, {
       cards: [{ id: 'shop', shows: ['load'] }],
       names: {},
-    }).cards.shop?.instruments.flatMap((one) => (one.is === 'seats' ? one : [])) ?? [];
+    }).cards.shop?.widgets.flatMap((one) => (one.is === 'seats' ? one : [])) ?? [];
 
   it.each([1, 2])(
     'has no more readers than seats, and is never said to refuse beside a free one, in beat %i',

@@ -5,7 +5,7 @@ import type { Board, Clash } from '../../nodes/serving/shown';
 import { glanceAt } from '../../run/cards/summaries';
 import { viewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';
-import { pausedStep, pressesOf } from '../diagram/instruments/testing/steps';
+import { pausedStep, pressesOf } from '../diagram/widgets/testing/steps';
 import { feedMarks } from './board/feed';
 import { layoutOf, regrouped } from './board/layout';
 import { boardOf, endOf } from './transactions/board';
@@ -104,7 +104,7 @@ it.each(PRESSES)(
       [0, 1].map(async (index) => {
         const { details } = await pausedStep('gossip', index, press);
         const [{ lines }] = Object.values(details.cards).flatMap(
-          (card) => card?.instruments.flatMap((one) => (one.is === 'circle' ? [one] : [])) ?? [],
+          (card) => card?.widgets.flatMap((one) => (one.is === 'circle' ? [one] : [])) ?? [],
         );
         return { nowUs: details.nowUs, lines };
       }),

@@ -1,5 +1,5 @@
 /** The picture of a run at its playhead, drawn without a browser. */
-import { drawMarks, type Tokens } from '../../app/diagram/instruments/paint';
+import { drawMarks, type Tokens } from '../../app/diagram/widgets/paint';
 import { stillOf, type Moment, type Still } from '../../app/features/export/still';
 import { standings } from '../../kernel/invariant';
 import { givesPicture, glanceAt, viewOfSummary } from '../../run/cards/summaries';

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
-import { line, text, type Leg, type Type } from '../../app/diagram/instruments/marks';
-import { drawMarks, type Tokens } from '../../app/diagram/instruments/paint';
+import { line, text, type Leg, type Type } from '../../app/diagram/widgets/marks';
+import { drawMarks, type Tokens } from '../../app/diagram/widgets/paint';
 import { widthOf } from '../../ui/text-width';
 import { GroupPen, tokenOf, type Drawing } from './steps-svg';
 

@@ -1,6 +1,6 @@
 /** SVG files of drawings: a pen that knows groups, and colours that follow the reader's theme. */
 import type { Box } from '../../app/diagram/canvas/geometry';
-import type { Tokens } from '../../app/diagram/instruments/paint';
+import type { Tokens } from '../../app/diagram/widgets/paint';
 import { SvgPen } from '../../app/features/export/svg-pen';
 import css from '../../ui/theme/tokens.css?raw';
 

@@ -27,8 +27,8 @@ await loadDetails(lab.scenario.nodes.map(({ kind }) => kind));
 const displayOf = ({ sim }: Session) =>
   sim.world.nodes.flatMap((node) => stateOf(node, VOTE_DISPLAY) ?? [])[0];
 
-const instrumentOf = (session: Session, id: string) =>
-  viewOfDetails(session, { cards: [{ id }], names: {} }).cards[id]?.instruments[0];
+const widgetOf = (session: Session, id: string) =>
+  viewOfDetails(session, { cards: [{ id }], names: {} }).cards[id]?.widgets[0];
 
 const runOf = (id: string, beside = false): Session => sharedRun(lab, experimentOf(lab, id), beside);
 
@@ -58,15 +58,15 @@ describe('live voting', { timeout: 60_000 }, () => {
 
   it('after a crash, the display has no news, and the cards of the tallies agree with the chart', () => {
     const session = runFor(lab, 14, { inputs: ['9s..14s crash tally1'] });
-    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'No news of p1.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'No news of p1.' } });
     const { world, model } = session.sim;
     const charted = world.metrics.gauges[model.catalog.places.get('votesWaiting')?.index ?? -1];
     expect(charted).toBeGreaterThan(5);
-    const crowds = ['tally0', 'tally1', 'tally2'].map((id) => instrumentOf(session, id));
+    const crowds = ['tally0', 'tally1', 'tally2'].map((id) => widgetOf(session, id));
     const parts = crowds.flatMap((one) => (one?.is === 'crowd' ? one.parts : []));
     expect(total(parts.map(({ count }) => count))).toBe(charted);
     session.advance(16 * US_PER_S);
-    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'Keeps up.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Keeps up.' } });
   });
 
   it('by option, 12 partitions do the work of 1.7; by voter, of nearly 12', () => {
@@ -83,9 +83,9 @@ describe('live voting', { timeout: 60_000 }, () => {
   it.each(['crash', 'pause', 'isolate'])('the display names the partition that it waits for: %s', (fault) => {
     const session = runFor(lab, 13, { inputs: [`4s..14s ${fault} tally1`, '7s do intake close'] });
     expect(statusOf(displayOf(session)).text).toBe('not final · waits for p1');
-    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'Waits for p1.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Waits for p1.' } });
     session.advance(18 * US_PER_S);
-    expect(instrumentOf(session, 'display')).toMatchObject({ verdict: { text: 'Final result.' } });
+    expect(widgetOf(session, 'display')).toMatchObject({ verdict: { text: 'Final result.' } });
   });
 
   it.each([

@@ -2,7 +2,7 @@
 import { diskOf, type Sent } from '../../kernel/index';
 import { movementCents, type DomainEvent, type StoredEvent } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../serving/details/contract';
-import { isGone } from '../serving/details/pieces';
+import { isGone } from '../serving/details/items';
 import { euros } from '../serving/phrases';
 import { EVENT_STORE, READ_MODEL } from './kinds';
 import type { CommandAnswer, EventMessages, QueryAnswer, UserMessages } from './messages';

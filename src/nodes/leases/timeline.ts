@@ -88,7 +88,7 @@ export function forEach<P>(seen: Watched<P>, rowOf: (one: Watched<P>) => Lease):
   return { ...first, others };
 }
 
-/** The instrument with those spans that can be in sight. */
+/** The widget with those spans that can be in sight. */
 export function leaseOf(seen: Watched, lease: Omit<Lease, 'is' | 'group' | 'lastsUs'>): Lease {
   const lastsUs = Math.max(1, ...holdersIn(seen).map(({ params }) => Number(params.ttlMs))) * US_PER_MS;
   const sinceUs = seen.nowUs - LENGTHS_KEPT * lastsUs - CASE_SEC * seen.secondUs;

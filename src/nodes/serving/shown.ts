@@ -1,6 +1,6 @@
 /** The data of nodes of several systems that views may read. This file has only types. */
 
-/** The data of the instrument *log*: numbered entries. Logs that stand under each other share their columns by `at`. */
+/** The data of the widget *log*: numbered entries. Logs that stand under each other share their columns by `at`. */
 export type ShownLog = { form: 'row'; entries: readonly ShownEntry[]; headline?: string };
 
 export type ShownEntry = {
@@ -99,7 +99,7 @@ export type ShownVoter = {
 /** The same answer to some candidates, with its reason in at most 20 letters. */
 export type VoteAnswer = { isYes: boolean; to: readonly string[]; why: string };
 
-/** The data of the instrument *votes*. */
+/** The data of the widget *votes*. */
 export type VoteSeats = {
   /** `awaited`: the vote is asked for, or on its way. `late`: it was not needed any more. */
   seats: readonly { id: string; state: 'counted' | 'awaited' | 'late' }[];

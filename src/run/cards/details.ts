@@ -5,7 +5,7 @@ import type { TraceEntry } from '../../kernel/trace';
 import type { SimNode } from '../../kernel/world';
 import type { Arrow } from '../../nodes/serving/details/arrows';
 import type { KindDetail, Names, Watched } from '../../nodes/serving/details/contract';
-import type { CardDetail, Instrument, Piece, Wire } from '../../nodes/serving/details/instruments';
+import type { CardDetail, Widget, Item, Wire } from '../../nodes/serving/details/widgets';
 import { countOf, meanOf, rateOf } from '../metrics/metrics-of';
 import { forCases } from '../for-cases';
 import { PastTrace } from '../history/past';
@@ -14,12 +14,12 @@ import type { Session } from '../session';
 export type { Arrow };
 export type {
   CardDetail,
-  Instrument,
-  Piece,
+  Widget,
+  Item,
   LabelledValue,
   Stress,
   Wire,
-} from '../../nodes/serving/details/instruments';
+} from '../../nodes/serving/details/widgets';
 
 export interface DetailsAsk {
   /** Ids of nodes, or of groups that are one card, each with the names of the parts to show. */
@@ -91,31 +91,31 @@ function watch(
 }
 
 /** For each way to and from the node a few of its last messages. Their time chooses them, and not their fate. */
-function sampledWires({ piece }: KindDetail, seen: Watched): Wire[] {
-  if (!piece) return [];
+function sampledWires({ item }: KindDetail, seen: Watched): Wire[] {
+  if (!item) return [];
   const stepUs = seen.secondUs / SAMPLE.stepsASecond;
   const firstStep = Math.floor(seen.nowUs / stepUs) - SAMPLE.steps + 1;
-  const ways = new Map<number, { from: string; to: string; pieces: Piece[]; step: number }>();
+  const ways = new Map<number, { from: string; to: string; items: Item[]; step: number }>();
   for (const { kind, subject, atUs } of seen.recent()) {
     const step = Math.floor(atUs / stepUs);
     if (kind !== 'send' || step < firstStep) continue;
     const message = subject as Message;
     const { from, to, link, number } = message;
     if ((from !== seen.node.id && to !== seen.node.id) || ways.get(link)?.step === step) continue;
-    const shown = piece(message, seen);
+    const shown = item(message, seen);
     if (shown)
       ways.set(link, {
         from,
         to,
         step,
-        pieces: [...(ways.get(link)?.pieces ?? []), { ...shown, id: number }],
+        items: [...(ways.get(link)?.items ?? []), { ...shown, id: number }],
       });
   }
-  return [...ways.values()].map(({ from, to, pieces }) => ({ from, to, pieces }));
+  return [...ways.values()].map(({ from, to, items }) => ({ from, to, items }));
 }
 
-/** The instruments of the parts with these names, or else of the first ones that apply. */
-function partsOf(kind: KindDetail, node: SimNode, seen: Watched): Map<string, readonly Instrument[]> {
+/** The widgets of the parts with these names, or else of the first ones that apply. */
+function partsOf(kind: KindDetail, node: SimNode, seen: Watched): Map<string, readonly Widget[]> {
   const { parts = {}, lasting = {} } = kind;
   const draw = (name: string): ReturnType<(typeof parts)[string]> => {
     if (Object.hasOwn(lasting, name)) return lasting[name](seen);
@@ -124,7 +124,7 @@ function partsOf(kind: KindDetail, node: SimNode, seen: Watched): Map<string, re
     return node.up ? parts[name]({ ...seen, state: node.state as object }) : null;
   };
   const isChosen = seen.shows.length > 0;
-  const shown = new Map<string, readonly Instrument[]>();
+  const shown = new Map<string, readonly Widget[]>();
   for (const name of isChosen ? seen.shows : Object.keys({ ...parts, ...lasting })) {
     const drawn = isChosen || shown.size < PARTS ? draw(name) : null;
     if (drawn) shown.set(name, [drawn].flat());
@@ -176,7 +176,7 @@ export function viewOfDetails(session: Session, { cards, ...wish }: DetailsAsk):
     const seen = shows.length > 0 ? asked : { ...asked, shows: [...parts.keys()] };
     const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;
     const follows = kind.follows?.(seen);
-    shown[id] = { ...head, ...(follows && { follows }), instruments: [...parts.values()].flat() };
+    shown[id] = { ...head, ...(follows && { follows }), widgets: [...parts.values()].flat() };
     for (const arrow of kind.arrows?.(seen) ?? [])
       arrows.push({ ...arrow, isFaulty: hasFault(session, arrow) });
     const sampled = sampledWires(kind, seen);

@@ -102,7 +102,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'app/charts/bands',
     'app/charts/model/*',
     'types:app/diagram/canvas/geometry',
-    'app/diagram/instruments/*',
+    'app/diagram/widgets/*',
     'app/features/export/still',
     'app/features/export/svg-pen',
     'app/features/narration/key-names',
@@ -234,8 +234,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'app/diagram/layout': ['kernel/input'],
   'app/diagram/sketch': ['types:nodes/own-code/shown'],
   'app/state/programs': ['nodes/own-code/guest/watchdog'],
-  // Instruments know no system: only the data that all rooms share.
-  'app/diagram/instruments': ['types:nodes/serving/shown'],
+  // Widgets know no system: only the data that all rooms share.
+  'app/diagram/widgets': ['types:nodes/serving/shown'],
 };
 
 /** The floors of `app/`, from the lowest. A floor imports only from lower ones, so equal ones not from each other. */

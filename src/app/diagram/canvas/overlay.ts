@@ -1,6 +1,6 @@
 /** What code that is loaded on demand lays over the picture. */
 import { create } from 'zustand';
-import type { Mark } from '../instruments/marks';
+import type { Mark } from '../widgets/marks';
 import type { Picture } from '../layout/types';
 
 interface Overlay {

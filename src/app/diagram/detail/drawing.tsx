@@ -1,4 +1,4 @@
-import type { Leg, Mark, Shape } from '../instruments/marks';
+import type { Leg, Mark, Shape } from '../widgets/marks';
 import { USUAL_SIZE } from '../../../ui/text-width';
 import styles from './detail.module.css';
 

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { DetailsAsk, DetailsView } from '../../../protocol/messages';
-import { hasDrawers, loadDrawers } from '../instruments/drawers';
+import { hasDrawers, loadDrawers } from '../widgets/drawers';
 import { withCode } from '../../state/loading/on-demand';
 import { useLab } from '../../state/run/store';
 import { useLook } from '../../state/run/use-look';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { disc, group, ORIGIN } from '../instruments/marks';
+import { disc, group, ORIGIN } from '../widgets/marks';
 import { glided } from './glide';
 
 const dot = [disc(ORIGIN, 3, { fill: 'acc' })];

@@ -1,5 +1,5 @@
 /** The marks between two drawings. Pure. */
-import type { Group, Mark } from '../instruments/marks';
+import type { Group, Mark } from '../widgets/marks';
 
 function groupsOf(marks: readonly Mark[]): Map<Group['key'], Group> {
   return new Map(marks.flatMap((mark) => (mark.is === 'group' ? [[mark.key, mark] as const] : [])));

@@ -1,5 +1,5 @@
 import type { Point } from '../canvas/geometry';
-import type { Mark } from '../instruments/marks';
+import type { Mark } from '../widgets/marks';
 
 function covers(mark: Mark, { x, y }: Point): boolean {
   if (mark.is !== 'shape') return false;

@@ -4,8 +4,8 @@ import { readTokens } from '../../../ui/colours';
 import { pixelRatioOf } from '../../../ui/fit-canvas';
 import type { Size } from '../../../ui/use-size';
 import { prefersStillness } from '../canvas/stillness';
-import type { Mark } from '../instruments/marks';
-import { drawMarks, type Tokens } from '../instruments/paint';
+import type { Mark } from '../widgets/marks';
+import { drawMarks, type Tokens } from '../widgets/paint';
 import { glided } from './glide';
 import styles from './detail.module.css';
 

@@ -1,6 +1,6 @@
 /** Rows at the same heights in neighbouring cards, so that one server has one lane through the picture. */
 
-/** The room above and below the instruments of a high opened card. */
+/** The room above and below the widgets of a high opened card. */
 export const CARD_EDGES = { above: 42, below: 12 };
 /** The lanes leave so much free at both ends of a card. */
 const MARGIN = 44;
@@ -11,7 +11,7 @@ export function levelsOf(count: number, height: number): { first: number; pitch:
   return { first: MARGIN + pitch / 2, pitch };
 }
 
-/** The same within the instruments of a card; null where the lanes would be too close for their words. */
+/** The same within the widgets of a card; null where the lanes would be too close for their words. */
 export function levelsWithin(count: number, height: number): ReturnType<typeof levelsOf> | null {
   const { first, pitch } = levelsOf(count, CARD_EDGES.above + height + CARD_EDGES.below);
   return pitch >= 76 ? { first: first - CARD_EDGES.above, pitch } : null;

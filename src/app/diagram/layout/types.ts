@@ -44,7 +44,7 @@ export interface Room {
  * `line`: name and state beside the number.
  * `tile`: all below one another. `name`: name and state only. `grid`: a cell of a folded team, with name and
  * number. `team`: one card for the whole team, which names the worst of its members.
- * `opened`: the instruments of its detail.
+ * `opened`: the widgets of its detail.
  * A source has two numbers, which are large from 118 px of height on.
  */
 export type Level = 'full' | 'plain' | 'line' | 'tile' | 'name' | 'grid' | 'team' | 'opened';

@@ -1,7 +1,7 @@
 /** Finds room for ways and words: around the cards, and so that each label lies on its own way only. Pure. */
 import { curvePoint, touch, type Box, type Curve, type Point } from '../canvas/geometry';
 import type { Size } from '../../../ui/use-size';
-import { around } from '../instruments/marks';
+import { around } from '../widgets/marks';
 import { bent, middleOf, straight } from '../layout/curves';
 import { cheapest, contains, grown, holds } from '../layout/boxes';
 

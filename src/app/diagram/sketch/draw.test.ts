@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Sketch } from '../../../nodes/own-code/shown';
 import { touch } from '../canvas/geometry';
-import { boxOf } from '../instruments/type';
+import { boxOf } from '../widgets/type';
 import { placeCrowd } from '../layout/crowd';
 import { placeFacing } from '../layout/facing';
 import type { PictureNode } from '../layout/types';

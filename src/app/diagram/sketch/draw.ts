@@ -12,8 +12,8 @@ import {
   type Leg,
   type Mark,
   type Type,
-} from '../instruments/marks';
-import { cross } from '../instruments/signs';
+} from '../widgets/marks';
+import { cross } from '../widgets/signs';
 import { widthOf } from '../../../ui/text-width';
 import { middleOf } from '../layout/curves';
 import type { Picture } from '../layout/types';

@@ -1,7 +1,7 @@
 /** The picture below a sketch: no links, closed cards with only their name, and a crowd as a ring. Pure. */
 import type { Sketch } from '../../../nodes/own-code/shown';
 import type { Point } from '../canvas/geometry';
-import { around } from '../instruments/marks';
+import { around } from '../widgets/marks';
 import { middleOf } from '../layout/curves';
 import type { Card, Picture } from '../layout/types';
 import { cutOffBy, type Fault } from '../layout/walls';

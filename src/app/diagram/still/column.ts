@@ -3,7 +3,7 @@
  * a card is as high as its words need. What passes a card runs beside the column: arrows at the left, links at the right.
  */
 import type { Curve, Point } from '../canvas/geometry';
-import type { Mark } from '../instruments/marks';
+import type { Mark } from '../widgets/marks';
 import { cheapest } from '../layout/boxes';
 import type { Card, Picture } from '../layout/types';
 import { costOf, type Part } from './part';
@@ -58,7 +58,7 @@ function swappedRow({ details }: Seen, rows: Rows): number {
   return rows.findIndex(
     (row, i) =>
       row.length === 2 &&
-      details.cards[rows[i + 1]?.[0]?.id ?? '']?.instruments.some(
+      details.cards[rows[i + 1]?.[0]?.id ?? '']?.widgets.some(
         (one) => one.is === 'vessel' && one.holds === 'tokens' && (one.isOff ?? one.name === row[1]?.id),
       ),
   );
@@ -71,12 +71,11 @@ function hubsOf(far: readonly Ends[]): string[] {
   return hub === undefined ? [] : [hub, ...hubsOf(far.filter((ends) => !joins(ends, hub)))];
 }
 
-const isScreen = ({ details }: Seen, { id }: Card): boolean =>
-  details.cards[id]?.instruments[0]?.is === 'screen';
+const isScreen = ({ details }: Seen, { id }: Card): boolean => details.cards[id]?.widgets[0]?.is === 'screen';
 
 function heightOf(seen: Seen, card: Card, least: number): number {
   if (isScreen(seen, card)) return FIXED.screen;
-  const most = seen.details.cards[card.id]?.instruments[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
+  const most = seen.details.cards[card.id]?.widgets[0]?.is === 'log' ? MOST_OF_LIST : Infinity;
   const tries = HEIGHTS.filter(
     (height) => height <= most && height >= Math.min(least, LEAST.ofWide * card.height),
   ).map((height) => ({

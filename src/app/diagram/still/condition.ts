@@ -2,8 +2,8 @@
 import type { SummaryView, Tone } from '../../../protocol/messages';
 import { manyOverdue, stateOf } from '../canvas/card-words';
 import type { Box, Point } from '../canvas/geometry';
-import { box, type Ink, type Mark, type Paint, type Type } from '../instruments/marks';
-import { fitted } from '../instruments/type';
+import { box, type Ink, type Mark, type Paint, type Type } from '../widgets/marks';
+import { fitted } from '../widgets/type';
 import { through } from './part';
 
 const HATCH = { pitch: 12, paint: { stroke: 'line', thick: 2 } } as const;

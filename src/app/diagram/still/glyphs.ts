@@ -1,7 +1,7 @@
 /** The glyphs of kinds as marks. They follow the icons of `ui/glyph.tsx`, which only React can draw. */
 import type { Glyph } from '../../../protocol/messages';
 import type { Point } from '../canvas/geometry';
-import { box, disc, line, ORIGIN, outline, type Ink, type Mark, type Paint } from '../instruments/marks';
+import { box, disc, line, ORIGIN, outline, type Ink, type Mark, type Paint } from '../widgets/marks';
 import { flattened, through } from './part';
 
 export const GLYPH_SIZE = 16;

@@ -1,7 +1,7 @@
 /** A pen that keeps what is drawn as marks. Its colours are the names of tokens. */
 import type { Pen } from '../../../ui/pen';
 import { widthOf } from '../../../ui/text-width';
-import { box, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../instruments/marks';
+import { box, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../widgets/marks';
 
 /** Marks have no opacity of lines, so a fainter line gets the colour of borders. */
 const FAINT = 0.6;

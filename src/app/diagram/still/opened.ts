@@ -1,8 +1,8 @@
 /** The detail of an opened card. A narrow head leaves out its number or its setting, so these get small lines below it. Pure. */
 import { widthOf } from '../../../ui/text-width';
-import { drawDetail, headY, type CardAsk } from '../instruments/card';
-import { text, type Mark, type Type } from '../instruments/marks';
-import { broken, labelledValueWords, STRESS } from '../instruments/type';
+import { drawDetail, headY, type CardAsk } from '../widgets/card';
+import { text, type Mark, type Type } from '../widgets/marks';
+import { broken, labelledValueWords, STRESS } from '../widgets/type';
 import { boundsOf, costOf, flattened } from './part';
 
 const PAD = 14;
@@ -39,7 +39,7 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
     );
     const lower = { ...ask, height: height - lines.length * LINE };
     const marks = drawDetail(lower);
-    // A setting is not worth a word of an instrument.
+    // A setting is not worth a word of a widget.
     const isLoss = some.some(([, type]) => !type.isBold) && wordsIn(marks) !== wordsIn(usual);
     if (isLoss || headY(lower) !== y || missingIn(marks, ask).length !== missing.length) return usual;
     return [
@@ -56,7 +56,7 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
   const beside = fitsBeside
     ? [...usual, text(first[0], { x: width - PAD, y: y + 1 }, { ...first[1], align: 'end' })]
     : usual;
-  // The lines must not cost the instruments more than they tell.
+  // The lines must not cost the widgets more than they tell.
   return [beside, withLines([first]), withLines(missing)].reduce((best, marks) =>
     costOf({ marks }, 0) < costOf({ marks: best }, 0) - 2 ? marks : best,
   );
@@ -64,8 +64,8 @@ function withWholeHead(usual: Mark[], ask: CardAsk): Mark[] {
 
 export function drawOpened(ask: CardAsk): { marks: Mark[]; lacks: number } {
   const usual = drawDetail(ask);
-  const { instruments = [] } = ask.details.cards[ask.summary.id] ?? {};
+  const { widgets = [] } = ask.details.cards[ask.summary.id] ?? {};
   const keys = usual.map((mark) => mark.is === 'group' && mark.key);
-  const lacks = instruments.filter(({ is }, i) => !keys.includes(`${is} ${i}`)).length;
+  const lacks = widgets.filter(({ is }, i) => !keys.includes(`${is} ${i}`)).length;
   return { marks: withWholeHead(usual, ask), lacks };
 }

@@ -3,17 +3,8 @@ import type { Clip, Glance, Opened, Shown, SummaryView, Traffic } from '../../..
 import { widthOf } from '../../../ui/text-width';
 import { openClips } from '../../state/run/open-clips';
 import type { Box, Point } from '../canvas/geometry';
-import {
-  line,
-  ORIGIN,
-  text,
-  type Type,
-  type Group,
-  type Leg,
-  type Mark,
-  type Paint,
-} from '../instruments/marks';
-import { boxOf, broken } from '../instruments/type';
+import { line, ORIGIN, text, type Type, type Group, type Leg, type Mark, type Paint } from '../widgets/marks';
+import { boxOf, broken } from '../widgets/type';
 
 /** A run at one moment. */
 export interface Sight {
@@ -32,7 +23,7 @@ export interface Part {
   marks: readonly Mark[];
   /** The part in sentences, the most important first. */
   says: readonly string[];
-  /** The number of instruments that had no room. */
+  /** The number of widgets that had no room. */
   lacks?: number;
 }
 
@@ -109,8 +100,8 @@ export function boundsOf(marks: readonly Mark[]): Box {
 
 /** A drawing may be so many pixels higher for each bold letter that it shows more. */
 const PX_A_LETTER = 7;
-/** A whole instrument is worth so many letters. */
-const INSTRUMENT = 100;
+/** A whole widget is worth so many letters. */
+const WIDGET = 100;
 
 /** In bold letters. A count of things that are left out is a loss. */
 function worthOf(mark: Flat): number {
@@ -121,10 +112,7 @@ function worthOf(mark: Flat): number {
 
 /** The lower, the better a drawing uses its height. */
 export function costOf({ marks, lacks = 0 }: Omit<Part, 'says'>, height: number): number {
-  return flattened(marks).reduce(
-    (cost, mark) => cost - worthOf(mark),
-    height / PX_A_LETTER + lacks * INSTRUMENT,
-  );
+  return flattened(marks).reduce((cost, mark) => cost - worthOf(mark), height / PX_A_LETTER + lacks * WIDGET);
 }
 
 /** A sign around the origin, and its meaning. */

@@ -9,13 +9,13 @@ import { touch, type Box } from '../canvas/geometry';
 import { cardSummary } from '../canvas/group-summary';
 import { cutOf } from '../canvas/partition-line';
 import { sceneOf, type Scene } from '../canvas/scene';
-import { drawArrows, replacedLinks } from '../instruments/arrows';
-import { drawPhone, headY, sayDetail } from '../instruments/card';
-import { instrumentsOf } from '../instruments/drawers';
-import { box, ORIGIN, text, type Mark } from '../instruments/marks';
-import { diamond } from '../instruments/signs';
-import { boxOf, fitted } from '../instruments/type';
-import { drawWires } from '../instruments/wires';
+import { drawArrows, replacedLinks } from '../widgets/arrows';
+import { drawPhone, headY, sayDetail } from '../widgets/card';
+import { widgetsOf } from '../widgets/drawers';
+import { box, ORIGIN, text, type Mark } from '../widgets/marks';
+import { diamond } from '../widgets/signs';
+import { boxOf, fitted } from '../widgets/type';
+import { drawWires } from '../widgets/wires';
 import type { Card, Picture } from '../layout/types';
 import { grown } from '../layout/boxes';
 import { cutOffBy, wallsAround } from '../layout/walls';
@@ -83,9 +83,9 @@ export function drawCard(seen: Seen, card: Card): Part {
   const body = phone
     ? bodyMarks(card, 28, summary, { fill: 'ground', stroke: 'link', thick: 3 })
     : bodyMarks(card, 14, summary, { fill: 'panel', stroke: 'link', thick: 1 });
-  const [[head = ''] = [], ...instruments] = sayDetail(ask);
+  const [[head = ''] = [], ...widgets] = sayDetail(ask);
   // A phone has no head, and the entries of a list say more than a sentence that only announces them.
-  const [sentence = '', ...entries] = instruments[0] ?? [];
+  const [sentence = '', ...entries] = widgets[0] ?? [];
   const parts = sentence.endsWith(' these.') ? entries.slice(0, 3) : sentence.split(/(?<=\.) /);
   const text = [...new Set(parts.map((part) => part.replace(/\.$/, '')))].join('; ');
   return {
@@ -143,7 +143,7 @@ function wordsIn(marks: readonly Mark[]): Box[] {
 
 /** A reader cannot point at a diamond to learn what it means. */
 function diamondKeys({ details }: Seen, marks: readonly Mark[]): Mark[] {
-  const rows = instrumentsOf(details).flatMap((one) =>
+  const rows = widgetsOf(details).flatMap((one) =>
     one.is === 'attempts' && 'rows' in one ? [...one.rows] : [],
   );
   const [why] = rows.flatMap((row) => ('why' in row ? (row.why ?? []) : []));

@@ -1,10 +1,10 @@
 /** The arrows in the gap between two cards of a column, side by side, each with its words at its right. Pure. */
 import type { Arrow } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
-import { arrowMarks } from '../instruments/arrows';
-import { disc, text, type Ink, type Mark, type Type } from '../instruments/marks';
-import { inkOf } from '../instruments/signs';
-import { broken } from '../instruments/type';
+import { arrowMarks } from '../widgets/arrows';
+import { disc, text, type Ink, type Mark, type Type } from '../widgets/marks';
+import { inkOf } from '../widgets/signs';
+import { broken } from '../widgets/type';
 import type { Card } from '../layout/types';
 import { through } from './part';
 

@@ -2,10 +2,10 @@
 import type { Opened, SummaryView, DetailsView } from '../../../protocol/messages';
 import { cardSummary } from '../../diagram/canvas/group-summary';
 import type { Scene } from '../../diagram/canvas/scene';
-import { drawDetail } from '../../diagram/instruments/card';
-import { drawWires } from '../../diagram/instruments/wires';
+import { drawDetail } from '../../diagram/widgets/card';
+import { drawWires } from '../../diagram/widgets/wires';
 import type { Picture } from '../../diagram/layout/types';
-import { drawMarks, type Tokens } from '../../diagram/instruments/paint';
+import { drawMarks, type Tokens } from '../../diagram/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
 export interface Placed {

@@ -17,7 +17,7 @@ import { drawSpaceTime } from '../../views/space-time/draw';
 import { sight } from '../../views/space-time/geometry';
 import { lensNow, pictureNow, useStage } from '../../views/space-time/stage';
 import { drawDetails } from './cards';
-import { drawMarks } from '../../diagram/instruments/paint';
+import { drawMarks } from '../../diagram/widgets/paint';
 import { fileName, type NameParts } from './names';
 import { pngOf, saveBlob } from '../../../ui/save-file';
 import { SvgPen } from './svg-pen';

@@ -1,8 +1,8 @@
 /** The first picture of a lab at one moment of a run, as marks. Pure: it needs no browser. */
 import type { DetailsView } from '../../../protocol/messages';
 import type { Lab, OpenedCard } from '../../../scenario/types';
-import { loadDrawers } from '../../diagram/instruments/drawers';
-import type { Mark } from '../../diagram/instruments/marks';
+import { loadDrawers } from '../../diagram/widgets/drawers';
+import type { Mark } from '../../diagram/widgets/marks';
 import { cheapest } from '../../diagram/layout/boxes';
 import { openedNodes, pictureNodes, placeWished } from '../../diagram/layout/first';
 import type { Picture, Room } from '../../diagram/layout/types';
@@ -69,7 +69,7 @@ async function cardsOf(moment: Moment, room: Room): Promise<Part> {
     return { ...part, cost: costOf(part, picture.height) };
   };
   const tries = fitting.slice(0, 2).map(draw);
-  // Only a whole instrument is worth a second step.
+  // Only a whole widget is worth a second step.
   if (tries[0]?.lacks) tries.push(...fitting.slice(2, 3).map(draw));
   return cheapest(tries) ?? { marks: [], says: [] };
 }

@@ -1,13 +1,13 @@
 /** Draws a card into a picture file as the browser has laid it out. So the file has the words of the screen. */
 import type { Box } from '../../diagram/canvas/geometry';
-import { box } from '../../diagram/instruments/marks';
-import { drawMarks } from '../../diagram/instruments/paint';
+import { box } from '../../diagram/widgets/marks';
+import { drawMarks } from '../../diagram/widgets/paint';
 import type { Pen } from '../../../ui/pen';
 
 /** Turns a place on the screen into a place in the picture. */
 type Placing = (rect: DOMRect) => Box;
 
-/** Icons and instruments are no boxes and words, and a file has no buttons. */
+/** Icons and widgets are no boxes and words, and a file has no buttons. */
 const LEFT_OUT = 'svg, button, .visually-hidden';
 
 /** @param place the box of the card in the picture */

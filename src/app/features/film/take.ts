@@ -5,7 +5,7 @@ import { scopeOf } from '../../../scenario/signals';
 import { RowReader } from '../../charts/live/feed';
 import { Plot } from '../../charts/live/lazy-plot';
 import type { Row } from '../../charts/model/row';
-import { loadDrawers } from '../../diagram/instruments/drawers';
+import { loadDrawers } from '../../diagram/widgets/drawers';
 import { codeFailure } from '../narration/code-failure';
 import { openedNodes } from '../../diagram/layout/first';
 import { imposeTheme } from '../../state/storage/prefs';

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { preloadLetters } from '../../diagram/canvas/letter/parts';
 import { Plot } from '../../charts/live/lazy-plot';
 import { OpenedDetail, Wires } from '../../diagram/detail/parts';
-import { loadDrawers } from '../../diagram/instruments/drawers';
+import { loadDrawers } from '../../diagram/widgets/drawers';
 import { loadMenus } from '../../state/loading/menu-code';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';

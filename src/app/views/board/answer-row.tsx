@@ -1,5 +1,5 @@
 import type { Answers } from '../../../nodes/serving/shown';
-import { VoteRow } from '../../diagram/instruments/votes/index';
+import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import styles from './board.module.css';

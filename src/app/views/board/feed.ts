@@ -1,7 +1,7 @@
 /** The arrow from the answers in one row into the value of the row below. Pure. */
 import { widthOf } from '../../../ui/text-width';
-import { arrowMarks } from '../../diagram/instruments/arrows';
-import { line, type Mark } from '../../diagram/instruments/marks';
+import { arrowMarks } from '../../diagram/widgets/arrows';
+import { line, type Mark } from '../../diagram/widgets/marks';
 import { pillIn, TWO_LINES_PX, type Layout, type Table } from './layout';
 
 const PAINT = { stroke: 'acc', thick: 2 } as const;

@@ -1,8 +1,8 @@
 /** The board in a still picture: the marks of its painter, and the words around them. Pure. */
 import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/shown';
 import { widthOf } from '../../../ui/text-width';
-import { box, text, type Ink, type Mark, type Type } from '../../diagram/instruments/marks';
-import { broken, fitted, paragraph } from '../../diagram/instruments/type';
+import { box, text, type Ink, type Mark, type Type } from '../../diagram/widgets/marks';
+import { broken, fitted, paragraph } from '../../diagram/widgets/type';
 import { bodyMarks, headMarks, SPLIT, WALL } from '../../diagram/still/condition';
 import { MarksPen } from '../../diagram/still/marks-pen';
 import {

@@ -1,8 +1,8 @@
 /** The ring in a still picture. The parts of the nodes that matter stand out. Pure. */
 import type { HashRing, RingPicture } from '../../../nodes/placement/shown';
 import { formatNumber } from '../../../ui/format';
-import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/instruments/marks';
-import { broken } from '../../diagram/instruments/type';
+import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/widgets/marks';
+import { broken } from '../../diagram/widgets/type';
 import { arcLegs } from '../../diagram/still/marks-pen';
 import { keyMarks, sentenceMarks, through, type Key, type ViewStill } from '../../diagram/still/part';
 import { openClips } from '../../state/run/open-clips';

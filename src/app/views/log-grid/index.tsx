@@ -8,7 +8,7 @@ import {
 } from 'react';
 import type { Election, ElectionPicture } from '../../../nodes/serving/shown';
 import { useSize, type Size } from '../../../ui/use-size';
-import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/instruments/log/columns';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
 import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';

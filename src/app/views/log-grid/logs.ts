@@ -1,4 +1,4 @@
-/** The replicated logs of a cluster as the instrument *log* draws them. Pure. */
+/** The replicated logs of a cluster as the widget *log* draws them. Pure. */
 import type { LogEntry, LogPicture, ReplicatedLog, ShownEntry, ShownLog } from '../../../nodes/serving/shown';
 import type { Glance, ShownLetter } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';

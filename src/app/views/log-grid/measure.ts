@@ -1,5 +1,5 @@
 /** The sizes of the card of logs in its room, in pixels. Pure. */
-import { MOST_COLUMNS } from '../../diagram/instruments/log/columns';
+import { MOST_COLUMNS } from '../../diagram/widgets/log/columns';
 import type { LogSizes } from './rows';
 
 export interface Content {

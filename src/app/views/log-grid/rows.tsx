@@ -1,7 +1,7 @@
 import { useState, type CSSProperties, type ReactNode } from 'react';
 import type { ShownEntry, ShownLog } from '../../../nodes/serving/shown';
 import { epochColour } from '../../../ui/epochs';
-import { isFold, SHORT_TEXT, type Column } from '../../diagram/instruments/log/columns';
+import { isFold, SHORT_TEXT, type Column } from '../../diagram/widgets/log/columns';
 import styles from './rows.module.css';
 
 export interface LogRow {

@@ -1,7 +1,7 @@
 /** The votes below the logs of a still picture: a circle for each voter, and a line behind the quorum. Pure. */
 import type { ElectionPicture } from '../../../nodes/serving/shown';
-import { disc, text, type Mark } from '../../diagram/instruments/marks';
-import { fitted } from '../../diagram/instruments/type';
+import { disc, text, type Mark } from '../../diagram/widgets/marks';
+import { fitted } from '../../diagram/widgets/type';
 import { sentenceMarks, through, type Part } from '../../diagram/still/part';
 import { epochInk } from '../../../ui/epochs';
 import type { NodeClash } from '../cluster/use-clashes';

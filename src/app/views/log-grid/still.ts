@@ -2,9 +2,9 @@
 import type { Clash, Election, ReplicatedLog, ShownEntry } from '../../../nodes/serving/shown';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
-import { cellOf } from '../../diagram/instruments/log/cell';
-import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/instruments/log/columns';
-import { box, text, type Ink, type Mark } from '../../diagram/instruments/marks';
+import { cellOf } from '../../diagram/widgets/log/cell';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
+import { box, text, type Ink, type Mark } from '../../diagram/widgets/marks';
 import { grown } from '../../diagram/layout/boxes';
 import { bodyMarks, SPLIT, WALL } from '../../diagram/still/condition';
 import {

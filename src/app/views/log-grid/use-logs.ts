@@ -1,5 +1,5 @@
 import type { ReplicatedLog } from '../../../nodes/serving/shown';
-import { AROUND, MOST_COLUMNS, type Window } from '../../diagram/instruments/log/columns';
+import { AROUND, MOST_COLUMNS, type Window } from '../../diagram/widgets/log/columns';
 import { NONE, useLab } from '../../state/run/store';
 import { useClashes, type NodeClash } from '../cluster/use-clashes';
 import { usePictures } from '../cluster/use-pictures';

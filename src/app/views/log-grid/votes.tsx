@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import type { ElectionPicture, ShownVoter } from '../../../nodes/serving/shown';
-import { VoteRow } from '../../diagram/instruments/votes/index';
+import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
 import { linesOf, sayAnswers, spelledOut, talliesOf, votesOf } from './answers';

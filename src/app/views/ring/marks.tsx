@@ -2,9 +2,9 @@ import { Check, X } from 'lucide-react';
 import type { ReplicatedLog } from '../../../nodes/serving/shown';
 import { touch, type Box, type Point } from '../../diagram/canvas/geometry';
 import { Drawing } from '../../diagram/detail/drawing';
-import { arrowMarks } from '../../diagram/instruments/arrows';
-import { around, group, ORIGIN } from '../../diagram/instruments/marks';
-import { pieceMarks, pieceWidth } from '../../diagram/instruments/signs';
+import { arrowMarks } from '../../diagram/widgets/arrows';
+import { around, group, ORIGIN } from '../../diagram/widgets/marks';
+import { itemMarks, itemWidth } from '../../diagram/widgets/signs';
 import { openClips } from '../../state/run/open-clips';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
@@ -84,13 +84,13 @@ export function Copies({ stage: { centres, nodeR, apart } }: { stage: Stage }) {
       const text = write === 'no-op' ? 'I lead' : `copy ${write}`;
       const label = { text, look: 'answers' } as const;
       const isFree = (place: Point): boolean =>
-        ![...(apart?.values() ?? [])].some((card) => touch(card, around(place, pieceWidth(label, 22), 22)));
+        ![...(apart?.values() ?? [])].some((card) => touch(card, around(place, itemWidth(label, 22), 22)));
       const middle = [wished, 0.4, 0.3, 0.72]
         .map((share) => ({ x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) }))
         .find(isFree);
       return group(`${id} ${follower.id}`, ORIGIN, [
         ...arrowMarks(from, to, { text: '', look: 'asks' }, 0),
-        ...(middle ? [group('label', middle, pieceMarks(label, 22))] : []),
+        ...(middle ? [group('label', middle, itemMarks(label, 22))] : []),
       ]);
     }),
   );

@@ -2,9 +2,9 @@
 import type { Clash, Membership } from '../../../nodes/serving/shown';
 import type { Glance, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
-import { around, disc, text, type Mark } from '../../diagram/instruments/marks';
-import { cross } from '../../diagram/instruments/signs';
-import { fitted } from '../../diagram/instruments/type';
+import { around, disc, text, type Mark } from '../../diagram/widgets/marks';
+import { cross } from '../../diagram/widgets/signs';
+import { fitted } from '../../diagram/widgets/type';
 import { bodyMarks } from '../../diagram/still/condition';
 import { splitOf, through, type Sight, type ViewStill } from '../../diagram/still/part';
 import { downWord } from '../../state/down-words';

@@ -1,10 +1,10 @@
-/** The schedule in a still picture, with the cells of the instrument *log*. Pure. */
+/** The schedule in a still picture, with the cells of the widget *log*. Pure. */
 import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
-import { cellOf, type Entry } from '../../diagram/instruments/log/cell';
-import { text, type Mark } from '../../diagram/instruments/marks';
-import { fitted } from '../../diagram/instruments/type';
+import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
+import { text, type Mark } from '../../diagram/widgets/marks';
+import { fitted } from '../../diagram/widgets/type';
 import { sentenceMarks, type ViewStill } from '../../diagram/still/part';
 import { bracketsOf, CATCH_UP, FATES, leadSpans } from './words';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { openLab } from '../../../labs/testing/open-lab';
 import type { Schedule } from '../../../nodes/scheduling/shown';
 import { viewOf } from '../../../run/metrics/view';
-import { pausedStep, pressesOf } from '../../diagram/instruments/testing/steps';
+import { pausedStep, pressesOf } from '../../diagram/widgets/testing/steps';
 import { bracketsOf } from './words';
 
 it.each([

@@ -4,7 +4,7 @@ import type { Transactions as Shown } from '../../../nodes/commit/shown';
 import { formatMoment } from '../../../ui/format';
 import { useSize } from '../../../ui/use-size';
 import { Drawing } from '../../diagram/detail/drawing';
-import { sayArrow } from '../../diagram/instruments/arrows';
+import { sayArrow } from '../../diagram/widgets/arrows';
 import { controller } from '../../state/run/controller';
 import { useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';

@@ -3,10 +3,10 @@ import type { Hop } from '../../../nodes/commit/shown';
 import type { Arrow } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import type { Size } from '../../../ui/use-size';
-import { arrowMarks } from '../../diagram/instruments/arrows';
-import { box, group, line, type Ink, type Mark } from '../../diagram/instruments/marks';
-import { cross, pieceMarks, pieceWidth } from '../../diagram/instruments/signs';
-import { fitted, paragraph } from '../../diagram/instruments/type';
+import { arrowMarks } from '../../diagram/widgets/arrows';
+import { box, group, line, type Ink, type Mark } from '../../diagram/widgets/marks';
+import { cross, itemMarks, itemWidth } from '../../diagram/widgets/signs';
+import { fitted, paragraph } from '../../diagram/widgets/type';
 import type { Board, TransactionRow } from './board';
 import { answerOf, isDecision, roundsOf, type Round } from './trip';
 
@@ -177,12 +177,12 @@ function message(hop: Hop, y: number, sheet: Sheet): Mark[] {
   const way = Math.sign(to - from);
   const height = Math.min(24, 2 * pitch - 4);
   const room = hop.fate ? 0.68 * gap : gap - 12;
-  const pieces = arrow.text.split('|').map((text) => ({ text, look: arrow.look }));
-  const piece = pieces.find((one) => pieceWidth(one, height) <= room) ?? pieces.at(-1);
+  const items = arrow.text.split('|').map((text) => ({ text, look: arrow.look }));
+  const item = items.find((one) => itemWidth(one, height) <= room) ?? items.at(-1);
   const x = xOf(sheet, farOf(board, hop)) - gap / 2 - way * (hop.fate ? 0.12 * gap : 3);
   return [
     ...arrowMarks({ x: from + 4 * way, y }, { x: to - 5 * way, y }, { ...arrow, text: '' }, 0),
-    ...(piece ? [group(`${hop.from} ${hop.to} ${hop.says} ${y}`, { x, y }, pieceMarks(piece, height))] : []),
+    ...(item ? [group(`${hop.from} ${hop.to} ${hop.says} ${y}`, { x, y }, itemMarks(item, height))] : []),
   ];
 }
 

@@ -1,8 +1,8 @@
 /** One trip in a still picture: its lifelines, its state at each node, and the locks. Pure. */
 import type { Transactions } from '../../../nodes/commit/shown';
-import { cellOf, type Entry } from '../../diagram/instruments/log/cell';
-import { around, box, ORIGIN, type Mark } from '../../diagram/instruments/marks';
-import { broken, fitted } from '../../diagram/instruments/type';
+import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
+import { around, box, ORIGIN, type Mark } from '../../diagram/widgets/marks';
+import { broken, fitted } from '../../diagram/widgets/type';
 import { bodyMarks, headMarks } from '../../diagram/still/condition';
 import { flattened, keyMarks, type Key, type ViewStill } from '../../diagram/still/part';
 import { boardOf, endOf, queueAt, type Board, type Cell, type Standing, type TransactionRow } from './board';

@@ -3,7 +3,7 @@ import { stateOf, type Message } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
-import type { CardDetail, Piece, LabelledValue } from '../../serving/details/instruments';
+import type { CardDetail, Item, LabelledValue } from '../../serving/details/widgets';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { counted } from '../../serving/phrases';
@@ -86,7 +86,7 @@ function buffer(seen: Stage): Vessel {
     limit: isBounded ? params.bound : null,
     ...(!isBounded && { mark: { level: params.bound, says: 'no limit' }, brim: brimOf(params) }),
     note: noteOf(seen),
-    items: waiting.map(({ request }, i): Piece => {
+    items: waiting.map(({ request }, i): Item => {
       const look = !isBounded && waiting.length > params.bound ? 'wrong' : 'asks';
       return { id: `${request} ${first + i}`, text: '', look };
     }),

@@ -1,7 +1,7 @@
 /** The detail of a balancer: the share of the last requests that each server got, and why it stands out. */
 import type { SeenNode } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
 import { triesOf, type Shares, type Try } from '../../serving/details/tries';
 import { BALANCER } from '../kinds';

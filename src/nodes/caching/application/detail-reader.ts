@@ -57,9 +57,9 @@ function loadArrows(seen: Watched, read: Sent, trip: readonly Sent[]): Arrow[] {
 export function reader(seen: Watched): Lent {
   const [reads, untilUs] = [readsOf(seen), steadyUs(seen, CHOSEN)];
   const read = reads.findLast(({ message }) => message.sentAtUs <= untilUs) ?? reads.at(0);
-  const instruments = [phoneOf(seen, read)];
-  if (!read) return { instruments };
+  const widgets = [phoneOf(seen, read)];
+  if (!read) return { widgets };
   const trip = tripOf(seen, read);
   const arrows = [...readArrows(seen, read), ...lookArrows(seen, trip), ...loadArrows(seen, read, trip)];
-  return { instruments, follows: readWords(seen, read), arrows };
+  return { widgets, follows: readWords(seen, read), arrows };
 }

@@ -121,7 +121,7 @@ export function writer(seen: Watched): Lent {
   const items = rows.map((write) => itemOf(seen, write));
   const verdict = first && verdictOf(seen, writes, thing);
   return {
-    instruments: [{ is: 'screen', title: `Your new ${thing}s`, of: '', who, items, verdict }],
+    widgets: [{ is: 'screen', title: `Your new ${thing}s`, of: '', who, items, verdict }],
     follows: writes.map(({ key, price }) => `${keyWord(seen, key)} for ${price}`).join(', '),
     arrows: first && arrowsOf(seen, first),
   };

@@ -46,16 +46,16 @@ function newestOf(seen: Watched, key: number): number {
 export function page(seen: Watched): Lent {
   const read = followed(seen);
   const phone = phoneOf(seen, read);
-  if (!read) return { instruments: [phone] };
+  if (!read) return { widgets: [phone] };
   const [key, follows] = [keyOf(read), keyWord(seen, keyOf(read))];
-  if (!isStale(seen, read)) return { instruments: [phone], follows, arrows: readArrows(seen, read) };
+  if (!isStale(seen, read)) return { widgets: [phone], follows, arrows: readArrows(seen, read) };
   const text = `version ${numberOf(seen, key, bodyOf(answerOf(read)).version ?? 0)}`;
   const items: Screen['items'] = [
     ...phone.items,
     { form: 'row', text, small: `from ${sourceOf(seen, read)}`, state: 'harm' },
     { form: 'row', text: `version ${newestOf(seen, key)}`, small: 'is the newest' },
   ];
-  return { instruments: [{ ...phone, items }], follows, arrows: readArrows(seen, read, undefined, { text }) };
+  return { widgets: [{ ...phone, items }], follows, arrows: readArrows(seen, read, undefined, { text }) };
 }
 
 /** The versions of a key that the nodes of a card would give to a client. */
@@ -93,6 +93,6 @@ export function versions(seen: Watched): Lent {
   return {
     setting: seen.names.words?.[seen.node.id] ?? 'has all the data',
     said: NO_NUMBER,
-    instruments: [{ is: 'slots', slots, more: 0, funnel: { reach, passed, isQuiet: true } }],
+    widgets: [{ is: 'slots', slots, more: 0, funnel: { reach, passed, isQuiet: true } }],
   };
 }

@@ -82,14 +82,14 @@ function writeArrows(seen: Watched, write: Sent): Arrow[] {
 
 export function price(seen: Watched): Lent {
   const read = followed(seen);
-  const instruments = [phoneOf(seen, read)];
-  if (!read) return { instruments };
+  const widgets = [phoneOf(seen, read)];
+  if (!read) return { widgets };
   const write = lastWrite(seen, keyOf(read));
   const arrows = [
     ...readArrows(seen, read, serverOf(seen, read)?.id),
     ...(write ? writeArrows(seen, write) : []),
   ];
-  return { instruments, follows: readWords(seen, read), arrows };
+  return { widgets, follows: readWords(seen, read), arrows };
 }
 
 /** Marks the copy of the server that the last write has passed, and those that its news has replaced. */

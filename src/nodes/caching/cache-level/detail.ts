@@ -2,7 +2,7 @@
 import { stateOf } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { firstKeys, keysAsked, keyWord, type Slot, type Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';

@@ -54,7 +54,7 @@ export function group(seen: Watched): Lent {
       says: `hits in ${seen.steadySec} s`,
       stress: isCold ? 'hurts' : 'calm',
     },
-    instruments: [{ is: 'slots', slots: members.map((one) => slotOf(one, isStuck)), more: 0, caption }],
+    widgets: [{ is: 'slots', slots: members.map((one) => slotOf(one, isStuck)), more: 0, caption }],
     arrows: caller
       ? [
           { ...back, from: node.id, to: caller },
@@ -105,7 +105,7 @@ export function aside({ node, named, count }: Watched): Lent {
       isStuck ? 'never reached' : `${Math.round(fills)} keys/s`,
     ),
   ];
-  return { said: NO_NUMBER, instruments: [{ is: 'slots', slots, more: 0, isChain: true }] };
+  return { said: NO_NUMBER, widgets: [{ is: 'slots', slots, more: 0, isChain: true }] };
 }
 
 /** The requests of the last second, in the card of their source. The lab says who they are. */
@@ -114,6 +114,6 @@ export function clients(seen: Watched): Lent {
   const caption = who === undefined ? undefined : remark('calm', who);
   return {
     said: NO_NUMBER,
-    instruments: [{ is: 'slots', slots: [], more: 0, caption, lists: [outcomesOf(seen)] }],
+    widgets: [{ is: 'slots', slots: [], more: 0, caption, lists: [outcomesOf(seen)] }],
   };
 }

@@ -30,7 +30,7 @@ export function followed(seen: Watched): Sent | undefined {
 export function reader(seen: Watched): Lent {
   const read = followed(seen);
   const phone = phoneOf(seen, read);
-  if (!read) return { instruments: [phone] };
+  if (!read) return { widgets: [phone] };
   const name = keyWord(seen, keyOf(read));
   const load = tripOf(seen, read).find(
     ({ message }) => message.from === read.message.to && message.role === 'request',
@@ -48,7 +48,7 @@ export function reader(seen: Watched): Lent {
     arrows.push({ from, to, text: `load ${name}`, look: 'wrong', fate: load.fate });
   }
   const follows = readWords(seen, read);
-  if (answerOf(read)?.status !== 'completed') return { instruments: [phone], follows, arrows };
+  if (answerOf(read)?.status !== 'completed') return { widgets: [phone], follows, arrows };
   const text = `after ${lasting((read.reply?.arrivedUs ?? 0) - read.message.sentAtUs)}`;
   const timed: Screen = {
     ...phone,
@@ -60,5 +60,5 @@ export function reader(seen: Watched): Lent {
       ? { text: 'Had to wait for the database.', stress: 'hurts' }
       : { text: 'Gets it at once.', stress: 'calm' },
   };
-  return { instruments: [timed], follows, arrows };
+  return { widgets: [timed], follows, arrows };
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../patterns/caching-strategies/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import {
   ago,
@@ -205,7 +205,7 @@ function slots(seen: Watched<Params>): Slots {
   return state ? copies({ ...seen, state }) : losses(seen);
 }
 
-const piece: KindDetail<CacheNodeState, Params>['piece'] = (message: Message, seen) => {
+const item: KindDetail<CacheNodeState, Params>['item'] = (message: Message, seen) => {
   const { key, value = 0 } = clientFields(message);
   if (message.role !== 'request' || typeof key !== 'number' || usersOf(seen).length > 0) return null;
   if (message.type.startsWith('write'))
@@ -220,5 +220,5 @@ export const detail = defineDetail<CacheNodeState, Params>({
   head,
   lasting: { slots },
   lends: { reader, group, aside, clients },
-  piece,
+  item,
 });

@@ -2,7 +2,7 @@
 import { stateOf, US_PER_S } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Crowd, CrowdPart } from '../../serving/details/crowd';
-import type { LabelledValue, Strip } from '../../serving/details/instruments';
+import type { LabelledValue, Strip } from '../../serving/details/widgets';
 import { grouped, lasting } from '../../serving/phrases';
 import { offlineOf, type CrowdState } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';

@@ -98,7 +98,7 @@ function arrowsOf(seen: Watched, count: number): Arrow[] {
 export function plans(seen: Watched): Lent {
   const { node, world } = seen;
   const state = stateOf(node, REGISTRY);
-  if (!state) return { instruments: [] };
+  if (!state) return { widgets: [] };
   const steps = stepsOf((world.notes.get(actionsName(node.id)) as RegistryAction[] | undefined) ?? []);
   const isRepaired = steps.some(({ does }) => does === 'repairs');
   return {
@@ -107,7 +107,7 @@ export function plans(seen: Watched): Lent {
     ...(node.params.takesOlderPlans === true && {
       strip: { is: 'off', says: ['no check of the plan’s age at the write', 'no check at the write'] },
     }),
-    instruments: [
+    widgets: [
       {
         is: 'attempts',
         form: 'race',

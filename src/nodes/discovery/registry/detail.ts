@@ -71,7 +71,7 @@ export const detail = defineDetail<RegistryState, RegistryParams>({
   wires: (_, { node, world }) =>
     world.nodes.flatMap(({ id, params }) =>
       params.looksUpAt === node.id
-        ? { from: node.id, to: id, pieces: [{ id: 'list', text: 'copy of the list', look: 'note' } as const] }
+        ? { from: node.id, to: id, items: [{ id: 'list', text: 'copy of the list', look: 'note' } as const] }
         : [],
     ),
 });

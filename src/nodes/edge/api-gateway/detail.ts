@@ -5,7 +5,7 @@ import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { Gate, GateLane, Gates } from '../../serving/details/gates';
-import type { Strip } from '../../serving/details/instruments';
+import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
 import { entriesOf } from '../../serving/details/own-entries';
 import { forgeryTest } from '../forged';

@@ -4,7 +4,7 @@ import { jsonObjectOf } from '../../../patterns/edge/index';
 import { readToken } from '../../../patterns/tokens/index';
 import { httpResponseIn } from '../../serving/http';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import type { Lease, LeaseSpan } from '../../serving/details/lease';
 import { NO_NUMBER } from '../../serving/details/log';
 import { entriesOf } from '../../serving/details/own-entries';
@@ -108,7 +108,7 @@ function token(seen: Auth): Lease {
 /** A token that lasts no longer is short-lived. */
 const SHORT_SEC = 900;
 
-function head({ params, shows, rate, world }: Auth): Omit<CardDetail, 'instruments'> {
+function head({ params, shows, rate, world }: Auth): Omit<CardDetail, 'widgets'> {
   if (rate('requests.rejected') >= 1)
     return { setting: 'checks tokens', said: { value: '', says: 'overloaded', stress: 'hurts' } };
   if (!shows.includes('token')) return { setting: 'checks tokens', said: NO_NUMBER };

@@ -23,7 +23,7 @@ const WORDS: Readonly<Record<Source, { rows: string; of?: 'user' | 'post' | 'aut
   comments: { rows: 'comments', of: 'post' },
   drafts: { rows: 'drafts', of: 'user' },
 };
-const MOST_PIECES = 200;
+const MOST_ITEMS = 200;
 const POSTS_SHOWN = 4;
 const KEYS_SHOWN = 3;
 
@@ -63,16 +63,16 @@ function mixUp({ plan, error }: Run): List[] {
   const came = [
     ...new Set(SELECTS[source].rows(keys, plan.viewer).map((row) => SELECTS[source].keyOf(row, keys))),
   ];
-  const piecesOf = (some: readonly number[]): List['pieces'] =>
+  const itemsOf = (some: readonly number[]): List['items'] =>
     some
       .slice(0, KEYS_SHOWN)
       .map((key, i) => ({ text: keyText(source, key), look: key === keys[i] ? 'answers' : 'wrong' }));
   return [
     {
       title: `A batch of ${counted(keys.length, WORDS[source].of ?? 'key')} begins with`,
-      pieces: piecesOf(keys),
+      items: itemsOf(keys),
     },
-    { title: 'But its answer begins with', stress: 'hurts', pieces: piecesOf(came) },
+    { title: 'But its answer begins with', stress: 'hurts', items: itemsOf(came) },
   ];
 }
 
@@ -85,7 +85,7 @@ function levels({ state: { last }, params }: Server): Slots {
       title: `${rows}: ${queries(count)}`,
       state: isEach ? 'warns' : 'held',
       note: of && (isEach ? [`one for each ${of}`] : [`for all ${counted(statements[0].keys.length, of)}`]),
-      dots: [{ look: isEach ? 'repeat' : 'asks', count: Math.min(count, MOST_PIECES) }],
+      dots: [{ look: isEach ? 'repeat' : 'asks', count: Math.min(count, MOST_ITEMS) }],
     };
   });
   const words = params.batches
@@ -113,8 +113,8 @@ function line(seen: Watched): Lent {
   const [{ server, last }, { node }] = [lastOf(seen), seen];
   const all = last ? queriesOf(last) : [];
   const [done, left] = [all.filter((one) => one.isAnswered), all.filter((one) => !one.isAnswered)];
-  const piecesOf = (some: typeof all, look: 'asks' | 'wrong') =>
-    some.slice(0, MOST_PIECES).map(({ text }) => ({ text, look }));
+  const itemsOf = (some: typeof all, look: 'asks' | 'wrong') =>
+    some.slice(0, MOST_ITEMS).map(({ text }) => ({ text, look }));
   const deadline = `Deadline of ${lasting(Number(server?.params.timeoutMs) * US_PER_MS)}`;
   const mixed = last && server?.params.trustsOrder ? mixUp(last) : [];
   const rest: List =
@@ -123,14 +123,14 @@ function line(seen: Watched): Lent {
           title: `${last?.error.includes('too long') ? deadline : 'Failed'}: ${left.length} not answered`,
           stress: 'hurts',
           isCut: true,
-          pieces: piecesOf(left, 'wrong'),
+          items: itemsOf(left, 'wrong'),
         }
-      : { title: `${deadline}: met`, isCut: true, pieces: [] };
-  const first: List = { title: `${queries(done.length)} answered`, pieces: piecesOf(done, 'asks') };
+      : { title: `${deadline}: met`, isCut: true, items: [] };
+  const first: List = { title: `${queries(done.length)} answered`, items: itemsOf(done, 'asks') };
   return {
     setting: 'the database',
     said: { value: Math.round(Number(node.params.serviceTimeMs) * node.slow), says: 'ms a query' },
-    instruments: [
+    widgets: [
       { is: 'slots', slots: [], more: 0, lists: last ? [first, ...(mixed.length > 0 ? mixed : [rest])] : [] },
     ],
   };
@@ -172,8 +172,8 @@ function screenOf({ server, last }: ReturnType<typeof lastOf>): Screen {
 /** The card is that of the clients. All their pages ask the same query, so the phone follows the last one. */
 function phone(seen: Watched): Lent {
   const { server, last } = lastOf(seen);
-  const instruments = [screenOf({ server, last })];
-  if (!server || !last) return { instruments };
+  const widgets = [screenOf({ server, last })];
+  if (!server || !last) return { widgets };
   const [from, api, db, all] = [seen.node.id, server.id, String(server.params.database), queriesOf(last)];
   const [late, isMixed] = [all.filter((one) => !one.isAnswered).length, last.plan.mistakes.length > 0];
   const page = last.error !== '' ? 'error' : isMixed ? 'wrong page|wrong' : 'page';
@@ -194,7 +194,7 @@ function phone(seen: Watched): Lent {
     },
     { from: api, to: from, text: page, look: page === 'page' ? 'answers' : 'wrong' },
   ];
-  return { instruments, follows: last.plan.text, arrows };
+  return { widgets, follows: last.plan.text, arrows };
 }
 
 export const detail = defineDetail<ServerState, ServerParams>({

@@ -65,6 +65,6 @@ export const detail = defineDetail<OrchestratorState, OrchestratorContext['param
   parts: { probes },
   wires: (_, { node, params }) => {
     const text = params.keepsUnready ? 'use all servers' : 'use the ready ones';
-    return [{ from: node.id, to: params.balancer, pieces: [{ id: 'ready', text, look: 'note' }] }];
+    return [{ from: node.id, to: params.balancer, items: [{ id: 'ready', text, look: 'note' }] }];
   },
 });

@@ -3,7 +3,7 @@ import { diskOf, type Message } from '../../../kernel/index';
 import type { FencedObject } from '../../../patterns/lease/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { CardDetail, LabelledValue } from '../../serving/details/instruments';
+import type { CardDetail, LabelledValue } from '../../serving/details/widgets';
 import type { LogEntry, LogList } from '../../serving/details/log';
 import { entriesOf } from '../../serving/details/own-entries';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';

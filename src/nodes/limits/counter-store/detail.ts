@@ -1,7 +1,7 @@
 /** The detail of a counter store: the buckets that gateways keep in it. */
 import type { Limiters } from '../../../patterns/rate-limiting/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Vessel } from '../../serving/details/vessel';
 import { bucketsIn } from '../buckets';
@@ -36,7 +36,7 @@ export const detail = defineDetail<StoreState, StoreContext['params']>({
   parts: { buckets },
   wires: (_, { node, world, count, secondUs }) => {
     const gateway = world.nodes.find(({ params, present }) => present && params.store === node.id);
-    const pieces = [{ id: 'no', text: 'no token', look: 'repeat' } as const];
-    return gateway && count('denied', secondUs) > 0 ? [{ from: node.id, to: gateway.id, pieces }] : [];
+    const items = [{ id: 'no', text: 'no token', look: 'repeat' } as const];
+    return gateway && count('denied', secondUs) > 0 ? [{ from: node.id, to: gateway.id, items }] : [];
   },
 });

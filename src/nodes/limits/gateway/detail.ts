@@ -4,7 +4,7 @@ import { clientFields } from '../../serving/client-fields';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Lent, type Seen, type Watched } from '../../serving/details/contract';
 import type { GateLane } from '../../serving/details/gates';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { sentOf, type Sent } from '../../serving/details/sent';
 import type { Vessel } from '../../serving/details/vessel';
@@ -37,7 +37,7 @@ function buckets(seen: Gateways): Vessel {
   return params.limiter && all.isOff ? { ...all, name: `token buckets in ${keeper.id}` } : all;
 }
 
-function head(seen: Gateways): Omit<CardDetail, 'instruments'> {
+function head(seen: Gateways): Omit<CardDetail, 'widgets'> {
   const { params, node, members } = seen;
   if (!params.limiter) return { setting: 'let everybody in', said: NO_NUMBER };
   const isOne = countsAlone(params) && members.length > 1;
@@ -95,7 +95,7 @@ function gate(seen: Watched): Lent {
   const name = limiter ? `limit: ${Number(limiterLimit)}/s` : 'open gate';
   return {
     said: retries > 0 && !limiter ? { value: retries, says: 'retries/s', stress: 'warns' } : NO_NUMBER,
-    instruments: [{ is: 'gates', gates: [{ name, isOff: !limiter }], lanes }],
+    widgets: [{ is: 'gates', gates: [{ name, isOff: !limiter }], lanes }],
     arrows: [{ from: node.id, to: String(to), text: '', look: 'asks', isHeavy: passed >= HEAVY }],
   };
 }

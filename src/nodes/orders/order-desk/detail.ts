@@ -1,6 +1,6 @@
 /** An opened order desk says what it does with an order. It lends a detail to the service that does without a queue. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import type { LogList } from '../../serving/details/log';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
@@ -44,7 +44,7 @@ function direct({ node, world, count, nowUs, secondUs }: Watched): CardDetail {
     setting: 'calls while the customer waits',
     said: NO_NUMBER,
     strip: { is: 'off', says: ['No queue: a failed order is lost', 'No queue'] },
-    instruments: [lost, steps],
+    widgets: [lost, steps],
   };
 }
 

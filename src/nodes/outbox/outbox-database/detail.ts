@@ -4,7 +4,7 @@
  */
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted } from '../../serving/phrases';
@@ -129,7 +129,7 @@ function fateOf({ trouble, parcels: count }: Order): [ScreenItem, Screen['verdic
 function customer(seen: Watched): CardDetail {
   const { followed } = ordersSeen(seen);
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one customer', items: [] };
-  if (!followed) return { said: NO_NUMBER, instruments: [empty] };
+  if (!followed) return { said: NO_NUMBER, widgets: [empty] };
   const [fate, verdict] = fateOf(followed);
   const order = {
     form: 'value',
@@ -137,7 +137,7 @@ function customer(seen: Watched): CardDetail {
     end: 'stored',
     state: 'good',
   } as const;
-  return { said: NO_NUMBER, instruments: [{ ...empty, items: [order, fate], verdict }] };
+  return { said: NO_NUMBER, widgets: [{ ...empty, items: [order, fate], verdict }] };
 }
 
 /** The writes of the order that is followed. */
@@ -175,7 +175,7 @@ function arrows(seen: Watched): Arrow[] {
 
 const lent =
   (...rows: Row[]) =>
-  (seen: Watched): CardDetail => ({ said: NO_NUMBER, instruments: [logOf(seen, rows)] });
+  (seen: Watched): CardDetail => ({ said: NO_NUMBER, widgets: [logOf(seen, rows)] });
 
 // A name that ends with `Repeats` follows the events that were sent again.
 export const detail = defineDetail({

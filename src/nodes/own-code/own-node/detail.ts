@@ -1,7 +1,7 @@
 /** The opened card of an own node, and the messages on its wires. */
 import { forEachInFlight, type Message } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { Wire } from '../../serving/details/instruments';
+import type { Wire } from '../../serving/details/widgets';
 import { brief, jsonOf, labelOf, oneLine } from '../words';
 import { bodyOf } from '../workloads/answers';
 import { OWN_NODE } from './state';
@@ -19,7 +19,7 @@ function wireOf(message: Message): Wire {
     from,
     to,
     isOnIt: true,
-    pieces: [{ id, text, look: 'in_reply_to' in body ? 'answers' : 'asks' }],
+    items: [{ id, text, look: 'in_reply_to' in body ? 'answers' : 'asks' }],
   };
 }
 

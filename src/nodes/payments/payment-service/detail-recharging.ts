@@ -2,7 +2,7 @@
 import type { Sent as Typed } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { answerOf, hasFailed, keyOf, sentOf, tripOf, type Sent } from '../../serving/details/sent';
@@ -105,7 +105,7 @@ export function recharge(seen: Billing): Slots | null {
   return { is: 'slots', slots, more: 0, isChain: true };
 }
 
-export function rechargeHead(seen: Billing): Omit<CardDetail, 'instruments'> {
+export function rechargeHead(seen: Billing): Omit<CardDetail, 'widgets'> {
   return { setting: `for each ${useWord(seen)}`, said: NO_NUMBER };
 }
 
@@ -203,5 +203,5 @@ export function statement(seen: Watched): Lent {
   const id = followedIn(books, seen);
   const account = books.get(id);
   const screen = { is: 'screen', title: `${keyWord(seen, id)}’s card`, of: '', who: 'one customer' } as const;
-  return { instruments: [{ ...screen, items: [], ...(account && statementOf(account, seen)) }] };
+  return { widgets: [{ ...screen, items: [], ...(account && statementOf(account, seen)) }] };
 }

@@ -1,6 +1,6 @@
 /** The detail of a hash router: the keys of each node, and those of them that the last change has moved there. */
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';

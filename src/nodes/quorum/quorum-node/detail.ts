@@ -2,7 +2,7 @@
 import { stateOf } from '../../../kernel/index';
 import { neededFor } from '../../../patterns/quorum/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { Stress } from '../../serving/details/instruments';
+import type { Stress } from '../../serving/details/widgets';
 import { NO_NUMBER, type LogRow, type LogRows, type LogStep } from '../../serving/details/log';
 import { QUORUM_NODE } from '../kinds';
 import { followedRead, newestOn, valuesReceived, wordsFor, type SeenRead } from '../read-seen';

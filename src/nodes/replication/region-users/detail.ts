@@ -3,7 +3,7 @@ import { stateOf, US_PER_MS } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { Crowd } from '../../serving/details/crowd';
-import type { Strip } from '../../serving/details/instruments';
+import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
 import { lasting } from '../../serving/phrases';
 import { REGION_USERS } from '../kinds';

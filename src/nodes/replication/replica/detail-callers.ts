@@ -3,7 +3,7 @@ import { stateOf, US_PER_MS } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Lent, Watched } from '../../serving/details/contract';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
-import { requestPiece } from '../../serving/details/pieces';
+import { requestItem } from '../../serving/details/items';
 import { seatsOf } from '../../serving/details/seats';
 import { answerOf, hasFailed, sentOf, tripOf, type Sent } from '../../serving/details/sent';
 import { clientFields } from '../../serving/client-fields';
@@ -102,11 +102,11 @@ export function callers(seen: Watched): Lent {
   const { node, world, nowUs } = seen;
   const state = stateOf(node, SERVICE);
   const copies = copiesOf(world, String(world.nodes.find(({ kind }) => kind === REPLICA)?.params.group));
-  if (!state || !copies) return { instruments: [] };
+  if (!state || !copies) return { widgets: [] };
   const calls = callsOf(seen, copies);
   const room = { word: 'worker', limit: Number(node.params.queueCapacity), nowUs };
   const seats = seatsOf(state.station, room, (message, worker) => ({
-    ...requestPiece(message, seen, worker === null),
+    ...requestItem(message, seen, worker === null),
     waitsFor: worker !== null && awaitedBy(state, worker).length > 0 ? calls?.to : undefined,
   }));
   const arrows = sourceArrows(seen);
@@ -115,5 +115,5 @@ export function callers(seen: Watched): Lent {
   if (calls?.isCut)
     arrows.push({ from: node.id, to: id, text: 'calls', look: 'wrong', fate: 'lost', isCut: true });
   const note = calls ? noteOf(seen, calls, copies) : undefined;
-  return { setting: 'a worker for each request', said: NO_NUMBER, instruments: [{ ...seats, note }], arrows };
+  return { setting: 'a worker for each request', said: NO_NUMBER, widgets: [{ ...seats, note }], arrows };
 }

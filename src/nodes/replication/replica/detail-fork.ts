@@ -3,7 +3,7 @@ import { stateOf, US_PER_MS } from '../../../kernel/index';
 import { entryAt, lastIndex, meetingPoint, type ReplicaStore } from '../../../patterns/replication/index';
 import type { Arrow } from '../../serving/details/arrows';
 import type { Seen, Watched } from '../../serving/details/contract';
-import type { CardDetail, Piece } from '../../serving/details/instruments';
+import type { CardDetail, Item } from '../../serving/details/widgets';
 import { hasFaultyLink, NO_NUMBER } from '../../serving/details/notes';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { counted } from '../../serving/phrases';
@@ -20,7 +20,7 @@ const DOT_ROOM = 60;
 const beyond = (store: ReplicaStore, other: ReplicaStore): number =>
   lastIndex(store) - meetingPoint(other, { last: lastIndex(store), terms: store.terms });
 
-function tile(id: string, count: number, look: Piece['look'], rest: Pick<Slot, 'state' | 'note'>): Slot {
+function tile(id: string, count: number, look: Item['look'], rest: Pick<Slot, 'state' | 'note'>): Slot {
   return { id, title: counted(count, 'write'), dots: [{ look, count }], dotRoom: DOT_ROOM, ...rest };
 }
 

@@ -2,7 +2,7 @@
 import { US_PER_MS } from '../../../kernel/index';
 import { lastIndex, type Entry } from '../../../patterns/replication/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { lasting } from '../../serving/phrases';
 import { copiesOf, entriesOf, numberOf, tailOf, type Copies, type Copy } from '../copies-seen';

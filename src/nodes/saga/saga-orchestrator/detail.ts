@@ -2,7 +2,7 @@
 import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/details/log';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { SAGA_ORCHESTRATOR } from '../kinds';
@@ -75,12 +75,12 @@ function fateOf({ saga, price, isAbandoned }: SeenOrder): [ScreenItem, Screen['v
 function buyer(seen: Watched): CardDetail {
   const order = orderSeen(seen);
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
-  if (!order) return { said: NO_NUMBER, instruments: [empty] };
+  if (!order) return { said: NO_NUMBER, widgets: [empty] };
   const { id, mode, steps: states } = order.saga;
   const small = states.includes('refused') ? 'no delivery' : mode === 'done' ? 'confirmed' : 'under way';
   const [money, verdict] = fateOf(order);
   const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
-  return { said: NO_NUMBER, instruments: [{ ...empty, items, verdict }] };
+  return { said: NO_NUMBER, widgets: [{ ...empty, items, verdict }] };
 }
 
 /** The steps up to a refusal in their order, and then their undos on the way back. */

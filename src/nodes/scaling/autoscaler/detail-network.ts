@@ -13,10 +13,10 @@ function lossOf({ node, world }: Watched): number {
   return 1 - rules.reduce((kept, { kind, value }) => (kind === 'loss' ? kept * (1 - value) : kept), 1);
 }
 
-function packetsOf({ node, recent }: Watched): List['pieces'] {
+function packetsOf({ node, recent }: Watched): List['items'] {
   const far = node.params.downstream;
   return recent()
-    .flatMap(({ kind, subject }): List['pieces'] => {
+    .flatMap(({ kind, subject }): List['items'] => {
       if (kind !== 'deliver' && kind !== 'drop') return [];
       const { from, to } = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
       return from === far || to === far ? [{ text: '', look: kind === 'drop' ? 'failed' : 'asks' }] : [];
@@ -44,12 +44,12 @@ export function network(seen: Watched): Lent {
   const list: List = {
     title: loss > 0 ? `${lost} are lost` : 'none is lost',
     stress: loss > 0 ? 'hurts' : 'calm',
-    pieces: packetsOf(seen),
+    items: packetsOf(seen),
   };
   const caption = remark('calm', `packets to the ${String(node.params.downstream)}`, 'packets');
   return {
     said: NO_NUMBER,
-    instruments: [{ is: 'slots', slots: [], more: 0, caption, lists: [list] }],
+    widgets: [{ is: 'slots', slots: [], more: 0, caption, lists: [list] }],
     arrows,
   };
 }

@@ -132,7 +132,7 @@ function servers(seen: Watched): Lent {
     said: isRefusing
       ? { value: members.length, says: 'servers work: too few', stress: 'hurts' }
       : { value: members.length, says: 'servers work' },
-    instruments: [{ is: 'slots', slots, more: 0, caption }],
+    widgets: [{ is: 'slots', slots, more: 0, caption }],
   };
 }
 
@@ -155,7 +155,7 @@ function users(seen: Watched): Lent {
     : { text: 'answers', look: 'answers' };
   return {
     said: NO_NUMBER,
-    instruments: [{ is: 'slots', slots: [], more: 0, caption, lists: [outcomesOf(seen)] }],
+    widgets: [{ is: 'slots', slots: [], more: 0, caption, lists: [outcomesOf(seen)] }],
     arrows:
       typeof to === 'string'
         ? [
@@ -193,7 +193,7 @@ function provisioner(seen: Watched): Lent {
   return {
     setting: 'sets up new web servers',
     said: NO_NUMBER,
-    instruments: [{ is: 'slots', slots: [jobs, files], more: 0 }],
+    widgets: [{ is: 'slots', slots: [jobs, files], more: 0 }],
     arrows:
       from && coming > broken ? [{ from, to: node.id, text: `add ${coming - broken}`, look: 'asks' }] : [],
   };

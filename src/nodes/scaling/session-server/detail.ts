@@ -2,7 +2,7 @@
 import { kindName } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { CardDetail, Piece, LabelledValue } from '../../serving/details/instruments';
+import type { CardDetail, Item, LabelledValue } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { seatsOf, type Seats } from '../../serving/details/seats';
 import type { Slot, Slots } from '../../serving/details/slots';
@@ -37,7 +37,7 @@ function stateless({ params: { store }, named }: Server): Slots | null {
 function logins(seen: Server): Vessel | Slots | null {
   if (!seen.params.inMemory) return stateless(seen);
   const { came, left } = movedOf(seen);
-  const items = [...seen.state.sessions].slice(-MOST_ITEMS).map((id): Piece => ({
+  const items = [...seen.state.sessions].slice(-MOST_ITEMS).map((id): Item => ({
     id,
     text: '',
     look: came.includes(id) ? 'wrong' : left.includes(id) ? 'repeat' : 'asks',

@@ -2,7 +2,7 @@
 import { namesIn, stateOf, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../details/arrows';
 import type { Lent, Watched } from '../details/contract';
-import { isGone } from '../details/pieces';
+import { isGone } from '../details/items';
 import { sentOf } from '../details/sent';
 import type { Slot } from '../details/slots';
 import { DATABASE } from '../kinds';
@@ -43,7 +43,7 @@ export function shards(seen: Watched): Lent {
     said: isFailing
       ? { value: Math.round(failed), says: 'queries/s fail', stress: 'hurts' }
       : { value: Math.round(rate('requests.completed')), says: 'answers/s' },
-    instruments: [{ is: 'slots', slots, more: 0, caption: { words, stress: isCrowded ? 'warns' : 'calm' } }],
+    widgets: [{ is: 'slots', slots, more: 0, caption: { words, stress: isCrowded ? 'warns' : 'calm' } }],
     arrows: caller
       ? [
           {

@@ -3,7 +3,7 @@ import { diskOf, US_PER_MS, US_PER_S, type Message, type ParamsOf } from '../../
 import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';
 import { defineDetail, type KindDetail, type Seen, type Watched } from '../details/contract';
-import type { CardDetail, Wire } from '../details/instruments';
+import type { CardDetail, Wire } from '../details/widgets';
 import { NO_NUMBER } from '../details/notes';
 import { seatsOf, type Seats } from '../details/seats';
 import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../details/slots';
@@ -78,21 +78,18 @@ function head(seen: Database): Pick<CardDetail, 'setting' | 'said'> {
 function failures(seen: Database): Slots | null {
   const { key, refused } = hottest(seen);
   if (seen.shows.length === 0 || refused === 0) return null;
-  const pieces = Array.from(
-    { length: refused },
-    () => ({ text: keyWord(seen, key), look: 'wrong' }) as const,
-  );
+  const items = Array.from({ length: refused }, () => ({ text: keyWord(seen, key), look: 'wrong' }) as const);
   return {
     is: 'slots',
     slots: [],
     more: 0,
-    lists: [{ title: `${refused} refused: no room`, stress: 'hurts', pieces }],
+    lists: [{ title: `${refused} refused: no room`, stress: 'hurts', items }],
   };
 }
 
 /** The wires of many callers lie close to each other, and one says enough. */
 function wires(sampled: readonly Wire[]): Wire[] {
-  return sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) }));
+  return sampled.slice(0, 1).map((wire) => ({ ...wire, items: wire.items.slice(-2) }));
 }
 
 function textOf(message: Message, seen: Watched): string {
@@ -166,7 +163,7 @@ function isNeedless(read: Message, { recent }: Watched): boolean {
   return [...open.values()].some((untilUs) => untilUs === 0 || untilUs > read.sentAtUs);
 }
 
-const piece: KindDetail<DatabaseState, Params>['piece'] = (message, seen) => {
+const item: KindDetail<DatabaseState, Params>['item'] = (message, seen) => {
   if (message.role !== 'request' || !seen.shows.includes('seats')) return null;
   if (message.type === 'write') return { text: textOf(message, seen), look: 'asks' };
   if (message.type !== 'read') return null;
@@ -179,6 +176,6 @@ export const detail = defineDetail<DatabaseState, Params>({
   parts: { seats, funnel, failures },
   lasting: { values, logins },
   lends: { shards },
-  piece,
+  item,
   wires,
 });

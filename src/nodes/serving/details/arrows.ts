@@ -1,5 +1,5 @@
 /** The messages of the followed case, as labelled arrows between cards. This file has only types. */
-import type { Piece } from './instruments';
+import type { Item } from './widgets';
 
 export type Arrow = {
   /** Ids of nodes, or of groups that are one card. */
@@ -7,7 +7,7 @@ export type Arrow = {
   to: string;
   /** What it carries. Shorter wordings follow after a `|`. */
   text: string;
-  look: Piece['look'];
+  look: Item['look'];
   /** The number of its sender, which gives the colour. */
   who?: number;
   /** It stands for a flood of messages, and is thick. */

@@ -1,4 +1,4 @@
-/** The instrument *attempts*: the calls of a node over time, with all their tries. */
+/** The widget *attempts*: the calls of a node over time, with all their tries. */
 import { isGood, type Message } from '../../../kernel/index';
 import type { Watched } from './contract';
 

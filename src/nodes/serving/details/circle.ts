@@ -1,4 +1,4 @@
-/** The instrument *circle*: the members of a group, and the messages between them. */
+/** The widget *circle*: the members of a group, and the messages between them. */
 
 /** `fault`: the user has caused it. */
 export type CircleTone = 'calm' | 'good' | 'warns' | 'hurts' | 'fault';

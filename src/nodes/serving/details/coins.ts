@@ -1,5 +1,5 @@
-/** The instrument *coins*: one payment from a purse to another, its two steps, and what such payments have lost. */
-import type { Piece, LabelledValue, Stress } from './instruments';
+/** The widget *coins*: one payment from a purse to another, its two steps, and what such payments have lost. */
+import type { Item, LabelledValue, Stress } from './widgets';
 
 export type Purse = { name: string; place: string; isDown: boolean };
 
@@ -14,7 +14,7 @@ export type Coins = {
   are: 'kept' | 'given' | 'lost';
   /** What holds the steps together. When it is off, the frame is its place. */
   frame: { name: string; isOn: boolean };
-  steps: readonly { name: string; pieces: readonly Pick<Piece, 'text' | 'look'>[] }[];
+  steps: readonly { name: string; items: readonly Pick<Item, 'text' | 'look'>[] }[];
   verdict: { words: readonly string[]; stress: Stress };
   /** The number of payments whose coins are lost. Each is a stack. */
   lost: LabelledValue & { value: number };

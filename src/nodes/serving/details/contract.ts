@@ -4,7 +4,7 @@
  */
 import type { Finding, KindName, Message, SeenNode, SeenWorld, TraceEntry } from '../../../kernel/index';
 import type { Arrow } from './arrows';
-import type { CardDetail, Instrument, Piece, Wire } from './instruments';
+import type { CardDetail, Widget, Item, Wire } from './widgets';
 
 /** The words that a lab gives to the numbers of the engine. */
 export type Names = {
@@ -59,12 +59,12 @@ export interface Seen<S = unknown, P = unknown> extends Watched<P> {
 export type Lent = CardDetail & { arrows?: readonly Arrow[] };
 
 /** Null when it does not apply with these parameters. */
-type Part<T> = (seen: T) => Instrument | readonly Instrument[] | null;
+type Part<T> = (seen: T) => Widget | readonly Widget[] | null;
 
 export interface KindDetail<S = unknown, P = unknown> {
   kind: KindName<S>;
   /** The words at the top of the card. Without a number, the card has that of its summary. */
-  head?: (seen: Seen<S, P>) => Omit<CardDetail, 'instruments'>;
+  head?: (seen: Seen<S, P>) => Omit<CardDetail, 'widgets'>;
   /** By name. A card shows those that its lab names, or else the first two that apply. */
   parts?: Readonly<Record<string, Part<Seen<S, P>>>>;
   /** Parts that are shown also while the node is down: its disk, or what the observer knows. */
@@ -72,8 +72,8 @@ export interface KindDetail<S = unknown, P = unknown> {
   /** Whole details for the cards of other kinds, which see too little themselves. A lab names one as `kind:name`. */
   lends?: Readonly<Record<string, (seen: Watched) => Lent>>;
   /** A message that the node has sent or will get, as it is shown beside its wire. Null leaves it out. */
-  piece?: (message: Message, seen: Watched<P>) => Pick<Piece, 'text' | 'look' | 'who'> | null;
-  /** Changes the wires that `piece` has filled: for a case that is followed, or for a number. */
+  item?: (message: Message, seen: Watched<P>) => Pick<Item, 'text' | 'look' | 'who'> | null;
+  /** Changes the wires that `item` has filled: for a case that is followed, or for a number. */
   wires?: (sampled: readonly Wire[], seen: Watched<P>) => readonly Wire[];
   /** The case that the card follows, with its values: `order 197 for €77`. A break and its fix follow the same. */
   follows?: (seen: Watched<P>) => string | undefined;

@@ -1,4 +1,4 @@
-/** The instrument *crowd*: very many things as dots. */
+/** The widget *crowd*: very many things as dots. */
 
 export type CrowdPart = {
   /** `reached`: the news has come to them. `lacks`: it has not. */

@@ -1,4 +1,4 @@
-/** The instrument *gates*: checks in their order, and how far the requests of some senders get. */
+/** The widget *gates*: checks in their order, and how far the requests of some senders get. */
 
 export type Gate = {
   /** A shorter wording may follow a `|`. */

@@ -1,4 +1,4 @@
-/** The instrument *lease*: who holds something until when, as bars over true time. */
+/** The widget *lease*: who holds something until when, as bars over true time. */
 
 export type LeaseSpan = {
   token?: number;

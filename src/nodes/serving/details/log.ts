@@ -1,5 +1,5 @@
-/** The instrument *log*: numbered entries, in rows that share their columns or as a list. */
-import type { LabelledValue, Stress } from './instruments';
+/** The widget *log*: numbered entries, in rows that share their columns or as a list. */
+import type { LabelledValue, Stress } from './widgets';
 
 export type LogEntry = {
   /** Its position. Neighbours differ by one, so that what is left out can be counted. */

@@ -1,11 +1,11 @@
 /** A few plain words in an opened card about what goes on there, and what an observer needs to know for them. */
 import type { SeenNode, SeenWorld } from '../../../kernel/index';
-import type { LabelledValue, Stress } from './instruments';
+import type { LabelledValue, Stress } from './widgets';
 
 /** Its wordings go from the longest to the shortest. Without any, it keeps its place free. */
 export type Remark = { words: readonly string[]; stress?: Stress };
 
-/** For the head of a card whose instruments have all its numbers. */
+/** For the head of a card whose widgets have all its numbers. */
 export const NO_NUMBER: LabelledValue = { value: '', says: '' };
 
 export function remark(stress: Stress, ...words: string[]): Remark {

@@ -1,4 +1,4 @@
-/** What has become of the requests of a traffic source, with a piece for each. */
+/** What has become of the requests of a traffic source, with an item for each. */
 import { US_PER_S } from '../../../kernel/index';
 import type { Watched } from './contract';
 import type { List } from './slots';
@@ -6,7 +6,7 @@ import type { List } from './slots';
 /** More requests than this are only counted. */
 const MOST = 60;
 
-function piecesOf(count: number, look: List['pieces'][number]['look']): List['pieces'] {
+function itemsOf(count: number, look: List['items'][number]['look']): List['items'] {
   return Array.from({ length: Math.min(MOST, count) }, () => ({ text: '', look }));
 }
 
@@ -22,6 +22,6 @@ export function outcomesOf({ count }: Watched, older = 0): List {
     title: failed > 0 ? `${failed} of ${answered + failed} failed` : `${answered} answered`,
     note: older > 0 ? `${older} s earlier` : 'last second',
     stress: failed > 0 ? 'hurts' : 'calm',
-    pieces: [...piecesOf(failed, 'failed'), ...piecesOf(answered, 'asks')],
+    items: [...itemsOf(failed, 'failed'), ...itemsOf(answered, 'asks')],
   };
 }

@@ -1,6 +1,6 @@
-/** The instrument *screen*: what one person sees on a phone. Alone in an upright card, it makes the card a phone. */
+/** The widget *screen*: what one person sees on a phone. Alone in an upright card, it makes the card a phone. */
 import type { Names } from './contract';
-import type { Stress } from './instruments';
+import type { Stress } from './widgets';
 
 export type ScreenItem = {
   /** It tells an item that moves from a new one. */

@@ -1,11 +1,11 @@
-/** The instrument *seats*: workers, and the queue in front of them. */
+/** The widget *seats*: workers, and the queue in front of them. */
 import type { Message } from '../../../kernel/index';
 import { waitingCount, type Job, type Station } from '../station';
-import type { Piece } from './instruments';
+import type { Item } from './widgets';
 import type { Remark } from './notes';
-import { isGone } from './pieces';
+import { isGone } from './items';
 
-export type Seat = Piece & {
+export type Seat = Item & {
   sinceUs: number;
   /** The time at which its caller gave up. */
   goneAtUs?: number;
@@ -17,7 +17,7 @@ export type Wall = {
   around: string;
   seats: number;
   /** The sender whose requests go there. */
-  sender?: Pick<Piece, 'text' | 'who'>;
+  sender?: Pick<Item, 'text' | 'who'>;
   /** So many calls were refused in the last second. They are drawn as they bounce off. */
   refused?: number;
 };
@@ -47,22 +47,22 @@ export type Seats = {
     /** So many wait for a caller who has given up. */
     gone: number;
     /** Both ends of the queue, each from old to new. They overlap when it is short. */
-    oldest: readonly Piece[];
-    newest: readonly Piece[];
+    oldest: readonly Item[];
+    newest: readonly Item[];
   };
 };
 
 const MOST_SEATS = 64;
 const MOST_WAITING = 54;
 
-/** @param pieceOf how a request looks while its caller waits */
+/** @param itemOf how a request looks while its caller waits */
 export function seatsOf<M extends Message>(
   station: Readonly<Station<M>>,
   { word, limit, nowUs }: { word: string; limit: number | null; nowUs: number },
-  pieceOf: (message: M, worker: number | null) => Omit<Seat, 'id' | 'sinceUs'>,
+  itemOf: (message: M, worker: number | null) => Omit<Seat, 'id' | 'sinceUs'>,
 ): Seats {
   const shown = ({ message, startedAtUs }: Job<M>, worker: number | null): Seat => ({
-    ...pieceOf(message, worker),
+    ...itemOf(message, worker),
     id: `${message.link} ${message.number}`,
     sinceUs: startedAtUs,
     ...(isGone(message, nowUs) && { look: 'gone', goneAtUs: message.deadlineUs }),

@@ -1,9 +1,9 @@
-/** The instrument *slots*: named things in their places, such as the keys of a cache. */
+/** The widget *slots*: named things in their places, such as the keys of a cache. */
 import { diskOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { DATABASE, TRAFFIC_SOURCE } from '../kinds';
 import type { Watched } from './contract';
-import type { Piece, Stress } from './instruments';
+import type { Item, Stress } from './widgets';
 
 export type Slot = {
   id: number | string;
@@ -24,7 +24,7 @@ export type Slot = {
   /** The part of its time to live that is left. */
   life?: number;
   /** A dot for each of the things that are in it. */
-  dots?: readonly { look: Piece['look']; count: number }[];
+  dots?: readonly { look: Item['look']; count: number }[];
   /** It is the case that is followed, and twice as wide. */
   isWide?: boolean;
   /** Its dots are so small that this many would fit, as in the slots beside it. */
@@ -42,21 +42,21 @@ export type Shelf = {
   ends: readonly [string, string];
   /** The last victims and the last reads, the newest last. */
   out: readonly Slot[];
-  reads: readonly (Piece & { isHit: boolean })[];
+  reads: readonly (Item & { isHit: boolean })[];
 };
 
 /** The requests a second that reach a level, and those that go on to the next one. `limit`: the most that it can serve.
  * `isQuiet`: its number stands elsewhere already. */
 export type Funnel = { reach: number; passed: number; limit?: number; isQuiet?: boolean };
 
-/** Pieces side by side under a heading. Those that do not fit are counted. */
+/** Items side by side under a heading. Those that do not fit are counted. */
 export type List = {
   title: string;
   note?: string;
   stress?: Stress;
   /** A dashed line parts it from the list above. */
   isCut?: boolean;
-  pieces: readonly Pick<Piece, 'text' | 'look'>[];
+  items: readonly Pick<Item, 'text' | 'look'>[];
 };
 
 /** A message with words on its outside, and a slip inside. */

@@ -4,7 +4,7 @@ import { loadLesson } from '../../../labs/lessons';
 import { openLab } from '../../../labs/testing/open-lab';
 import { play } from '../../../run/lesson/play';
 import { viewOfSummary } from '../../../run/cards/summaries';
-import { viewOfDetails, type Instrument } from '../../../run/cards/details';
+import { viewOfDetails, type Widget } from '../../../run/cards/details';
 import { countOf } from '../../../run/metrics/metrics-of';
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { builtIn } from '../../../scenario/parts';
@@ -28,10 +28,10 @@ async function cardAt(
   session.seek(nowUs);
   const { sim, model } = session;
   await loadDetails(sim.world.nodes.map(({ kind }) => kind));
-  const { instruments = [] } = viewOfDetails(session, { cards: [{ id, shows }], names: {} }).cards[id] ?? {};
+  const { widgets = [] } = viewOfDetails(session, { cards: [{ id, shows }], names: {} }).cards[id] ?? {};
   return {
-    all: <N extends Instrument['is']>(is: N) =>
-      instruments.filter((one): one is Extract<Instrument, { is: N }> => one.is === is),
+    all: <N extends Widget['is']>(is: N) =>
+      widgets.filter((one): one is Extract<Widget, { is: N }> => one.is === is),
     count: (metric: string, overSec: number) =>
       countOf(model, sim.world.metrics, metric, nowUs - overSec * 1e6, nowUs, nowUs),
     summary: sim.world.nodes
@@ -116,7 +116,7 @@ describe('the details of the labs about traffic', () => {
   it('pile up as many lost jobs as the queue has counted', async () => {
     const { all, count } = await cardAt('work-queue', 'break', 'c1', 7);
     expect(count('queue.losses', 7)).toBeGreaterThan(0);
-    expect(all('slots')[0].lists?.[0].pieces).toHaveLength(count('queue.losses', 7));
+    expect(all('slots')[0].lists?.[0].items).toHaveLength(count('queue.losses', 7));
   });
 
   it('mark every user who was logged out', async () => {

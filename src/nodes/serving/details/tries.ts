@@ -1,8 +1,8 @@
-/** The tries that nodes have sent lately, and the further forms of the instrument *attempts*. */
+/** The tries that nodes have sent lately, and the further forms of the widget *attempts*. */
 import type { Message } from '../../../kernel/index';
 import { endOf, type Bar } from './attempts';
 import type { Watched } from './contract';
-import type { LabelledValue } from './instruments';
+import type { LabelledValue } from './widgets';
 import type { Remark } from './notes';
 
 /** A row for each server that is watched, with its signs of life over time. */

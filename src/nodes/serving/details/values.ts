@@ -1,4 +1,4 @@
-/** The instrument *values*: the variables of a program. */
+/** The widget *values*: the variables of a program. */
 
 /** `sought`: the value that a failure is about. `missing`: its place, where it is not. `wrong`: what was given instead. */
 export type Chip = { text: string; is?: 'sought' | 'missing' | 'wrong' };

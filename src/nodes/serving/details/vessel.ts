@@ -1,5 +1,5 @@
-/** The instrument *vessel*: something that fills and drains. */
-import type { Piece, LabelledValue } from './instruments';
+/** The widget *vessel*: something that fills and drains. */
+import type { Item, LabelledValue } from './widgets';
 import type { Remark } from './notes';
 
 export type Vessel = {
@@ -18,9 +18,9 @@ export type Vessel = {
   /** How it drains: `a retry costs one`. */
   drain?: string;
   /** The oldest first. */
-  items?: readonly Piece[];
+  items?: readonly Item[];
   /** The id of the item that the picture follows. */
-  ringed?: Piece['id'];
+  ringed?: Item['id'];
   /** The head of the card has its number. */
   isCounted?: boolean;
   /** Each item in it is an impact. */

@@ -70,7 +70,7 @@ export function answers(seen: Watched): Lent {
     .at(-1);
   const screen = { is: 'screen', title: 'Web shop', of: '', who: 'one of the users' } as const;
   const to = sent.at(-1)?.message.to;
-  if (!worst || to === undefined) return { instruments: [{ ...screen, items: [] }] };
+  if (!worst || to === undefined) return { widgets: [{ ...screen, items: [] }] };
   const { item, verdict } = KINDS[worst.kind];
   const rest: ScreenItem[] =
     worst.kind < 2
@@ -80,7 +80,7 @@ export function answers(seen: Watched): Lent {
         ]
       : [];
   return {
-    instruments: [{ ...screen, items: [...rest, item], verdict }],
+    widgets: [{ ...screen, items: [...rest, item], verdict }],
     follows: 'the user with the worst answer',
     arrows: [{ from: node.id, to, text: 'request', look: 'asks' }, ...arrowOf(worst, seen)],
   };

@@ -2,7 +2,7 @@
 import { policyStateOf } from '../../../kernel/index';
 import { viewBreaker, type Breaker, type BreakerMode } from '../../../patterns/circuit-breaker/index';
 import type { Seen } from '../details/contract';
-import type { Piece, LabelledValue } from '../details/instruments';
+import type { Item, LabelledValue } from '../details/widgets';
 import { hasFaultyLink, isWell, remark, type Remark } from '../details/notes';
 import type { Vessel } from '../details/vessel';
 import { CIRCUIT_BREAKER } from '../kinds';
@@ -25,7 +25,7 @@ function windowOf(guard: Breaker): Omit<Vessel, 'is' | 'name' | 'holds'> {
   const { mode, slots, calls, failed, slow, callsNeeded } = viewBreaker(guard);
   const { tripRule, failureRatio, failuresInARow } = guard.settings;
   const limit = Math.max(1, guard.window.kind === 'count' ? slots.length : Math.max(calls, callsNeeded));
-  const items = Array.from({ length: Math.min(calls, MOST_CALLS) }, (_, id): Piece => {
+  const items = Array.from({ length: Math.min(calls, MOST_CALLS) }, (_, id): Item => {
     if (id < failed) return { id, text: '', look: 'failed' };
     return { id, text: '', look: id < Math.max(failed, slow) ? 'repeat' : 'answers' };
   });

@@ -2,7 +2,7 @@
 import { stateOf, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { Seen, Watched } from '../details/contract';
-import type { Wire } from '../details/instruments';
+import type { Wire } from '../details/widgets';
 import { isWell, remark, type Remark } from '../details/notes';
 import type { Seat, Seats, Wall } from '../details/seats';
 import { sentOf } from '../details/sent';
@@ -115,9 +115,7 @@ function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): R
           'requests are refused',
         )
       : remark('calm');
-  const senders = [...seats, ...queue.oldest].flatMap((piece) =>
-    piece?.who === undefined ? [] : piece.text,
-  );
+  const senders = [...seats, ...queue.oldest].flatMap((item) => (item?.who === undefined ? [] : item.text));
   const [most, isLong] = [mostOf(senders), queue.length > seats.length];
   const other = senders.find((name) => name !== most);
   if (!isLong || most === '' || other === undefined) return remark('calm');
@@ -173,7 +171,7 @@ export function loadWires({ node, world, named, recent, count, nowUs, secondUs }
   const look = count('refusedByBulkhead', secondUs) > 0 ? 'repeat' : 'wrong';
   const back = [...refused]
     .slice(0, 1)
-    .map((to): Wire => ({ from: node.id, to, pieces: [{ id: 'back', text: 'refused', look }] }));
+    .map((to): Wire => ({ from: node.id, to, items: [{ id: 'back', text: 'refused', look }] }));
   const state = stateOf(node, SERVICE);
   const on = (state?.dependencies ?? []).flatMap((to): Wire[] => {
     const held =
@@ -183,14 +181,14 @@ export function loadWires({ node, world, named, recent, count, nowUs, secondUs }
     const one = held.at(0) ?? sent.find((message) => message.to === to);
     const sender = one && senderOf(clientFields(one), world.nodes);
     const isStuck = held.length > 1 && named(to).some((callee) => callee.up && !isWell(callee));
-    const pieces = sender
+    const items = sender
       ? [{ id: 'on', text: `${sender.name}s`, who: sender.who, look: 'asks' } as const]
       : [];
     return [
       {
         from: node.id,
         to,
-        pieces,
+        items,
         ...(isStuck && { said: { value: held.length, says: 'stuck', stress: 'hurts' } }),
       },
     ];

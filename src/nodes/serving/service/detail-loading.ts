@@ -3,7 +3,7 @@ import { stateOf, US_PER_MS, US_PER_S, type Message, type SeenNode } from '../..
 import { clientFields } from '../client-fields';
 import type { Arrow } from '../details/arrows';
 import type { Lent, Watched } from '../details/contract';
-import type { Piece, Strip } from '../details/instruments';
+import type { Item, Strip } from '../details/widgets';
 import { NO_NUMBER, remark } from '../details/notes';
 import { seatsOf, type Seats } from '../details/seats';
 import { answerOf, hasFailed, sentOf, type Sent } from '../details/sent';
@@ -53,7 +53,7 @@ function stepOf(
   id: string,
   count: number,
   state: Slot['state'],
-  look: Piece['look'],
+  look: Item['look'],
 ): Slot {
   return {
     id,
@@ -110,7 +110,7 @@ export function renewals(seen: Watched): Lent {
       : pause.length > 0 && out === 0
         ? undefined
         : { is: out > 0 ? 'costs' : 'on', says: rule },
-    instruments: [{ is: 'slots', slots, more: 0, isChain: true }, ...pause],
+    widgets: [{ is: 'slots', slots, more: 0, isChain: true }, ...pause],
     arrows: callerArrows(seen),
   };
 }
@@ -147,7 +147,7 @@ export function starts(seen: Watched): Lent {
     setting: counted(members.length, 'process', 'processes'),
     said: NO_NUMBER,
     strip: startStrip(seen),
-    instruments: [{ is: 'slots', slots, more: 0, isChain: true }],
+    widgets: [{ is: 'slots', slots, more: 0, isChain: true }],
     arrows: callerArrows(seen),
   };
 }
@@ -157,9 +157,9 @@ function seatsOfAll({ members, nowUs }: Watched): Seats[] {
   const each = members.flatMap((one) => {
     const station = stateOf(one, SERVICE)?.station;
     const room = { word: 'worker', limit: paramsOf(one).queueCapacity, nowUs };
-    const pieceOf = (message: Message) =>
+    const itemOf = (message: Message) =>
       ({ text: '', look: tryOf(message) > 1 ? 'repeat' : 'asks' }) as const;
-    return station ? seatsOf(station, room, pieceOf) : [];
+    return station ? seatsOf(station, room, itemOf) : [];
   });
   if (each.length === 0) return [];
   return [
@@ -249,7 +249,7 @@ export function loads(seen: Watched): Lent {
         ? { value: late, says: 'answers/s too late', stress: 'hurts' }
         : { value: inTime, says: 'answers/s' },
     strip: world.nodes.map((one) => SCALE_OUTS[loadingOf(one)?.scaleOut ?? '']).find(Boolean),
-    instruments: seatsOfAll(seen).map(withGhosts),
+    widgets: seatsOfAll(seen).map(withGhosts),
     arrows: loadArrows(seen, late > 0, inTime > 0),
   };
 }

@@ -2,9 +2,9 @@
 import { policyStateOf, US_PER_MS, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { defineDetail, type Seen, type Watched } from '../details/contract';
-import type { CardDetail, Piece, LabelledValue } from '../details/instruments';
+import type { CardDetail, Item, LabelledValue } from '../details/widgets';
 import { isWell, NO_NUMBER } from '../details/notes';
-import { lookOf, requestPiece } from '../details/pieces';
+import { lookOf, requestItem } from '../details/items';
 import { seatsOf, type Seat, type Seats } from '../details/seats';
 import { BULKHEAD, SERVICE } from '../kinds';
 import { lasting, listed } from '../phrases';
@@ -84,7 +84,7 @@ function seats(seen: Service): Seats {
   const { state, params, nowUs } = seen;
   const room = { word: params.connections > 0 ? 'thread' : 'worker', limit: params.queueCapacity, nowUs };
   const all = seatsOf(state.station, room, (message, worker) => ({
-    ...requestPiece(message, seen, worker === null),
+    ...requestItem(message, seen, worker === null),
     waitsFor: worker === null ? undefined : awaitedBy(state, worker).at(0),
   }));
   const wall = wallOf(seen);
@@ -116,7 +116,7 @@ function load(seen: Service): Seats | null {
 }
 
 /** Requests by their sender, where several sources share the service. */
-function piece(message: Message, { world, shows }: Watched): Pick<Piece, 'text' | 'look' | 'who'> | null {
+function item(message: Message, { world, shows }: Watched): Pick<Item, 'text' | 'look' | 'who'> | null {
   const sender =
     message.role === 'request' && !shows.includes('load')
       ? senderOf(clientFields(message), world.nodes)
@@ -137,7 +137,7 @@ export const detail = defineDetail<ServiceState, ServiceContext['params']>({
   },
   lends: { loads, renewals, starts, answers },
   follows: followedTrip,
-  piece,
+  item,
   arrows: (seen) => [...samplingArrows(seen), ...tripArrows(seen)],
   wires: (sampled, seen) => (seen.shows.includes('load') ? loadWires(seen) : sampled),
 });

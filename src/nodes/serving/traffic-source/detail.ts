@@ -3,8 +3,8 @@ import { policyName, policyStateOf, US_PER_MS, US_PER_S, type Message } from '..
 import { backoffUs } from '../../../patterns/retrying/index';
 import { attemptsOf, type AttemptRow, type Attempts } from '../details/attempts';
 import { defineDetail, type Seen, type Watched } from '../details/contract';
-import type { CardDetail, Wire } from '../details/instruments';
-import { tryPiece } from '../details/pieces';
+import type { CardDetail, Wire } from '../details/widgets';
+import { tryItem } from '../details/items';
 import type { Vessel } from '../details/vessel';
 import { TRAFFIC_SOURCE } from '../kinds';
 import { counted, lasting } from '../phrases';
@@ -69,11 +69,11 @@ const RATE_SEC = 2.5;
 
 /** The rate of tries on their way out, and on the way back that nobody waits for the answers. */
 function labelledValueOf(
-  { from, to, pieces }: Wire,
+  { from, to, items }: Wire,
   { node, recent, nowUs, secondUs }: Watched,
 ): Wire['said'] {
   if (from !== node.id)
-    return pieces.every(({ look }) => look === 'gone')
+    return items.every(({ look }) => look === 'gone')
       ? { value: '', says: 'too late', stress: 'hurts' }
       : undefined;
   const fromUs = Math.max(nowUs - RATE_SEC * secondUs, recent()[0].atUs);
@@ -90,6 +90,6 @@ export const detail = defineDetail<SourceState, SourceContext['params']>({
   kind: TRAFFIC_SOURCE,
   head,
   parts: { attempts, budget },
-  piece: (message, seen) => (seen.params.retry ? tryPiece(message, seen) : null),
+  item: (message, seen) => (seen.params.retry ? tryItem(message, seen) : null),
   wires: (sampled, seen) => sampled.map((wire) => ({ ...wire, said: labelledValueOf(wire, seen) })),
 });

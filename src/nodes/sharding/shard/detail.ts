@@ -2,7 +2,7 @@
 import { diskOf } from '../../../kernel/index';
 import { keepsOrder } from '../../../patterns/sharding/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
-import type { CardDetail } from '../../serving/details/instruments';
+import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import type { Slot, Slots } from '../../serving/details/slots';
 import { waitingCount } from '../../serving/station';

@@ -142,7 +142,7 @@ function phone(readers: Watched): Lent {
   if (!parts || (read && hasFailed(seen, read))) {
     const items = [{ form: 'hole', text: 'The feed did not load' }] as const;
     return {
-      instruments: [{ ...screen, items, verdict: { text: 'Gets an error.', stress: 'hurts' } }],
+      widgets: [{ ...screen, items, verdict: { text: 'Gets an error.', stress: 'hurts' } }],
       arrows: [asked],
     };
   }
@@ -155,7 +155,7 @@ function phone(readers: Watched): Lent {
     look: isOld ? 'wrong' : 'answers',
   };
   return {
-    instruments: [{ ...screen, ...shownOf(seen, last) }],
+    widgets: [{ ...screen, ...shownOf(seen, last) }],
     follows: 'the last follower of nova',
     arrows: seen.node.up ? [asked, answer, ...wayOf(seen, last)] : [],
   };
@@ -169,7 +169,7 @@ function photo(posts: Watched): Lent {
   return {
     setting: 'has each post once',
     said: NO_NUMBER,
-    instruments: [{ is: 'slots', slots: [slot], more: 0 }],
+    widgets: [{ is: 'slots', slots: [slot], more: 0 }],
   };
 }
 

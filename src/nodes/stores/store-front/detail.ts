@@ -66,10 +66,10 @@ function followed(seen: Watched<Params>): Transfer | undefined {
   return (settled ?? alike.at(0))?.mine ?? own.at(-1);
 }
 
-type Pieces = Coins['steps'][number]['pieces'];
+type Items = Coins['steps'][number]['items'];
 
 /** The calls of a write that has worked, or else what has become of it. @param step 0 takes the coins, and 1 gives them */
-function piecesOf(seen: Watched<Params>, transfer: Transfer, step: number): Pieces {
+function itemsOf(seen: Watched<Params>, transfer: Transfer, step: number): Items {
   const { status, trips, isTransaction } = transfer;
   if (status === 'completed' && isTransaction)
     return [
@@ -124,7 +124,7 @@ function transfer(seen: Watched<Params>): Coins {
     },
     steps: ['take', 'give'].map((verb, step) => ({
       name: `${verb} ${AMOUNT}`,
-      pieces: one ? piecesOf(seen, one, step) : [],
+      items: one ? itemsOf(seen, one, step) : [],
     })),
     verdict: one ? verdictOf(seen, one) : { words: ['No transfer yet'], stress: 'calm' },
     lost: {

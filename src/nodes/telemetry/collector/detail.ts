@@ -2,7 +2,7 @@
 import { US_PER_MS } from '../../../kernel/index';
 import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { Piece, Strip } from '../../serving/details/instruments';
+import type { Item, Strip } from '../../serving/details/widgets';
 import { NO_NUMBER, remark } from '../../serving/details/notes';
 import type { Parts } from '../../serving/details/tries';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
@@ -18,8 +18,8 @@ const STEP_SEC = 2;
 /** More traces in memory are told as a cost. */
 const MANY = 80;
 
-function pileOf(name: string, level: number, pieceOf: (i: number) => Piece): Vessel {
-  const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, i) => pieceOf(i));
+function pileOf(name: string, level: number, itemOf: (i: number) => Item): Vessel {
+  const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, i) => itemOf(i));
   return { is: 'vessel', name, holds: 'items', level, limit: null, items };
 }
 

@@ -53,7 +53,7 @@ it('the timeout follows its parameter', () => {
 
 it('the pool follows its parameter, and gives groups and a detail', () => {
   const { cards } = viewOfDetails(run(['5s set office.workers 7']), { cards: [{ id: 'office' }], names: {} });
-  expect(cards.office?.instruments).toMatchObject([{ is: 'seats', count: 7 }]);
+  expect(cards.office?.widgets).toMatchObject([{ is: 'seats', count: 7 }]);
   expect(kind.detail).toBe(detail.kind);
   expect(Object.keys(kind.groups ?? {})).toEqual(['Workers', 'Timeouts']);
 });

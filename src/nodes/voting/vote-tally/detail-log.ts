@@ -31,7 +31,7 @@ export function openedLog(seen: Watched): Lent {
   const { world, node, members } = seen;
   const intake = world.nodes.find(({ kind }) => kind === VOTE_INTAKE);
   const count = (intake && diskOf(intake, VOTE_INTAKE)?.partitions) ?? 0;
-  if (!intake || count === 0) return { said: NO_NUMBER, instruments: [] };
+  if (!intake || count === 0) return { said: NO_NUMBER, widgets: [] };
   const by = intake.params.partitionBy === 'option' ? 'option' : 'voter';
   const [votes, tallies] = [votesIn(seen, intake.id), world.nodes.filter(({ kind }) => kind === VOTE_TALLY)];
   const rows = Array.from({ length: Math.max(count, tallies.length) }, (_, partition): LogRow => {
@@ -65,7 +65,7 @@ export function openedLog(seen: Watched): Lent {
   return {
     setting: count > 1 ? `${count} partitions, split by ${by}` : counted(count, 'partition'),
     said: NO_NUMBER,
-    instruments: [{ is: 'log', form: 'row', rows, most: NEWEST }],
+    widgets: [{ is: 'log', form: 'row', rows, most: NEWEST }],
     arrows,
   };
 }

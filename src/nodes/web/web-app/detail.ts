@@ -2,7 +2,7 @@
 import { ORDERS } from '../../../patterns/web-defences/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Gate, GateLane, GateQuote, Gates, GateTable } from '../../serving/details/gates';
-import type { Strip } from '../../serving/details/instruments';
+import type { Strip } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/log';
 import { counted } from '../../serving/phrases';
 import { ATTACKS, type Attack, type Layer } from '../attacks';

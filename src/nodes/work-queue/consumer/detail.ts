@@ -8,14 +8,14 @@ import type { List, Slots } from '../../serving/details/slots';
 import type { DeliveryBody } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
 import { CONSUMER, QUEUE } from '../kinds';
-import { deliveryPiece, messageName } from '../pieces';
+import { deliveryItem, messageName } from '../items';
 import { bodyOf, doneTwice, troublesOf } from '../queue/detail-arrows';
 import { booksOf, lostJobs } from '../queue/state';
 import type { ConsumerContext, ConsumerState } from './index';
 
 type Params = ConsumerContext['params'];
 
-const piecesOf = (ids: Iterable<number>, look: List['pieces'][number]['look']): List['pieces'] =>
+const itemsOf = (ids: Iterable<number>, look: List['items'][number]['look']): List['items'] =>
   [...ids].map((id) => ({ text: messageName(id), look }));
 
 /** The jobs of the arrows beside a running consumer. While there are some, they stand in place of its workers. */
@@ -24,7 +24,7 @@ function troubled(seen: Watched<Params>): List | null {
   const queue = seen.named(seen.params.queue).at(0);
   if (!queue || queue.params.delivery === 'atMostOnce') return null;
   const [lost, resent] = [unheard, again].map((jobs) => [...new Set(jobs.map((one) => bodyOf(one).id))]);
-  if (lost.length > 0) return { title: 'It has done these jobs', pieces: piecesOf(lost, 'asks') };
+  if (lost.length > 0) return { title: 'It has done these jobs', items: itemsOf(lost, 'asks') };
   if (resent.length === 0) return null;
   const isRescue = seen.named(String(queue.params.consumers)).some(({ up }) => !up);
   const repeats = doneTwice(seen);
@@ -33,10 +33,10 @@ function troubled(seen: Watched<Params>): List | null {
     return {
       title: `${counted(twice.length, 'job')} done a second time`,
       stress: 'hurts',
-      pieces: piecesOf(twice, 'wrong'),
+      items: itemsOf(twice, 'wrong'),
     };
   const isDone = again.every((one) => answerOf(one)?.status === 'completed');
-  return { title: isDone ? 'Sent again, and done here' : 'Sent again', pieces: piecesOf(resent, 'repeat') };
+  return { title: isDone ? 'Sent again, and done here' : 'Sent again', items: itemsOf(resent, 'repeat') };
 }
 
 /** The jobs that went to a consumer that is down now: lost, or still owed by the queue. */
@@ -67,21 +67,21 @@ function unfinished(seen: Watched<Params>): Slots | null {
       ? {
           title: 'It never said “done”',
           ...(finished.length > 0 && { note: `${open.length} unfinished, ${finished.length} finished` }),
-          pieces: [...piecesOf(open, 'repeat'), ...piecesOf(finished, 'asks')],
+          items: [...itemsOf(open, 'repeat'), ...itemsOf(finished, 'asks')],
         }
       : {
           title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',
-          pieces: piecesOf(kept, isForgotten ? 'wrong' : 'answers'),
+          items: itemsOf(kept, isForgotten ? 'wrong' : 'answers'),
         };
   const list: List =
     gone.length > 0
       ? {
           title: `${counted(gone.length, 'job')} sent here: lost`,
           stress: 'hurts',
-          pieces: piecesOf(gone, 'wrong'),
+          items: itemsOf(gone, 'wrong'),
         }
       : owed;
-  return { is: 'slots', slots: [], more: 0, lists: list.pieces.length > 0 ? [list] : [] };
+  return { is: 'slots', slots: [], more: 0, lists: list.items.length > 0 ? [list] : [] };
 }
 
 export const detail = defineDetail<ConsumerState, Params>({
@@ -91,7 +91,7 @@ export const detail = defineDetail<ConsumerState, Params>({
     seats: (seen) => {
       const [{ state, params, nowUs }, list] = [seen, troubled(seen)];
       if (list) return { is: 'slots', slots: [], more: 0, lists: [list] };
-      const all = seatsOf(state.station, { word: 'worker', limit: params.prefetch, nowUs }, deliveryPiece);
+      const all = seatsOf(state.station, { word: 'worker', limit: params.prefetch, nowUs }, deliveryItem);
       return { ...all, queue: { ...all.queue, says: 'waiting' } };
     },
   },

@@ -90,7 +90,7 @@ export function subscription(seen: Watched): Lent {
   return {
     setting: 'the queue of events',
     said: NO_NUMBER,
-    instruments: [{ is: 'log', form: 'list', shows: 'oldest', most: NEWEST + 2, entries }],
+    widgets: [{ is: 'log', form: 'list', shows: 'oldest', most: NEWEST + 2, entries }],
     arrows: deliveries(seen, poison?.entry.attempts ?? 0),
   };
 }
@@ -121,7 +121,7 @@ export function handler(seen: Watched): Lent {
   return {
     said: NO_NUMBER,
     ...(!isShared && { strip: { is: 'on', says: ['split: a process of its own', 'own process'] } }),
-    instruments: [{ is: 'slots', slots, more: 0, isChain: isShared && isHit }],
+    widgets: [{ is: 'slots', slots, more: 0, isChain: isShared && isHit }],
   };
 }
 
@@ -136,5 +136,5 @@ export function clients(seen: Watched): Lent {
       : [{ ...asks, fate: 'lost' }];
   });
   const lists = [2, 1, 0].map((older) => outcomesOf(seen, older));
-  return { said: NO_NUMBER, instruments: [{ is: 'slots', slots: [], more: 0, lists }], arrows };
+  return { said: NO_NUMBER, widgets: [{ is: 'slots', slots: [], more: 0, lists }], arrows };
 }

@@ -2,31 +2,31 @@
 import { US_PER_MS, type Message } from '../../../kernel/index';
 import type { Entry } from '../../../patterns/work-queue/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
-import type { Piece } from '../../serving/details/instruments';
+import type { Item } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/details/vessel';
 import { lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
-import { messageName } from '../pieces';
+import { messageName } from '../items';
 import { troubledJobs } from './detail-arrows';
 import { clients, handler, subscription } from './detail-poison';
 import { booksOf, lostJobs, type QueueContext, type QueueState } from './state';
 
 type Queue = Seen<QueueState, QueueContext['params']>;
 
-function pileOf<T>(name: string, all: readonly T[], pieceOf: (one: T) => Piece): Vessel {
-  const items = all.slice(0, MOST_ITEMS).map(pieceOf);
+function pileOf<T>(name: string, all: readonly T[], itemOf: (one: T) => Item): Vessel {
+  const items = all.slice(0, MOST_ITEMS).map(itemOf);
   return { is: 'vessel', name, holds: 'items', level: all.length, limit: null, items };
 }
 
-function pieceOf({ message: { id } }: Entry, look: Piece['look']): Piece {
+function itemOf({ message: { id } }: Entry, look: Item['look']): Item {
   return { id, text: messageName(id), look };
 }
 
 function waiting({ state }: Queue): Vessel {
   const books = booksOf(state);
   const all = [...books.waiting, ...books.postponed.map(({ entry }) => entry)];
-  return pileOf('jobs wait', all, (entry) => pieceOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
+  return pileOf('jobs wait', all, (entry) => itemOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
 }
 
 /** The waiting jobs alone and without names, or the place for them while nobody sends any. */
@@ -50,7 +50,7 @@ function backlog(seen: Queue): Vessel {
 function kept({ state, params }: Queue): Vessel {
   const leases = [...booksOf(state).leases.values()].filter(({ atMostOnce }) => !atMostOnce);
   const pile = pileOf('kept until done', leases, ({ entry }) =>
-    pieceOf(entry, entry.attempts > 1 ? 'repeat' : 'answers'),
+    itemOf(entry, entry.attempts > 1 ? 'repeat' : 'answers'),
   );
   if (params.delivery === 'atMostOnce' && leases.length === 0)
     return { ...pile, name: 'copy is kept', isOff: true };
@@ -60,10 +60,10 @@ function kept({ state, params }: Queue): Vessel {
 /** A consumer that is down shows the jobs that were lost with it. */
 function impact(seen: Queue): Vessel[] {
   const [{ dead }, lost] = [booksOf(seen.state), lostJobs(seen.state)];
-  const wrong = (id: number): Piece => ({ id, text: messageName(id), look: 'wrong' });
+  const wrong = (id: number): Item => ({ id, text: messageName(id), look: 'wrong' });
   const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
   const piles = [
-    pileOf('given up', dead, (entry) => pieceOf(entry, 'wrong')),
+    pileOf('given up', dead, (entry) => itemOf(entry, 'wrong')),
     ...(isDown ? [] : [pileOf('jobs lost', lost, wrong)]),
   ];
   return piles
@@ -88,7 +88,7 @@ export const detail = defineDetail<QueueState, QueueContext['params']>({
   },
   lends: { subscription, handler, clients },
   // A job is drawn where it is. The wires show only the acknowledgements.
-  piece: ({ type, role, status }, { params, shows }) =>
+  item: ({ type, role, status }, { params, shows }) =>
     !shows.includes('waiting') &&
     type === 'delivery' &&
     role === 'reply' &&
@@ -96,6 +96,6 @@ export const detail = defineDetail<QueueState, QueueContext['params']>({
     params.delivery !== 'atMostOnce'
       ? { text: 'done', look: 'answers' }
       : null,
-  wires: (sampled) => sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
+  wires: (sampled) => sampled.map((wire) => ({ ...wire, items: wire.items.slice(-1) })),
   arrows: (seen) => (seen.shows.includes('waiting') ? [] : troubledJobs(seen)),
 });

@@ -1,7 +1,7 @@
 /** The detail of a kind with a pool of workers: who is served, and who waits. */
 import type { ParamsOf } from '../../../../kernel/index';
 import { defineDetail, type Seen } from '../../details/contract';
-import { requestPiece } from '../../details/pieces';
+import { requestItem } from '../../details/items';
 import { seatsOf, type Seats } from '../../details/seats';
 import { counted } from '../../phrases';
 import type { Station } from '../../station';
@@ -12,7 +12,7 @@ type Pool = Seen<{ station: Station }, ParamsOf<typeof stationParams>>;
 function seats(seen: Pool): Seats {
   const { state, params, nowUs } = seen;
   return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, (message, worker) =>
-    requestPiece(message, seen, worker === null),
+    requestItem(message, seen, worker === null),
   );
 }
 

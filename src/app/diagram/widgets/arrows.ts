@@ -1,0 +1,259 @@
+/** Draws the messages of the followed case as labelled arrows, each in a row of its own. Pure. */
+import type { Arrow, Opened, DetailsView } from '../../../protocol/messages';
+import { widthOf } from '../../../ui/text-width';
+import type { Box, Point } from '../canvas/geometry';
+import type { Card } from '../layout/types';
+import { disc, group, line, outline, text, type Ink, type Leg, type Mark } from './marks';
+import { cross, inkOf, itemMarks, itemWidth } from './signs';
+import { fitted } from './type';
+
+type Shown = DetailsView['arrows'][number];
+type Label = Omit<Arrow, 'from' | 'to' | 'at'>;
+
+const PILL = 22;
+const HEAD = 8;
+const BADGE = 9;
+/** The height of a row with a label, and of one with a note too. */
+const ROW = { least: 24, noted: 44, most: 84 };
+/** The part of its way after which an arrow ends. */
+const REACH = { 'on-its-way': 0.82, lost: 0.8, 'turned-back': 1 };
+/** The mark of a fault needs so much room on each side of its link. */
+const FAULT = 30;
+/** The most width of an upright arrow with its words. */
+const UPRIGHT = 420;
+/** A shorter upright arrow has no room for words. */
+const WORDLESS = 12;
+
+const along = (from: Point, to: Point, share: number): Point => ({
+  x: from.x + (to.x - from.x) * share,
+  y: from.y + (to.y - from.y) * share,
+});
+const leg = ({ x, y }: Point): Leg => [x, y];
+
+function head(tip: Point, heading: number, stroke: Ink): Mark {
+  const wing = (turn: number): Leg => [
+    tip.x - HEAD * Math.cos(heading + turn),
+    tip.y - HEAD * Math.sin(heading + turn),
+  ];
+  return line([wing(-0.55), leg(tip), wing(0.55)], { stroke, thick: 2 });
+}
+
+/** A wall at the receiver, and the arrow's way back from it, on the side without words. */
+function bounce(to: Point, heading: number, stroke: Ink): Mark[] {
+  const [cos, sin] = [Math.cos(heading), Math.sin(heading)];
+  const side = Math.sign(cos + sin);
+  const at = (before: number, aside: number): Point => ({
+    x: to.x - before * cos - aside * sin,
+    y: to.y - before * sin + aside * cos,
+  });
+  const back = at(20, 11 * side);
+  return [
+    line([leg(at(3, -12)), leg(at(3, 12))], { stroke: 'ink', thick: 4 }),
+    line([leg(at(6, 0)), leg(back)], { stroke, thick: 2 }),
+    head(back, heading + Math.PI - 0.67 * side, stroke),
+  ];
+}
+
+function heavy(from: Point, to: Point, ink: Ink): Mark[] {
+  const length = Math.max(13, Math.hypot(to.x - from.x, to.y - from.y));
+  const neck = along(to, from, 13 / length);
+  const wing = (side: number): Leg => [neck.x + side * (to.y - neck.y), neck.y - side * (to.x - neck.x)];
+  return [
+    line([leg(along(from, to, 3 / length)), leg(neck)], { stroke: ink, thick: 9 }),
+    outline([wing(-0.85), leg(to), wing(0.85)], { fill: ink }),
+  ];
+}
+
+const strokeOf = (arrow: Label): Ink => (arrow.look === 'dim' ? 'ink3' : inkOf(arrow));
+const reachOf = ({ fate, isCut }: Label): number => (isCut ? 0.5 : fate ? REACH[fate] : 1);
+
+function shaft(from: Point, to: Point, arrow: Label): Mark[] {
+  const { fate, isHeavy } = arrow;
+  const stroke = strokeOf(arrow);
+  const [end, heading] = [along(from, to, reachOf(arrow)), Math.atan2(to.y - from.y, to.x - from.x)];
+  if (isHeavy && !fate) return heavy(from, to, stroke);
+  const drawn = line([leg(from), leg(end)], { stroke, thick: 2 });
+  if (!fate) return [drawn, head(end, heading, stroke)];
+  if (fate === 'turned-back') return [drawn, ...bounce(to, heading, stroke)];
+  const rest = line([leg(end), leg(to)], { stroke: 'ink3', dash: [2, 5] });
+  if (fate === 'on-its-way') return [rest, drawn, head(end, heading, stroke)];
+  return [rest, drawn, disc(end, 9, { fill: 'ground' }), ...cross(end, 6, 'you')];
+}
+
+/** Signs have no words, so their arrows get a pill of the same colour. */
+const PILLS: Partial<Record<Arrow['look'], Arrow['look']>> = {
+  refused: 'repeat',
+  failed: 'wrong',
+  gone: 'wrong',
+};
+
+function pill({ text: wordings, look, who }: Label, at: Point, room: number): Mark[] {
+  const item = wordings
+    .split('|')
+    .map((words) => ({ text: words, look: PILLS[look] ?? look, who }))
+    .find((one) => one.text !== '' && itemWidth(one, PILL) <= room);
+  return item ? [group('label', at, itemMarks(item, PILL))] : [];
+}
+
+function badge(order: number, at: Point): Mark[] {
+  const type = { size: 12, isBold: true, ink: 'ground', align: 'middle' } as const;
+  return [disc(at, BADGE, { fill: 'ink' }), text(String(order), at, type)];
+}
+
+function noteOf(
+  { note = '', fate, look }: Label,
+  at: Point,
+  room: number,
+  align: 'start' | 'middle',
+): Mark[] {
+  const ink = fate === 'lost' ? 'you' : inkOf({ look }) === 'bad' ? 'bad' : 'ink2';
+  return fitted(note.split('|'), at, room, { size: 12, ink, align, isBold: ink !== 'ink2' });
+}
+
+/**
+ * One arrow with its words. Words that do not fit are left out.
+ * @param room the height of its row; for an upright arrow the width to its right
+ */
+export function arrowMarks(from: Point, to: Point, arrow: Label, room = ROW.noted): Mark[] {
+  const [length, middle] = [Math.abs(to.x - from.x), along(from, to, 0.5)];
+  const marks = shaft(from, to, arrow);
+  if (length < PILL) {
+    if (Math.hypot(length, to.y - from.y) < WORDLESS) return marks;
+    const type = { size: 12, ink: strokeOf(arrow), isBold: true };
+    const words = fitted(arrow.text.split('|'), { x: middle.x + 14, y: middle.y }, room - 18, type);
+    const x = middle.x + 22 + widthOf(words[0]?.text ?? '', type);
+    return [...marks, ...words, ...noteOf(arrow, { x, y: middle.y }, middle.x + room - x - 8, 'start')];
+  }
+  const last = arrow.fate === 'turned-back' ? 28 : length * (1 - reachOf(arrow)) + HEAD + 3;
+  const label = (first: number): Mark[] =>
+    pill(arrow, along(from, to, (first + length - last) / 2 / length), length - first - last);
+  const numbered = arrow.order === undefined ? [] : label(2 * BADGE + 8);
+  const words =
+    numbered.length > 0
+      ? [...badge(arrow.order ?? 0, along(from, to, (BADGE + 4) / length)), ...numbered]
+      : label(2);
+  const above = { x: middle.x, y: middle.y - 12 };
+  const type = { size: 12, ink: strokeOf(arrow), isBold: true, align: 'middle' } as const;
+  return [
+    ...marks,
+    ...(words.length > 0 ? words : fitted(arrow.text.split('|'), above, length - 4, type)),
+    ...(room >= ROW.noted ? noteOf(arrow, { x: middle.x, y: middle.y + 21 }, length - 4, 'middle') : []),
+  ];
+}
+
+type Span = readonly [first: number, last: number];
+
+/** Where arrows leave two cards: the part of the edge that they share, or else the whole edge of each. */
+function spansOf(a: Span, b: Span, count: number): [Span, Span] {
+  const shared: Span = [Math.max(a[0], b[0]), Math.min(a[1], b[1])];
+  return shared[1] - shared[0] >= count * ROW.least ? [shared, shared] : [a, b];
+}
+
+/** The arrows between two cards, of which `a` is the left or the upper one. */
+function between(a: Box, b: Box, arrows: readonly (Shown & { isBack: boolean })[]): Mark[] {
+  const isLevel = a.x + a.width <= b.x;
+  const edge = ({ x, y, width, height }: Box): Span => (isLevel ? [y, y + height] : [x, x + width]);
+  const spans = spansOf(edge(a), edge(b), arrows.length);
+  const whole = Math.min(...spans.map(([first, last]) => last - first));
+  const kept = isLevel && arrows.some(({ isFaulty }) => isFaulty) ? FAULT : 0;
+  const shown = arrows.slice(-Math.max(1, Math.floor((whole - 2 * kept) / ROW.least)));
+  const pitch = Math.min(isLevel ? ROW.most : UPRIGHT, (whole - 2 * kept) / shown.length);
+  const isPlaced = isLevel && kept === 0 && whole > ROW.most * shown.length;
+  return shown.map((arrow, i) => {
+    const even = (i - (shown.length - 1) / 2) * pitch;
+    const { across } = arrow;
+    const upright = across === undefined ? even - pitch / 2 + 14 : (across - 0.5) * whole;
+    const next = Math.min(1, ...shown.flatMap(({ across: at = 0 }) => (at > (across ?? 1) ? at : [])));
+    const room = isLevel ? pitch : (across === undefined ? pitch : (next - across) * whole) - 14;
+    const level =
+      isPlaced && arrow.at !== undefined ? (arrow.at - 0.5) * whole : even + (even > 0 ? kept : -kept);
+    const [atA, atB] = spans.map(([first, last]) => (first + last) / 2 + (isLevel ? level : upright));
+    const [start, end] = isLevel
+      ? [
+          { x: a.x + a.width, y: atA ?? 0 },
+          { x: b.x, y: atB ?? 0 },
+        ]
+      : [
+          { x: atA ?? 0, y: a.y + a.height },
+          { x: atB ?? 0, y: b.y },
+        ];
+    const marks = arrow.isBack ? arrowMarks(end, start, arrow, room) : arrowMarks(start, end, arrow, room);
+    return group(`${arrow.from} ${arrow.to} ${i}`, { x: 0, y: 0 }, marks);
+  });
+}
+
+function cardOf(cards: readonly Card[], id: string): Card | undefined {
+  return cards.find((card) => card.id === id || card.nodes.includes(id));
+}
+
+/** Tells whether arrows stand for the link between two nodes. */
+export function hasArrows(
+  arrows: readonly Arrow[],
+  cards: readonly Card[],
+  from: string,
+  to: string,
+): boolean {
+  const ends = [cardOf(cards, from), cardOf(cards, to)];
+  return arrows.some((arrow) => {
+    const [a, b] = [cardOf(cards, arrow.from), cardOf(cards, arrow.to)];
+    return a && b && a !== b && ends.includes(a) && ends.includes(b) && areNeighbours(a, b, cards);
+  });
+}
+
+/** The indices of the links that arrows stand for. With each: one of its arrows shows a loss. */
+export function replacedLinks(
+  arrows: readonly Arrow[],
+  cards: readonly Card[],
+  nodes: Opened['nodes'],
+  links: Opened['links'],
+): [number, boolean][] {
+  // A member that is absent has no card, but its links are drawn with those of its group.
+  const shownAs = (id: string): string =>
+    cardOf(cards, id) ? id : (nodes.find((one) => one.id === id)?.group ?? id);
+  const lost = arrows.filter(({ fate, isCut }) => fate === 'lost' && !isCut);
+  return links.flatMap(({ from, to }, link): [number, boolean][] => {
+    const isAmong = (some: readonly Arrow[]): boolean => hasArrows(some, cards, shownAs(from), shownAs(to));
+    return isAmong(arrows) ? [[link, isAmong(lost)]] : [];
+  });
+}
+
+/** No card stands in the gap between the two. */
+function areNeighbours(one: Card, other: Card, cards: readonly Card[]): boolean {
+  const [a, b] = inOrder(one, other);
+  const isLevel = a.x + a.width <= b.x;
+  const isBetween = ({ x, y, width, height }: Card): boolean =>
+    isLevel
+      ? x >= a.x + a.width && x + width <= b.x
+      : y >= a.y + a.height && y + height <= b.y && x < a.x + a.width && x + width > a.x;
+  return !cards.some(isBetween);
+}
+
+function inOrder(a: Card, b: Card): [Card, Card] {
+  const isFirst = a.x + a.width <= b.x || (b.x + b.width > a.x && a.y < b.y);
+  return isFirst ? [a, b] : [b, a];
+}
+
+/** Arrows join neighbours only. Between other cards the link stays as it is. */
+export function drawArrows(arrows: readonly Shown[], cards: readonly Card[]): Mark[] {
+  const pairs = new Map<string, { a: Card; b: Card; own: (Shown & { isBack: boolean })[] }>();
+  for (const arrow of arrows) {
+    const [from, to] = [cardOf(cards, arrow.from), cardOf(cards, arrow.to)];
+    if (!from || !to || from === to || !areNeighbours(from, to, cards)) continue;
+    const [a, b] = inOrder(from, to);
+    const own = [...(pairs.get(`${a.id} ${b.id}`)?.own ?? []), { ...arrow, isBack: from === b }];
+    pairs.set(`${a.id} ${b.id}`, { a, b, own });
+  }
+  return [...pairs.values()].flatMap(({ a, b, own }) => between(a, b, own));
+}
+
+const FATES = {
+  'on-its-way': ' It is on its way.',
+  lost: ' It is lost.',
+  'turned-back': ' It is turned back.',
+};
+
+/** An arrow for a screen reader. */
+export function sayArrow({ from, to, text: wordings, fate, note }: Arrow): string {
+  const why = note ? ` (${note.split('|')[0]})` : '';
+  return `${from} to ${to}: ${wordings.split('|')[0]}${why}.${fate ? FATES[fate] : ''}`;
+}

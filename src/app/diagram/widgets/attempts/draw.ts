@@ -1,0 +1,134 @@
+/** Attempts: a row for each request, with its tries over time. *Now* is at the right, so retries form stairs. */
+import type { Size } from '../../../../ui/use-size';
+import type { Drawer, Named } from '../drawers';
+import { box, group, line, text, type Mark } from '../marks';
+import { cross, diamond, tick } from '../signs';
+import { fitted } from '../type';
+import { formatSpan } from '../../../../ui/format';
+import { drawLanes, sayLanes, type Lanes } from './lanes';
+import { drawParts, sayParts, type Parts } from './parts';
+import { drawRace, sayRace, type Race } from './race';
+import { drawShares, sayShares, type Shares } from './shares';
+
+type Attempts = Exclude<Named<'attempts'>, Lanes | Parts | Race | Shares>;
+type Row = Attempts['rows'][number];
+
+const AXIS = 20;
+const PITCH = { least: 25, most: 36 };
+/** A shorter try is drawn this long, so that its number can be read. */
+const SHORTEST = 18;
+/** A narrower widget has no numbers of requests. */
+const ROOMY = 340;
+
+interface Scale {
+  /** The distance of a time from the beginning of a row. */
+  along: (us: number) => number;
+  /** The room from there to the right edge. */
+  room: number;
+  height: number;
+  nowUs: number;
+}
+
+function endMarks({ end, why }: Row, x: number, room: number): Mark[] {
+  if (end === undefined || room < 16) return [];
+  const at = { x: x + 9, y: 0 };
+  if (end === 'answered') return [tick(at)];
+  const wordings = why === undefined ? ['failed'] : [`failed: ${why} was left`, `${why}: failed`, why];
+  const words = fitted(wordings, { x: x + 21, y: 0 }, room - 21, { ink: 'bad', isBold: true });
+  return [...(why === undefined ? cross(at) : diamond(at, true)), ...words];
+}
+
+function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
+  const marks: Mark[] = [];
+  let end = 0;
+  for (const [i, bar] of row.bars.entries()) {
+    const x = Math.max(along(bar.fromUs), end + (i > 0 ? 2 : 0));
+    const width = Math.max(SHORTEST, along(bar.untilUs ?? nowUs) - x - 2);
+    // A try that has only just begun has no room before now.
+    if (x + width > (i > 0 && bar.untilUs === undefined ? along(nowUs) + 4 : room)) break;
+    const wait = [
+      [end + 3, 0],
+      [x - 3, 0],
+    ] as const;
+    if (x - end > 10) marks.push(line(wait, { stroke: 'ink3', dash: [2, 4] }));
+    const type = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
+    marks.push(
+      box({ x, y: -height / 2, width, height }, 5, { fill: bar.try > 1 ? 'warn' : 'acc' }),
+      ...fitted([`try ${bar.try}`, String(bar.try)], { x: x + width / 2, y: 0 }, width - 3, type),
+    );
+    end = x + width;
+    if (bar.end !== 'error' || i === row.bars.length - 1 || end + 12 > room) continue;
+    marks.push(...cross({ x: end + 7, y: 0 }, 3.5));
+    end += 12;
+  }
+  return [...marks, ...endMarks(row, end + 1, room - end - 1)];
+}
+
+function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number): Mark[] {
+  const left = width >= ROOMY ? 52 : 0;
+  const right = width - (width >= ROOMY ? 62 : 40);
+  const xOf = (us: number): number => right - ((right - left) * (nowUs - us)) / spanUs;
+  const places = Math.max(1, Math.min(10, Math.floor((height - AXIS) / PITCH.least)));
+  const pitch = Math.min(PITCH.most, (height - AXIS) / places);
+  // With fewer places, rows are passed over by their time.
+  const every = Math.ceil(10 / places);
+  const stepOf = ({ bars }: Row): number => Math.floor((10 * (bars[0]?.fromUs ?? 0)) / spanUs);
+  const shown = rows.filter((row) => stepOf(row) % every === 0).slice(-places);
+  const bottom = height - AXIS;
+  const grid = [0, 1, 2, 3, 4, 5].map((i) => {
+    const x = left + ((right - left) * i) / 5;
+    return line(
+      [
+        [x, 0],
+        [x, bottom],
+      ],
+      { stroke: i < 5 ? 'line' : 'link', thick: 1 },
+    );
+  });
+  const axis = [
+    ...fitted([`${formatSpan(spanUs)} ago`], { x: left, y: height - 8 }, right - left - 24, { size: 12 }),
+    text('now', { x: right, y: height - 8 }, { size: 12, align: 'middle' }),
+  ];
+  const step = Math.max(pitch, Math.min(PITCH.most, (bottom * every) / 10, bottom / shown.length));
+  const drawn = shown.flatMap((row, i): Mark[] => {
+    const [x, y] = [xOf(row.bars[0]?.fromUs ?? nowUs), bottom - (shown.length - i - 0.5) * step];
+    const scale = {
+      along: (us: number) => xOf(us) - x,
+      room: width - x,
+      height: Math.min(22, pitch - 5),
+      nowUs,
+    };
+    const name = fitted([`#${row.request}`], { x: 0, y: 0 }, left - 4, { size: 12, ink: 'ink3' });
+    return [
+      group(`name ${row.request}`, { x: 0, y }, name),
+      { ...group(row.request, { x, y }, rowMarks(row, scale)), request: row.request },
+    ];
+  });
+  return [...grid, ...axis, ...drawn];
+}
+
+function say({ rows }: Attempts): string[] {
+  return [
+    'A sample of the last requests, with their tries.',
+    ...rows.map(({ request, bars, end = 'waits', why }) => {
+      const tries = `${bars.length} ${bars.length === 1 ? 'try' : 'tries'}`;
+      return `Request ${request}: ${tries}, ${end}${why === undefined ? '' : `, ${why}`}.`;
+    }),
+  ];
+}
+
+export const drawer: Drawer<Named<'attempts'>> = {
+  wants: () => ({ least: 190, grows: 1 }),
+  draw: (data, place) => {
+    if (data.form === 'race') return drawRace(data, place);
+    if (data.form === 'shares') return drawShares(data, place);
+    if (data.form === 'lanes') return drawLanes(data, place, place.nowUs);
+    return data.form === 'parts' ? drawParts(data, place, place.nowUs) : draw(data, place, place.nowUs);
+  },
+  say: (data) => {
+    if (data.form === 'race') return sayRace(data);
+    if (data.form === 'shares') return sayShares(data);
+    if (data.form === 'lanes') return sayLanes(data);
+    return data.form === 'parts' ? sayParts(data) : say(data);
+  },
+};

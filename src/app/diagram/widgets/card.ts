@@ -1,0 +1,177 @@
+/** Draws what is in an opened card: its head, and its widgets side by side. Pure. */
+import { formatRate } from '../../../scenario/signal-format';
+import type { CardDetail, Widget, LabelledValue, SummaryView, DetailsView } from '../../../protocol/messages';
+import { readingOf, stateOf } from '../canvas/card-words';
+import type { Box } from '../canvas/geometry';
+import type { Size } from '../../../ui/use-size';
+import { drawerOf, widgetsOf } from './drawers';
+import { box, group, text, type Ink, type Mark, type Type } from './marks';
+import { withStrip } from './strip';
+import { widthOf } from '../../../ui/text-width';
+import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValueWords } from './type';
+
+export interface CardAsk extends Size {
+  summary: SummaryView;
+  /** The user's fault on the node that its summary does not show, in words; empty for none. */
+  fault: string;
+  details: DetailsView;
+}
+
+const PAD = 14;
+const GAP = 16;
+/** The glyph stands left of the name, and the button that closes the card at the right. */
+const BESIDE = { glyph: 24, button: 26 };
+/** A lower card that is wide enough has its head at the left of the widgets. */
+const LOW = { height: 132, width: 480, head: 156 };
+/** A still lower one has no room below its head, so it may be narrower. */
+const FLAT = { height: 50, width: 420 };
+const NAME: Type = { size: 17, ink: 'ink', isBold: true };
+
+/** The middle of the line of the name, where the glyph and the button stand too. */
+export function headY({ height }: Size): number {
+  return height < LOW.height ? Math.min(20, height / 2) : 24;
+}
+
+interface Head {
+  id: string;
+  state: string;
+  stateType: Type;
+  said: LabelledValue | null;
+  /** The state is a role, on a chip of this colour. */
+  chip?: Ink;
+}
+
+/** A fault takes the place of the settings. */
+function headOf({ summary, fault, details, width }: CardAsk): Head {
+  const { noun = '', setting = '', chip = '', said }: Partial<CardDetail> = details.cards[summary.id] ?? {};
+  const [state, tone] = stateOf(summary, fault);
+  const { value, unit } = summary.headline;
+  // A client's own rate has another window than the signals, and would contradict them.
+  const headline =
+    summary.signals && unit === '/s'
+      ? { value: formatRate(summary.signals.throughput), says: 'req/s' }
+      : { value: readingOf(value, unit), says: unit };
+  const isFaulty = summary.life === 'down' || tone === 'chosen';
+  return {
+    id: noun !== '' && width >= 260 ? `${noun} ${summary.id}` : summary.id,
+    state: isFaulty ? state : chip || setting,
+    stateType: isFaulty
+      ? { ink: 'you', isBold: true, size: 15 }
+      : chip
+        ? { size: 12, ink: summary.leads ? 'on-acc' : 'ink' }
+        : {},
+    ...(!isFaulty && chip && { chip: summary.leads ? 'acc' : 'line2' }),
+    said: summary.life === 'down' ? null : (said ?? headline),
+  };
+}
+
+function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mark[], Box] {
+  const [y, left, right] = [headY(size), PAD + BESIDE.glyph, size.width - PAD - BESIDE.button];
+  const nameEnd = left + widthOf(id, NAME) + 12;
+  const large = size.height < LOW.height ? 18 : 24;
+  const saidRoom =
+    said && !(chip && labelledValueWords(said) === '') ? labelledValueWidth(said, large) + 12 : 0;
+  const marks: Mark[] = [text(id, { x: left, y }, NAME)];
+  let below = y + large / 2 + 6;
+  const isBeside = nameEnd + saidRoom <= right + 12;
+  if (said && isBeside) marks.push(...labelledValueMarks(said, { x: right, y }, large, 'end'));
+  const beside = fitted(
+    [state],
+    { x: nameEnd, y: y + 1 },
+    right - nameEnd - (isBeside ? saidRoom : 0),
+    stateType,
+  );
+  if (chip && beside.length > 0)
+    marks.push(
+      box({ x: nameEnd - 6, y: y - 9, width: widthOf(state, stateType) + 12, height: 20 }, 10, {
+        fill: chip,
+      }),
+    );
+  marks.push(...beside);
+  // A fault is always told. The settings get a line of their own only where the card is high.
+  if (beside.length === 0 && state !== '' && (stateType.isBold || size.height >= 2.5 * LOW.height)) {
+    marks.push(...fitted([state], { x: PAD, y: below + 5 }, size.width - 2 * PAD, stateType));
+    below += 20;
+  }
+  if (said && !isBeside && size.height >= LOW.height && saidRoom <= size.width - PAD) {
+    marks.push(...labelledValueMarks(said, { x: PAD, y: below + 10 }, large));
+    below += 30;
+  }
+  const bottom = size.height < LOW.height ? 8 : 12;
+  return [marks, { x: PAD, y: below, width: size.width - 2 * PAD, height: size.height - below - bottom }];
+}
+
+function headAtLeft({ id, state, stateType, said }: Head, size: Size): [Mark[], Box] {
+  const [y, left] = [headY(size), PAD + BESIDE.glyph];
+  const width = Math.max(LOW.head, left + widthOf(id, NAME) + 8);
+  const marks: Mark[] = [text(id, { x: left, y }, NAME)];
+  const hasSaid =
+    said !== null &&
+    labelledValueWords(said) !== '' &&
+    labelledValueWidth(said, 18) <= width - PAD &&
+    size.height >= (stateType.isBold ? 84 : 58);
+  const lines = Math.floor((size.height - y - 16 - (hasSaid ? 24 : 0)) / 16);
+  marks.push(...paragraph(state, { x: PAD, y: y + 20 }, width - PAD - 4, lines, stateType));
+  if (hasSaid) marks.push(...labelledValueMarks(said, { x: PAD, y: size.height - 17 }, 18));
+  const right = size.width - PAD - BESIDE.button;
+  return [marks, { x: width + 6, y: 8, width: right - width - 6, height: size.height - 16 }];
+}
+
+/** The boxes of the widgets. Where they do not fit side by side they stand one below the other, or the last is left out. */
+function boxesFor(widgets: readonly Widget[], room: Box): Box[] {
+  const wants = widgets.map((one) => drawerOf(one)?.wants(one, room.height) ?? { least: 0, grows: 1 });
+  const spare = room.width - GAP * (wants.length - 1) - wants.reduce((sum, { least }) => sum + least, 0);
+  if (spare < 0 && wants.length > 1) {
+    const height = (room.height - GAP * (wants.length - 1)) / wants.length;
+    if (height < 96) return boxesFor(widgets.slice(0, -1), room);
+    return wants.map((_, i) => ({ ...room, y: room.y + i * (height + GAP), height }));
+  }
+  const growth = wants.reduce((sum, { grows }) => sum + grows, 0);
+  let { x } = room;
+  return wants.map(({ least, grows }) => {
+    const width = least + spare * (growth > 0 ? grows / growth : 1 / wants.length);
+    x += width + GAP;
+    return { ...room, x: x - width - GAP, width };
+  });
+}
+
+/** The drawing of a card that is a phone; null for other cards, and while there is a fault to tell. */
+export function drawPhone(ask: CardAsk): Mark[] | null {
+  const [only, other] = ask.details.cards[ask.summary.id]?.widgets ?? [];
+  if (!only || other || ask.height < ask.width || headOf(ask).stateType.isBold) return null;
+  return drawerOf(only)?.asPhone?.(only, ask, ask.summary) ?? null;
+}
+
+export function drawDetail(ask: CardAsk): Mark[] {
+  const phone = drawPhone(ask);
+  if (phone) return phone;
+  const { summary, details, width, height } = ask;
+  const { widgets = [], strip } = details.cards[summary.id] ?? {};
+  const side = widgets.map((one) => drawerOf(one)?.headSide?.(one)).find(Boolean);
+  const isLow =
+    (side ? side === 'left' : height < LOW.height) &&
+    width >= (height < FLAT.height ? FLAT.width : LOW.width);
+  const [head, free] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
+  const [foot, room] = withStrip(strip, free);
+  const all = widgetsOf(details);
+  const drawn = boxesFor(widgets, room).flatMap(({ x, y, ...size }, i) => {
+    const data = widgets[i];
+    if (!data) return [];
+    const place = {
+      ...size,
+      nowUs: details.nowUs,
+      alike: all.filter(({ is }) => is === data.is),
+      signals: summary.signals,
+    };
+    return group(`${data.is} ${i}`, { x, y }, drawerOf(data)?.draw(data, place) ?? []);
+  });
+  return [...head, ...drawn, ...foot];
+}
+
+/** The same for screen readers: the head, and for each widget a sentence and the entries of a list. */
+export function sayDetail(ask: CardAsk): (readonly string[])[] {
+  const { state, said } = headOf(ask);
+  const { widgets = [], strip } = ask.details.cards[ask.summary.id] ?? {};
+  const head = [state, said && labelledValueWords(said), strip?.says[0]].filter(Boolean).join('; ');
+  return [[head], ...widgets.map((one) => drawerOf(one)?.say(one, ask.details.nowUs) ?? [])];
+}

@@ -1,0 +1,183 @@
+/** Coins: two purses with the coins of one payment, below them its steps, and at the bottom all coins that were lost. */
+import type { Box, Point } from '../../canvas/geometry';
+import type { Size } from '../../../../ui/use-size';
+import type { Drawer, Named } from '../drawers';
+import { box, group, line, ORIGIN, text, type Ink, type Mark, type Type } from '../marks';
+import { cross, itemMarks, itemWidth } from '../signs';
+import { fitted, labelledValueMarks, labelledValueWidth, labelledValueWords, STRESS } from '../type';
+import { SHAPE_HEIGHT, shapeMarks } from './shape';
+
+type Coins = Named<'coins'>;
+
+/** In a lower place the words stand beside the purses, and the steps are left out. */
+const LOW = 220;
+const WITH_SHAPE = 360;
+const BOLD: Type = { size: 15, ink: 'ink', isBold: true };
+
+/** A stack that stands on the origin. */
+function stack(amount: number, { width, height }: Size, fill: Ink): Mark[] {
+  const pitch = height / amount;
+  return Array.from({ length: amount }, (_, i) => {
+    const x = -width / 2 + (((i * 2) % 3) - 1) * width * 0.03;
+    return box({ x, y: -(i + 1) * pitch, width, height: pitch * 0.78 }, pitch, { fill });
+  });
+}
+
+function arrow(from: Point, x: number, stroke: Ink): Mark[] {
+  const [{ y }, back] = [from, 7 * Math.sign(from.x - x)];
+  const paint = { stroke, thick: 2 };
+  return [
+    line(
+      [
+        [from.x, y],
+        [x, y],
+      ],
+      paint,
+    ),
+    line(
+      [
+        [x + back, y - 6],
+        [x, y],
+        [x + back, y + 6],
+      ],
+      paint,
+    ),
+  ];
+}
+
+function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Mark[] {
+  const hasPlaces = height >= 84;
+  const nameSize = hasPlaces && width >= 160 ? 15 : 13;
+  const floor = height - (hasPlaces ? 43 : 17);
+  const size = { width: Math.min(54, width * 0.22), height: floor - 6 };
+  const [left, right, y] = [width * 0.2, width * 0.8, floor - size.height / 2];
+  const x = { kept: left, given: right, lost: width / 2 }[are];
+  const ends = purses.flatMap(({ name, place, isDown }, i) => {
+    const middle = i === 0 ? left : right;
+    const type: Type = { align: 'middle', ink: isDown ? 'you' : 'ink2', isBold: isDown };
+    const where = isDown ? [`${place} is down`, 'down'] : [`on ${place}`, place];
+    const empty = { x: middle - size.width / 2, y: floor - size.height, ...size };
+    return [
+      ...(middle === x ? [] : [box(empty, 6, { stroke: are === 'lost' ? 'bad' : 'link', dash: [4, 4] })]),
+      text(
+        name,
+        { x: middle, y: floor + (hasPlaces ? 14 : 10) },
+        { ...BOLD, size: nameSize, align: 'middle' },
+      ),
+      ...(hasPlaces ? fitted(where, { x: middle, y: floor + 33 }, width * 0.4, type) : []),
+    ];
+  });
+  const [from, to] = [left + size.width / 2 + 10, right - size.width / 2 - 10];
+  const coins = group('coins', { x, y: floor }, stack(amount, size, are === 'lost' ? 'bad' : 'acc'));
+  if (are === 'lost') {
+    const word = text(
+      'lost',
+      { x, y: floor + (hasPlaces ? 14 : 10) },
+      { ...BOLD, size: nameSize, ink: 'bad', align: 'middle' },
+    );
+    return [...ends, coins, word];
+  }
+  const label = are === 'given' ? `${amount} coins` : 'coins stay';
+  return [
+    ...ends,
+    coins,
+    ...arrow({ x: from, y }, are === 'given' ? to : to - 18, are === 'given' ? 'acc' : 'link'),
+    ...(are === 'given' ? [] : cross({ x: to - 5, y }, 5, 'you')),
+    ...(hasPlaces
+      ? fitted([label], { x: width / 2, y: y - 22 }, to - from, { ...BOLD, align: 'middle' })
+      : []),
+  ];
+}
+
+/** The name of a step, with its items beside it or, where they do not fit there, below it. */
+function stepMarks({ name, items }: Coins['steps'][number], room: Box): Mark[] {
+  const isBeside = room.width >= 230;
+  const [size, middle] = [isBeside ? 26 : 20, room.y + room.height / 2];
+  const widths = items.map((item) => itemWidth(item, size) + 4);
+  let x = room.x + (isBeside ? room.width - widths.reduce((a, b) => a + b, 0) + 4 : 0);
+  const marks = items.flatMap((item, i) => {
+    const at = { x: x + (widths[i] ?? 0) / 2 - 2, y: middle + (isBeside ? 0 : 9) };
+    x += widths[i] ?? 0;
+    return x > room.x + room.width + 12 ? [] : group(`${name} ${i}`, at, itemMarks(item, size));
+  });
+  return [
+    text(name, { x: room.x, y: middle - (isBeside ? 0 : 10) }, { ...BOLD, size: isBeside ? 15 : 13 }),
+    ...marks,
+  ];
+}
+
+const frameType = ({ frame }: Coins): Type => ({ ...BOLD, ink: frame.isOn ? 'ink' : 'you' });
+const verdictType = ({ verdict }: Coins): Type => ({ ...BOLD, ink: STRESS[verdict.stress] });
+
+function frameMarks(data: Coins, room: Box): Mark[] {
+  const { frame, steps, verdict } = data;
+  const [x, width] = [room.x + 10, room.width - 20];
+  const high = (room.height - 54) / Math.max(1, steps.length);
+  return [
+    box(room, 12, frame.isOn ? { stroke: 'ink', thick: 2 } : { stroke: 'you', dash: [5, 4] }),
+    ...fitted([frame.name], { x, y: room.y + 16 }, width + 6, frameType(data)),
+    ...steps.flatMap((step, i) => stepMarks(step, { x, y: room.y + 27 + i * high, width, height: high })),
+    ...fitted(verdict.words, { x, y: room.y + room.height - 15 }, width + 6, verdictType(data)),
+  ];
+}
+
+function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
+  const said =
+    labelledValueWidth(lost, 24) <= width ? lost : { ...lost, says: lost.says.replace(/^\S+ /, '') };
+  const pitch = Math.max(8, Math.min(30, width / Math.max(1, lost.value)));
+  const count = height < 54 ? 0 : Math.min(lost.value, Math.floor(width / pitch));
+  const coins = stack(amount, { width: pitch - 4, height: height - 32 }, 'bad');
+  return [
+    ...labelledValueMarks(said, { x: 0, y: y + 15 }, 24),
+    ...Array.from({ length: count }, (_, i) =>
+      group(`lost ${i}`, { x: (i + 0.5) * pitch, y: y + height }, coins),
+    ),
+  ];
+}
+
+/** The words stand beside the purses, or below them where the place is narrow. */
+function drawLow(data: Coins, { width, height }: Size): Mark[] {
+  const isNarrow = width < 270 && height >= 110;
+  const purses = isNarrow
+    ? { width, height: height - 60 }
+    : { width: Math.min(260, width * 0.46), height: Math.min(height, 130) };
+  const [x, y, pitch] = isNarrow
+    ? [0, height - 27, 19]
+    : [purses.width + 8, height / 2, Math.min(24, height / 3)];
+  const at = (row: number): Point => ({ x, y: y + row * pitch });
+  const small = { size: height < 70 || isNarrow ? 13 : 15 };
+  const lost: Type = { ...small, ink: STRESS[data.lost.stress ?? 'calm'] };
+  return [
+    ...purseMarks(data, purses),
+    ...fitted([data.frame.name], at(-1), width - x, { ...frameType(data), ...small }),
+    ...fitted(data.verdict.words, at(0), width - x, { ...verdictType(data), ...small }),
+    ...fitted([labelledValueWords(data.lost)], at(1), width - x, lost),
+  ];
+}
+
+function drawHigh(data: Coins, { width, height }: Size): Mark[] {
+  const steps = Math.min(140, height * 0.53);
+  const lost = Math.max(30, Math.min(76, height - steps - 136));
+  const purses = Math.min(150, height - steps - lost - 16);
+  return [
+    group('purses', ORIGIN, purseMarks(data, { width, height: purses })),
+    ...frameMarks(data, { x: 1, y: purses + 8, width: width - 2, height: steps }),
+    ...lostMarks(data, { x: 0, y: purses + steps + 16, width, height: lost }),
+  ];
+}
+
+function draw(data: Coins, { width, height }: Size): Mark[] {
+  if (height < LOW) return drawLow(data, { width, height });
+  if (height < WITH_SHAPE) return drawHigh(data, { width, height });
+  const below = drawHigh(data, { width, height: height - SHAPE_HEIGHT });
+  return [...shapeMarks(data.shape, width), group('below', { x: 0, y: SHAPE_HEIGHT }, below)];
+}
+
+export const drawer: Drawer<Coins> = {
+  wants: () => ({ least: 190, grows: 1 }),
+  draw,
+  say: ({ amount, are, frame, steps, verdict, lost }) => [
+    `${frame.name}: ${amount} coins are ${are}. ${verdict.words[0] ?? ''}. ${labelledValueWords(lost)}.`,
+    ...steps.map(({ name, items }) => `${name}: ${items.map((item) => item.text).join(', ')}.`),
+  ],
+};

@@ -1,0 +1,242 @@
+/** Gates: posts in the order of the checks, and a lane for each sender that ends where it is refused. */
+import type { Size } from '../../../../ui/use-size';
+import type { Drawer, Named } from '../drawers';
+import {
+  around,
+  box,
+  disc,
+  group,
+  line,
+  text,
+  type Ink,
+  type Leg,
+  type Mark,
+  type Paint,
+  type Type,
+} from '../marks';
+import { tick } from '../signs';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph } from '../type';
+import { tableMarks } from './table';
+
+type Gates = Named<'gates'>;
+type Lane = Gates['lanes'][number];
+
+const LANE = { least: 26, withPill: 46, most: 120 };
+const WHO: Type = { size: 15, isBold: true };
+const PILL: Type = { size: 14, ink: 'on-acc', isBold: true, align: 'middle' };
+/** From this width on a lane shows what it carries. */
+const WIDE = 520;
+/** From this width on its words are large. */
+const LARGE = 760;
+const QUOTE = 100;
+/** The edge and the head of the card, through which the wire of a gate leaves. */
+const CARD = { pad: 14, head: 42 };
+/** In a low lane the name stands left of the pill, and has so much room. */
+const NAME_BESIDE = 104;
+
+interface Grid extends Size {
+  /** The width of the names, the distance of the posts, and the height of a lane. */
+  names: number;
+  pitch: number;
+  lane: number;
+  xOf: (gate: number) => number;
+}
+
+const thickOf = ({ perSec = 0 }: Lane, grid: Grid): number =>
+  Math.min(grid.lane / 3, 16, 2 + Math.sqrt(perSec) / 2);
+
+const stroke = (from: Leg, to: Leg, ink: Ink, thick = 2): Mark => line([from, to], { stroke: ink, thick });
+
+/** The names above the posts: in one row where all fit, or else in two by turns. */
+function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane'>): [Mark[], number] {
+  const fits = (size: number): boolean =>
+    gates.every(({ name }) =>
+      name.split('|').some((one) => widthOf(one, { size, isBold: true }) <= pitch - 4),
+    );
+  const size = (width >= LARGE ? [18, 15, 13] : [15, 13]).find(fits);
+  const hasHints = size !== undefined && height >= 130;
+  const marks = gates.flatMap(({ name, hint, isOff }, i) => {
+    const [x, ink] = [xOf(i), isOff ? ('you' as const) : ('ink' as const)];
+    const room = Math.min((size ? pitch : 2 * pitch) - 3, 2 * (width - x));
+    const at = { x, y: 9 + (size ? 0 : (i % 2) * 15) };
+    const under: Type = isOff ? { size: 15, ink, isBold: true } : { size: size === 18 ? 15 : 12 };
+    return [
+      ...fitted(name.split('|'), at, room, { size: size ?? 12, ink, isBold: true, align: 'middle' }),
+      ...(hasHints
+        ? fitted([isOff ? 'off' : (hint ?? '')], { x, y: 29 }, room, { ...under, align: 'middle' })
+        : []),
+    ];
+  });
+  return [marks, hasHints ? 42 : size ? 20 : 34];
+}
+
+/** The name of the sender. Where there is room, it stands above a pill with what the sender carries. */
+function senderMarks(own: Lane, ink: Ink, grid: Grid): Mark[] {
+  const [{ who, small = '', carries }, { names, lane }, thick] = [own, grid, thickOf(own, grid)];
+  const [wide, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, WHO) + 6];
+  if (carries && lane < LANE.withPill && NAME_BESIDE + wide <= names)
+    return [
+      stroke([NAME_BESIDE + wide, 0], [names + 4, 0], ink, thick),
+      box({ x: NAME_BESIDE, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
+      text(carries, { x: NAME_BESIDE + wide / 2, y: 0 }, PILL),
+      ...fitted([`${who} ${small}`, who], { x: 0, y: 0 }, NAME_BESIDE - 4, { ...WHO, ink }),
+    ];
+  if (carries && wide <= names && lane >= LANE.withPill)
+    return [
+      stroke([wide, 0], [names + 4, 0], ink, thick),
+      box({ x: 0, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
+      text(carries, { x: wide / 2, y: 0 }, PILL),
+      ...fitted([who], { x: 0, y: -21 }, names, { ...WHO, ink }),
+      ...fitted([small], { x: name, y: -21 }, names - name, { size: 15, ink: 'ink' }),
+    ];
+  const below = lane >= 36 ? fitted([small], { x: 0, y: 9 }, names - 4) : [];
+  const from = Math.max(name, widthOf(small) + 6);
+  return [
+    ...(from < names ? [stroke([from + thick / 2, 0], [names + 4, 0], ink, thick)] : []),
+    ...fitted([who], { x: 0, y: below.length > 0 ? -8 : 0 }, names, { ...WHO, ink }),
+    ...below,
+  ];
+}
+
+/** The words at the end of a lane. */
+function endMarks(ends: readonly string[], x: number, ink: Ink, { width, lane }: Grid): Mark[] {
+  const type: Type = { size: width >= LARGE ? 18 : 15, ink, isBold: true };
+  for (const words of ends) {
+    const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 44 ? 2 : 1, type);
+    if (lines.length > 0) return lines.map((one) => ({ ...one, y: one.y - (lines.length - 1) * 10 }));
+  }
+  return [];
+}
+
+function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
+  const { passed, skips = [], isHarmful, exception, ends, hasFailed } = lane;
+  const { xOf } = grid;
+  const [ink, isStopped] = [isHarmful ? ('bad' as const) : ('acc' as const), passed < gates.length];
+  const end = isStopped ? xOf(passed) : xOf(gates.length - 1) + (grid.width >= LARGE ? 44 : 22);
+  const ticks = gates.slice(0, passed).flatMap(({ isOff }, i) => {
+    const at = { x: xOf(i), y: 0 };
+    return isOff || skips.includes(i)
+      ? []
+      : [disc(at, 11, { fill: 'panel', stroke: ink, thick: 2 }), tick(at, ink)];
+  });
+  const last = isStopped
+    ? [box(around({ x: end, y: 0 }, 12, Math.min(44, grid.lane - 4)), 4, { fill: 'ink' })]
+    : [-6, 6].map((y) => stroke([end - 8, y], [end, 0], ink));
+  const why = exception !== undefined && grid.lane >= 56 && !isStopped ? [exception] : [];
+  const whyAt = { x: end - 2, y: 19 };
+  const whyType: Type = { ink: 'warn', isBold: true, align: 'end' };
+  const plate = {
+    x: end - widthOf(why[0] ?? '', whyType) - 4,
+    y: 11,
+    width: widthOf(why[0] ?? '', whyType) + 4,
+    height: 16,
+  };
+  const isBad = hasFailed === true || isStopped !== (isHarmful === true);
+  return [
+    stroke([grid.names + 4, 0], [end, 0], ink, thickOf(lane, grid)),
+    ...senderMarks(lane, ink, grid),
+    ...ticks,
+    ...last,
+    ...why.flatMap((words) => [box(plate, 3, { fill: 'panel' }), text(words, whyAt, whyType)]),
+    ...endMarks(ends, end + (isStopped ? 14 : 7), isBad ? 'bad' : isHarmful ? 'ok' : 'ink', grid),
+  ];
+}
+
+/** Where room is short, the lanes that are refused or do harm stay. */
+function chosen({ gates, lanes }: Gates, most: number): Lane[] {
+  const isPlain = ({ passed, isHarmful }: Lane): number => Number(passed === gates.length && !isHarmful);
+  const kept = lanes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, most);
+  return lanes.filter((lane) => kept.includes(lane));
+}
+
+/** The text large, between the words around it. */
+function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
+  const { title, text: typed, after, isHarmful, isApart } = quote;
+  const pad = isApart ? 12 : 2;
+  const gap = isApart && quote.before !== '' ? 10 : 0;
+  const fit = quote.before
+    .split('|')
+    .flatMap((before) => ([26, 20, 15] as const).map((size) => ({ before, size })))
+    .find(({ before, size }) => widthOf(before + typed + after, { size, isBold: true }) + 60 <= width);
+  if (!fit) return [];
+  const { before, size } = fit;
+  const [type, y] = [{ size, ink: 'ink', isBold: true } as const, 54];
+  const [x, wide] = [14 + widthOf(before, type) + pad + gap, widthOf(typed, type)];
+  const frame = { x: x - pad + 2, y: y - 19, width: wide + 2 * pad - 4, height: 38 };
+  return [
+    box({ x: 0, y: 0, width, height: QUOTE - 14 }, 10, { fill: 'ground' }),
+    ...fitted([title], { x: 14, y: 18 }, width - 28, { size: 15 }),
+    ...(isApart ? [box(frame, 8, { stroke: 'acc', fill: 'acc2' })] : []),
+    text(before, { x: x - pad - gap, y }, { ...type, align: 'end' }),
+    text(typed, { x, y }, { ...type, ink: isApart ? 'ink' : isHarmful ? 'bad' : 'acc' }),
+    text(after, { x: x + wide + pad, y }, type),
+  ].filter((mark) => mark.is !== 'text' || mark.text !== '');
+}
+
+/** A post has an item for each lane that gets as far, so that no words cross it. */
+function postMarks({ isOff }: Gates['gates'][number], reached: readonly number[], height: number): Mark[] {
+  const paint: Paint = isOff ? { stroke: 'you', dash: [6, 5], thick: 2 } : { fill: 'line2' };
+  return reached.map((y) => box(around({ x: 0, y }, 12, Math.max(0, height - 4)), 4, paint));
+}
+
+function drawLanes(data: Gates, { width, height }: Size): Mark[] {
+  const { gates } = data;
+  const wanted = data.lanes.map(({ who, carries = '' }) =>
+    width < WIDE
+      ? widthOf(who, WHO)
+      : Math.max(width >= LARGE + 200 ? 236 : 132, widthOf(who, WHO), widthOf(carries, PILL) + 16),
+  );
+  const names = Math.min(width / 4, Math.max(48, ...wanted));
+  const behind = width < WIDE ? Math.max(44, width / 7) : width / 5;
+  const pitch = (width - names - behind) / Math.max(1, gates.length);
+  const callsAt = (gate: number) => (width >= WIDE && height >= 130 ? gates[gate]?.calls : undefined);
+  const xOf = (gate: number): number => {
+    const calls = callsAt(gate);
+    return calls ? calls.at * (width + 2 * CARD.pad) - CARD.pad - 1 : names + 4 + (gate + 0.5) * pitch;
+  };
+  const across = { width, height, names, pitch, xOf };
+  const wires = gates.flatMap((_, i) => {
+    const calls = callsAt(i);
+    return calls
+      ? stroke([xOf(i), -6], [xOf(i), -CARD.head], calls.isFlood ? 'bad' : 'acc', calls.isFlood ? 9 : 2)
+      : [];
+  });
+  const [titles, top] = heads(data, across);
+  const lanes = chosen(data, Math.max(0, Math.floor((height - top) / LANE.least)));
+  const grid = { ...across, lane: Math.min(LANE.most, (height - top) / Math.max(1, lanes.length)) };
+  const yOf = (i: number): number => top + (i + 0.5) * grid.lane;
+  const posts = gates.map((gate, at) => {
+    const reached = lanes.flatMap(({ passed }, i) => (passed >= at ? [yOf(i)] : []));
+    const marks = postMarks(gate, lanes.length > 0 ? reached : [yOf(0)], grid.lane);
+    return group(gate.name, { x: grid.xOf(at), y: 0 }, marks);
+  });
+  const rows = lanes.map((lane, i) => group(`lane ${i}`, { x: 0, y: yOf(i) }, laneMarks(lane, data, grid)));
+  return [...wires, ...titles, ...posts, ...rows];
+}
+
+function draw(data: Gates, { width, height }: Size): Mark[] {
+  const quote = data.quote && height >= QUOTE + (data.table ? 110 : 140) ? quoteMarks(data.quote, width) : [];
+  const y = quote.length > 0 ? QUOTE : 0;
+  const rest = { width, height: height - y };
+  return [
+    ...quote,
+    group('lanes', { x: 0, y }, data.table ? tableMarks(data.table, rest) : drawLanes(data, rest)),
+  ];
+}
+
+function say({ gates, lanes, table }: Gates): string[] {
+  if (table)
+    return [table.title, ...table.rows.map(({ cells, says }) => [...cells, says.split('|')[0]].join(', '))];
+  const names = gates.map(({ name, isOff }) => `${name.split('|')[0] ?? ''}${isOff ? ' (off)' : ''}`);
+  return [
+    `Checks in their order: ${names.join(', ')}`,
+    ...lanes.map(({ who, small, carries, passed, ends }) =>
+      [who, small, carries, passed < names.length ? `stopped at ${names[passed] ?? ''}` : 'passes', ends[0]]
+        .filter(Boolean)
+        .join(', '),
+    ),
+  ];
+}
+
+export const drawer: Drawer<Named<'gates'>> = { wants: () => ({ least: 300, grows: 3 }), draw, say };

@@ -1,0 +1,110 @@
+/**
+ * What widgets draw with. A drawing is plain data, so the page, a film and a test all get the same one. Lengths are
+ * CSS pixels.
+ */
+import type { Box, Point } from '../canvas/geometry';
+import type { Ink } from '../../../ui/colours';
+
+export type { Ink };
+
+export interface Paint {
+  fill?: Ink;
+  /** The opacity of the fill. */
+  tint?: number;
+  stroke?: Ink;
+  /** The width of the stroke; 1.5 when left out. */
+  thick?: number;
+  dash?: readonly [drawn: number, free: number];
+}
+
+/** A point to which a path leads straight, or the two handles and the end of a curve. */
+export type Leg = readonly [x: number, y: number] | readonly [number, number, number, number, number, number];
+
+export interface Shape extends Paint {
+  is: 'shape';
+  legs: readonly Leg[];
+  isClosed: boolean;
+}
+
+export interface Type {
+  /** 12 at least, and 13 when left out. A word that carries the lesson has 15 or more. */
+  size?: number;
+  /** `ink2` when left out. */
+  ink?: Ink;
+  isBold?: boolean;
+  align?: 'start' | 'middle' | 'end';
+}
+
+/** `y` is the middle of the line. */
+export interface Text extends Point, Type {
+  is: 'text';
+  text: string;
+}
+
+/** Many discs of one size, as pairs of x and y. */
+export interface Dots {
+  is: 'dots';
+  places: readonly number[];
+  radius: number;
+  fill: Ink;
+}
+
+/** Marks that move together. It glides when a group with the same key had another place before, and fades in when it is new. */
+export interface Group extends Point {
+  is: 'group';
+  key: string | number;
+  marks: readonly Mark[];
+  /** In degrees, clockwise. */
+  turn?: number;
+  /** The number of the request about which a click asks *Why?* */
+  request?: number;
+}
+
+export type Mark = Shape | Text | Dots | Group;
+
+export function line(legs: readonly Leg[], paint: Paint): Shape {
+  return { is: 'shape', legs, isClosed: false, ...paint };
+}
+
+export function outline(legs: readonly Leg[], paint: Paint): Shape {
+  return { is: 'shape', legs, isClosed: true, ...paint };
+}
+
+/** The distance of the handles of a quarter circle from its corner, as a part of the radius. */
+const ROUND = 0.448;
+
+export function box({ x, y, width, height }: Box, radius: number, paint: Paint): Shape {
+  const r = Math.max(0, Math.min(radius, width / 2, height / 2));
+  const [right, bottom, k] = [x + width, y + height, r * ROUND];
+  const legs: Leg[] = [
+    [x + r, y],
+    [right - r, y],
+    [right - k, y, right, y + k, right, y + r],
+    [right, bottom - r],
+    [right, bottom - k, right - k, bottom, right - r, bottom],
+    [x + r, bottom],
+    [x + k, bottom, x, bottom - k, x, bottom - r],
+    [x, y + r],
+    [x, y + k, x + k, y, x + r, y],
+  ];
+  return outline(legs, paint);
+}
+
+/** The box of this size around a point. */
+export function around({ x, y }: Point, width: number, height = width): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export function disc(middle: Point, radius: number, paint: Paint): Shape {
+  return box(around(middle, 2 * radius), radius, paint);
+}
+
+export function text(words: string, { x, y }: Point, type: Type = {}): Text {
+  return { is: 'text', text: words, x, y, ...type };
+}
+
+export function group(key: Group['key'], { x, y }: Point, marks: readonly Mark[]): Group {
+  return { is: 'group', key, x, y, marks };
+}
+
+export const ORIGIN: Point = { x: 0, y: 0 };

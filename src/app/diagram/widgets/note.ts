@@ -1,0 +1,48 @@
+/** The plain words in which a widget tells what goes on, and the sign of a defence. */
+import type { Stress } from '../../../protocol/messages';
+import type { Point } from '../canvas/geometry';
+import { box, type Mark, type Text, type Type } from './marks';
+import { fitted, paragraph, STRESS } from './type';
+
+interface Remark {
+  words: readonly string[];
+  stress?: Stress;
+}
+
+const BOLD = { size: 15, isBold: true } as const;
+
+/** The longest wording that fits into so many lines from `at` downwards. */
+export function noteMarks(
+  note: Remark | undefined,
+  at: Point,
+  room: number,
+  lines = 1,
+  type: Type = {},
+): Text[] {
+  const all = { ...BOLD, ink: STRESS[note?.stress ?? 'calm'], ...type };
+  return (
+    note?.words.map((words) => paragraph(words, at, room, lines, all)).find(({ length }) => length > 0) ?? []
+  );
+}
+
+export const DEFENCE_HEIGHT = 36;
+
+/** A band across the top: dashed where the defence is off. */
+export function defenceMarks(
+  { says, isOff }: { says: readonly string[]; isOff: boolean },
+  width: number,
+): Mark[] {
+  const place = { x: 1, y: 1, width: width - 2, height: 28 };
+  return [
+    box(
+      place,
+      8,
+      isOff ? { stroke: 'you', thick: 2, dash: [6, 6] } : { stroke: 'ink', thick: 2, fill: 'hover' },
+    ),
+    ...fitted(says, { x: width / 2, y: 15 }, width - 12, {
+      ...BOLD,
+      ink: isOff ? 'you' : 'ink',
+      align: 'middle',
+    }),
+  ];
+}

@@ -1,0 +1,57 @@
+/** Draws the marks of widgets on a canvas, into a picture file or into a film. */
+import type { Point } from '../canvas/geometry';
+import { ORIGIN, type Dots, type Ink, type Mark, type Shape } from './marks';
+import { USUAL_SIZE } from '../../../ui/text-width';
+import type { Pen } from '../../../ui/pen';
+
+/** The value of a token of the theme. */
+export type Tokens = (name: Ink | 'sans') => string;
+
+function drawShape(pen: Pen, shape: Shape, { x, y }: Point, tokens: Tokens): void {
+  const { legs, isClosed, fill, tint = 1, stroke, thick = 1.5, dash = [] } = shape;
+  pen.beginPath();
+  for (const [i, leg] of legs.entries()) {
+    if (leg.length === 6)
+      pen.bezierCurveTo(x + leg[0], y + leg[1], x + leg[2], y + leg[3], x + leg[4], y + leg[5]);
+    else pen[i === 0 ? 'moveTo' : 'lineTo'](x + leg[0], y + leg[1]);
+  }
+  if (isClosed) pen.closePath();
+  if (fill) {
+    [pen.fillStyle, pen.globalAlpha] = [tokens(fill), tint];
+    pen.fill();
+    pen.globalAlpha = 1;
+  }
+  if (!stroke) return;
+  [pen.strokeStyle, pen.lineWidth, pen.lineCap] = [tokens(stroke), thick, 'round'];
+  pen.setLineDash([...dash]);
+  pen.stroke();
+  pen.setLineDash([]);
+  pen.lineCap = 'butt';
+}
+
+function drawDots(pen: Pen, { places, radius, fill }: Dots, at: Point, tokens: Tokens): void {
+  pen.beginPath();
+  for (let i = 0; i < places.length; i += 2) {
+    const [x, y] = [at.x + (places[i] ?? 0), at.y + (places[i + 1] ?? 0)];
+    pen.moveTo(x + radius, y);
+    pen.arc(x, y, radius, 0, 2 * Math.PI);
+  }
+  pen.fillStyle = tokens(fill);
+  pen.fill();
+}
+
+/** Groups are moved, and not turned. */
+export function drawMarks(pen: Pen, marks: readonly Mark[], tokens: Tokens, at = ORIGIN): void {
+  for (const mark of marks) {
+    if (mark.is === 'group') drawMarks(pen, mark.marks, tokens, { x: at.x + mark.x, y: at.y + mark.y });
+    else if (mark.is === 'shape') drawShape(pen, mark, at, tokens);
+    else if (mark.is === 'dots') drawDots(pen, mark, at, tokens);
+    else {
+      const { text, x, y, size = USUAL_SIZE, ink = 'ink2', isBold, align = 'start' } = mark;
+      pen.font = `${isBold ? '650' : '450'} ${size}px ${tokens('sans')}`;
+      [pen.textAlign, pen.textBaseline] = [align === 'middle' ? 'center' : align, 'middle'];
+      pen.fillStyle = tokens(ink);
+      pen.fillText(text, at.x + x, at.y + y, pen.measureText(text).width);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+/** A request that bounces off the wall of a bulkhead, and how many did so in the last second. */
+import { formatNumber } from '../../../../ui/format';
+import type { Point } from '../../canvas/geometry';
+import type { Named } from '../drawers';
+import { group, line, outline, text, type Leg, type Mark } from '../marks';
+import { itemMarks } from '../signs';
+
+type Wall = Exclude<Named<'seats'>['wall'], 'none' | undefined>;
+
+/** The room that it needs at the left of the wall. */
+export const BOUNCE = { width: 200, height: 100 };
+
+/** @param at the point of the wall that is hit */
+export function bounceMarks({ refused = 0, sender }: Wall, { x, y }: Point): Mark[] {
+  if (refused === 0) return [];
+  const way: Leg[] = [
+    [x - 84, y - 26],
+    [x - 5, y],
+    [x - 76, y + 23],
+  ];
+  const head: Leg[] = [
+    [x - 86, y + 26],
+    [x - 76, y + 15],
+    [x - 72, y + 29],
+  ];
+  const type = { align: 'middle', isBold: true, size: 17, ink: 'warn' } as const;
+  return [
+    line(way, { stroke: 'warn', thick: 3 }),
+    outline(head, { fill: 'warn' }),
+    group(
+      'bounces',
+      { x: x - 140, y: y - 28 },
+      itemMarks({ text: 'call', ...sender, look: 'asks' }, 28, 104),
+    ),
+    text(`${formatNumber(refused)} refused`, { x: x - 144, y: y + 20 }, type),
+    text('in the last second', { x: x - 144, y: y + 40 }, { align: 'middle' }),
+  ];
+}

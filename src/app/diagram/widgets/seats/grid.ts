@@ -1,0 +1,143 @@
+/** The seats themselves: a grid, in which a bulkhead is a wall around some of them. */
+import type { Box } from '../../canvas/geometry';
+import type { Size } from '../../../../ui/use-size';
+import { formatSince } from '../../../../ui/format';
+import type { Named } from '../drawers';
+import { around, box, group, ORIGIN, type Mark, type Type } from '../marks';
+import { inkOf, itemMarks } from '../signs';
+import { fitted } from '../type';
+
+type Seats = Named<'seats'>;
+type Seat = Seats['seats'][number];
+
+const SEAT = { alone: 104, most: 72, gap: 6, withTime: 34, withWords: 54 };
+/** The room that a wall takes at its sides, and its words above it. */
+const WALL = { pad: 5, words: 24 };
+
+/** From this share of taken seats on, no reserve is left. */
+export const NEARLY = 0.85;
+
+export interface Grid extends Size {
+  /** The height of the wall; 0 where none is drawn. */
+  walled: number;
+  /** Draws it with its upper left corner at a point. */
+  at: (x: number, y: number) => Mark[];
+}
+
+function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): Mark[] {
+  const [place, radius] = [around(ORIGIN, size), size / 6];
+  if (!seat) return [box(place, radius, { stroke: 'link', thick: 1 })];
+  const isStuck = isScarce && seat.waitsFor !== undefined && seat.who === undefined && seat.look === 'asks';
+  const ink = isStuck ? 'warn' : inkOf(seat);
+  const frame = box(place, radius, { fill: ink, tint: 0.16, stroke: ink, thick: 2 });
+  const label =
+    seat.who === undefined || (seat.waitsFor === undefined && size < SEAT.withWords)
+      ? seat.waitsFor
+      : seat.text;
+  if (label === undefined && seat.text === '' && seat.look === 'asks' && size >= SEAT.withWords)
+    return [frame, ...fitted(['busy'], ORIGIN, size - 4, { ink, isBold: true, align: 'middle' })];
+  if (label === undefined || size < SEAT.withTime) {
+    const item = isStuck ? { ...seat, look: 'repeat' as const } : seat;
+    const high = Math.max(Math.min(size - 6, 20), size * (seat.text.length > 1 ? 0.36 : 0.52));
+    return [frame, ...itemMarks(item, high, size + 2)];
+  }
+  const type = { ink: 'ink', isBold: true, align: 'middle' } as const;
+  const name =
+    size >= SEAT.withWords
+      ? fitted([label], { x: 0, y: -9 }, size - 4, {
+          ...type,
+          ink,
+        })
+      : [];
+  const since = { x: 0, y: name.length > 0 ? 10 : 0 };
+  return [
+    frame,
+    ...name,
+    ...fitted([formatSince(nowUs - seat.sinceUs)], since, size - 2, { ...type, size: size < 44 ? 12 : 13 }),
+  ];
+}
+
+/** The seats within the wall, and those outside. The wall has fewer seats while the others need them. */
+function blocksOf({ seats, wall }: Seats): (readonly Seat[])[] {
+  if (typeof wall !== 'object' || wall.seats >= seats.length) return [seats];
+  const waiting = seats.filter((seat) => seat?.waitsFor === wall.around);
+  // A request of the same sender is about to wait too, or has just done so.
+  const alike = seats.filter(
+    (seat) => seat?.who !== undefined && seat.who === wall.sender?.who && !waiting.includes(seat),
+  );
+  const within = [...waiting, ...alike].slice(0, wall.seats);
+  const others = seats.filter((seat) => seat !== null && !within.includes(seat));
+  const size = Math.min(wall.seats, seats.length - others.length);
+  const filled = (some: readonly Seat[], length: number): Seat[] =>
+    Array.from({ length }, (_, i) => some[i] ?? null);
+  return [filled(within, size), filled(others, seats.length - size)];
+}
+
+function wallMarks({ wall, word, seats }: Seats, walled: Box, below: number): Mark[] {
+  if (wall === undefined) return [];
+  const type: Type = { isBold: true, size: 15, align: 'middle', ink: wall === 'none' ? 'you' : 'ink' };
+  const [x, room] = [walled.x + walled.width / 2, walled.width - 4];
+  const wordings =
+    wall === 'none'
+      ? ['no bulkhead: one pool for all', 'no bulkhead']
+      : [
+          `bulkhead: at most ${wall.seats} for ${wall.around}`,
+          `at most ${wall.seats} for ${wall.around}`,
+          'bulkhead',
+        ];
+  const rest =
+    wall === 'none' || wall.seats >= seats.length ? [] : [`${word}s left for the others`, 'for the others'];
+  return [
+    box(
+      walled,
+      12,
+      wall === 'none' ? { stroke: 'you', thick: 2, dash: [6, 6] } : { stroke: 'ink', thick: 3 },
+    ),
+    ...fitted(wordings, { x, y: walled.y + 15 }, room, type),
+    ...fitted(rest, { x, y: below + 13 }, room, type),
+  ];
+}
+
+/** The grid in which the seats are largest. */
+export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
+  const hasWall = data.wall !== undefined && room.height >= 130;
+  const blocks = hasWall ? blocksOf(data) : [data.seats];
+  const [pad, words] = hasWall ? [WALL.pad, WALL.words] : [0, 0];
+  const { length } = data.seats;
+  const rowsOf = (across: number): number =>
+    blocks.reduce((sum, block) => sum + Math.ceil(block.length / across), 0);
+  const extra = blocks.length * words + 2 * pad;
+  const pitchOf = (across: number): number =>
+    Math.min(
+      (length === 1 ? SEAT.alone : SEAT.most) + SEAT.gap,
+      (room.width - 2 * pad) / across,
+      (room.height - extra) / rowsOf(across),
+    );
+  const scoreOf = (across: number): number =>
+    pitchOf(across) * (rowsOf(across) * across === length ? 1.15 : 1);
+  const across = Array.from({ length }, (_, i) => i + 1).reduce(
+    (best, one) => (scoreOf(one) > scoreOf(best) ? one : best),
+    1,
+  );
+  const pitch = pitchOf(across);
+  const [width, size] = [across * pitch + 2 * pad, pitch - Math.min(SEAT.gap, pitch / 5)];
+  const firstHeight = Math.ceil((blocks[0]?.length ?? 0) / across) * pitch + words + 2 * pad;
+  const at = (x: number, y: number): Mark[] => [
+    ...(hasWall ? wallMarks(data, { x, y, width, height: firstHeight }, y + firstHeight) : []),
+    ...blocks.flatMap((block, b) =>
+      block.map((seat, i) => {
+        const top = y + words + (b > 0 ? firstHeight : pad);
+        const middle = {
+          x: x + pad + ((i % across) + 0.5) * pitch,
+          y: top + (Math.floor(i / across) + 0.5) * pitch,
+        };
+        return group(
+          `seat ${b} ${i}`,
+          middle,
+          seatMarks(seat, size, nowUs, data.taken >= NEARLY * data.count),
+        );
+      }),
+    ),
+  ];
+  return { width, height: rowsOf(across) * pitch + extra, walled: hasWall ? firstHeight : 0, at };
+}

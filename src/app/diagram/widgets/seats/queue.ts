@@ -1,0 +1,110 @@
+/** The queue of seats. It folds towards them, the oldest nearest. Where it is too long, its middle is a number. */
+import type { LabelledValue } from '../../../../protocol/messages';
+import type { Box, Point } from '../../canvas/geometry';
+import { formatNumber } from '../../../../ui/format';
+import type { Named } from '../drawers';
+import { around, box, disc, group, line, ORIGIN, text, type Leg, type Mark } from '../marks';
+import { inkOf, itemMarks, itemWidth } from '../signs';
+import { widthOf } from '../../../../ui/text-width';
+import { labelledValueMarks, labelledValueWidth } from '../type';
+
+type Queue = Named<'seats'>['queue'];
+
+const MOST_PLACES = 54;
+
+/** The words above the queue, in as many lines as there is room for. */
+export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box, lines: number): Mark[] {
+  const stress = length > 0 && length === limit ? 'warns' : 'calm';
+  const all: LabelledValue = {
+    value: length,
+    says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
+    stress,
+  };
+  const lost = ['whose callers have given up', 'for nobody'].map((says): LabelledValue => ({
+    value: gone,
+    says: gone === 1 ? says.replace('callers have', 'caller has') : says,
+    stress: 'hurts',
+  }));
+  const wordings = [[all, { ...all, says: 'queued' }], ...(gone > 0 ? [lost] : [])].slice(-lines);
+  return wordings.flatMap((some, i) => {
+    const said = some.find((one) => labelledValueWidth(one, 20) <= width);
+    return said ? labelledValueMarks(said, { x, y: y + 12 + (i + lines - wordings.length) * 24 }, 20) : [];
+  });
+}
+
+/** @param exitX where the band leaves for the seats */
+export function queueMarks(
+  { length, limit, oldest, newest, longest = '' }: Queue,
+  room: Box,
+  exitX: number,
+): Mark[] {
+  const isRow = room.height < 56;
+  const hasWords = longest !== '' || oldest.some((item) => item.text.length > 2);
+  const roomy = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
+  const size = isRow ? Math.min(24, room.height - 6) : hasWords ? 22 : roomy;
+  const widest = Math.max(
+    size,
+    ...[...oldest, ...newest, { text: longest, look: 'asks' } as const].map((item) => itemWidth(item, size)),
+  );
+  const pitch = {
+    x: Math.min(room.width, widest + (isRow ? 3 : hasWords ? 6 : 14)),
+    y: isRow ? room.height : size + (size > 28 ? 14 : longest === '' ? 10 : 8),
+  };
+  const down = Math.max(1, Math.min(hasWords ? 10 : 6, Math.floor(room.height / pitch.y), limit ?? Infinity));
+  const wanted = Math.ceil(Math.min(MOST_PLACES, Math.max(length, limit ?? Infinity)) / down);
+  const across = Math.max(1, Math.min(wanted, Math.floor(room.width / pitch.x)));
+  const places = Math.min(across * down, Math.max(length, limit ?? Infinity));
+  const bottom = room.y + (room.height + down * pitch.y) / 2;
+  const placeOf = (i: number): Point => {
+    const [column, row] = [Math.floor(i / down), i % down];
+    const up = column % 2 === 0 ? row : down - 1 - row;
+    return { x: room.x + room.width - (column + 0.5) * pitch.x, y: bottom - (up + 0.5) * pitch.y };
+  };
+  const all = Array.from({ length: places }, (_, i) => placeOf(i));
+  const legs: Leg[] = [[exitX, placeOf(0).y], ...all.map(({ x, y }): Leg => [x, y])];
+  const band = line(legs, { stroke: 'hover', thick: size + 6 });
+  const middle = { x: room.x + room.width - (across * pitch.x) / 2, y: bottom - (down * pitch.y) / 2 };
+  const type = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
+  const sign = around(middle, widthOf(`${formatNumber(length)} more`, type) + 16, 24);
+  const isCovered = ({ x, y }: Point): boolean =>
+    length > places &&
+    Math.abs(x - middle.x) < (sign.width + widest) / 2 &&
+    Math.abs(y - middle.y) < (sign.height + size) / 2;
+  const open = all.filter((place) => !isCovered(place));
+  const front = length > places ? Math.ceil(open.length / 2) : length;
+  const shown = [
+    ...oldest.slice(0, front),
+    ...(front < open.length && length > places ? newest.slice(front - open.length) : []),
+  ];
+  const free = open.slice(shown.length).flatMap(({ x, y }) => [x, y]);
+  const items = shown.map((item, i) =>
+    group(
+      item.id,
+      open[i] ?? middle,
+      item.look === 'wrong' && item.text === ''
+        ? [disc(ORIGIN, size / 2, { fill: 'bad' })]
+        : itemMarks(item, size, pitch.x - 2),
+    ),
+  );
+  const more =
+    length > places && sign.width <= room.width + 16
+      ? [box(sign, 8, { fill: 'panel' }), text(`${formatNumber(length - shown.length)} more`, middle, type)]
+      : [];
+  return [band, { is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...items, ...more];
+}
+
+/** A low queue as a heap of dots, as small as they must be. What does not fit is only counted. */
+export function heapMarks({ length, oldest }: Queue, room: Box, isDamage: boolean): Mark[] {
+  const placesAt = (pitch: number): number =>
+    Math.floor(room.width / pitch) * Math.floor(room.height / pitch);
+  const pitch = [18, 14, 12, 10].find((one) => placesAt(one) >= length) ?? 8;
+  const down = Math.floor(room.height / pitch);
+  const dots = Array.from({ length: Math.min(length, placesAt(pitch)) }, (_, i) => {
+    const at = {
+      x: room.x + room.width - (Math.floor(i / down) + 0.5) * pitch,
+      y: room.y + room.height / 2 + ((i % down) + 0.5 - down / 2) * pitch,
+    };
+    return disc(at, pitch * 0.4, { fill: isDamage ? 'bad' : inkOf({ look: 'asks', who: oldest[i]?.who }) });
+  });
+  return [box(room, 8, { fill: 'hover', tint: 0.7 }), ...dots];
+}

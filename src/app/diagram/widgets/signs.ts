@@ -1,0 +1,103 @@
+/** The signs that all widgets and wires share. Each has a shape of its own, so colour alone tells nothing. */
+import type { Item } from '../../../protocol/messages';
+import type { Point } from '../canvas/geometry';
+import { around, box, line, ORIGIN, outline, text, type Ink, type Leg, type Mark, type Paint } from './marks';
+import { widthOf } from '../../../ui/text-width';
+
+export function tick({ x, y }: Point, stroke: Ink = 'acc'): Mark {
+  const legs: Leg[] = [
+    [x - 5, y],
+    [x - 1.5, y + 4],
+    [x + 5, y - 4],
+  ];
+  return line(legs, { stroke, thick: 2 });
+}
+
+export function cross({ x, y }: Point, reach = 5, stroke: Ink = 'bad'): Mark[] {
+  const stroke45 = (way: number): Leg[] => [
+    [x - reach, y - way * reach],
+    [x + reach, y + way * reach],
+  ];
+  return [1, -1].map((way) => line(stroke45(way), { stroke, thick: 2 }));
+}
+
+/** The sign of an error, or with a bar in it of a refusal. */
+export function diamond({ x, y }: Point, isRefusal: boolean, reach = 7): Mark[] {
+  const paint: Paint = { stroke: isRefusal ? 'warn' : 'bad', thick: 2 };
+  const corners: Leg[] = [
+    [x, y - reach],
+    [x + reach, y],
+    [x, y + reach],
+    [x - reach, y],
+  ];
+  const bar = box(around({ x, y }, reach - 1, 2), 1, { fill: 'warn' });
+  return [outline(corners, { ...paint, fill: 'ground' }), ...(isRefusal ? [bar] : [])];
+}
+
+/** The sheet with a ragged hem, with two eyes: a request whose caller has gone. */
+function ghost(size: number): Mark[] {
+  const [r, k] = [size / 2, size * 0.224];
+  const hem = [1, 2, 3, 4, 5, 6].map((i): Leg => [r - (i * size) / 6, r - (i % 2) * size * 0.18]);
+  const legs: Leg[] = [
+    [-r, 0],
+    [-r, -r + k, -r + k, -r, 0, -r],
+    [r - k, -r, r, -r + k, r, 0],
+    [r, r],
+    ...hem,
+  ];
+  const eyes = [-size * 0.17, -size * 0.08, size * 0.17, -size * 0.08];
+  return [
+    outline(legs, { fill: 'bad2', stroke: 'bad', thick: size > 36 ? 2 : 1.5 }),
+    { is: 'dots', places: eyes, radius: size * 0.07, fill: 'bad' },
+  ];
+}
+
+const SENDERS: readonly Ink[] = ['r4', 'r3', 'r2', 'r5', 'r6', 'r7'];
+
+export function senderInk(who: number): Ink {
+  return SENDERS[who % SENDERS.length] ?? 'acc';
+}
+
+const LOOKS: Readonly<Record<Item['look'], Ink>> = {
+  asks: 'acc',
+  answers: 'acc',
+  repeat: 'warn',
+  gone: 'bad',
+  wrong: 'bad',
+  refused: 'warn',
+  failed: 'bad',
+  note: 'ink2',
+  dim: 'line2',
+};
+
+export function inkOf({ look, who }: Pick<Item, 'look' | 'who'>): Ink {
+  return who !== undefined && (look === 'asks' || look === 'answers') ? senderInk(who) : LOOKS[look];
+}
+
+const SIGNS: readonly Item['look'][] = ['gone', 'refused', 'failed'];
+const typeSize = (height: number): number => Math.max(12, Math.round(height * 0.54));
+
+export function itemWidth({ text: words, look }: Omit<Item, 'id'>, height = 24): number {
+  if (SIGNS.includes(look)) return height;
+  const width = widthOf(words, { size: typeSize(height), isBold: true });
+  return width <= height - 6 ? height : width + 14;
+}
+
+/** An item around the origin. Where it would be wider than `room`, it has no words. */
+export function itemMarks(item: Omit<Item, 'id'>, height = 24, room = Infinity): Mark[] {
+  const { look } = item;
+  if (look === 'gone') return ghost(height - 2);
+  if (look === 'refused' || look === 'failed') return diamond(ORIGIN, look === 'refused', height * 0.36);
+  const [ink, isHollow] = [inkOf(item), look === 'answers' || look === 'wrong'];
+  const hasWords = itemWidth(item, height) <= room && height >= 16;
+  const paint: Paint = isHollow ? { fill: 'ground', stroke: ink, thick: 2 } : { fill: ink };
+  const edge = isHollow ? 2 : 0;
+  const body = box(
+    around(ORIGIN, (hasWords ? itemWidth(item, height) : height) - edge, height - edge),
+    height,
+    paint,
+  );
+  const words = isHollow ? ink : look === 'dim' ? 'ink' : 'on-acc';
+  const type = { size: typeSize(height), ink: words, isBold: true, align: 'middle' } as const;
+  return hasWords ? [body, text(item.text, ORIGIN, type)] : [body];
+}

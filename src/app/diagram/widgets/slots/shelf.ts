@@ -1,0 +1,132 @@
+/** A shelf: all places with the next victim at the right, below them the victims, and at the bottom the last reads. */
+import type { Size } from '../../../../ui/use-size';
+import type { Named } from '../drawers';
+import { group, line, text, type Mark, type Type } from '../marks';
+import { itemMarks, itemWidth } from '../signs';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, STRESS } from '../type';
+import { slotMarks, type Slot } from './slot';
+
+type Shelf = NonNullable<Named<'slots'>['shelf']>;
+
+const LABEL: Type = { size: 15, ink: 'ink', isBold: true };
+const ROWS = { caption: 30, ends: 26, out: 62, reads: 74 };
+const GAP = 6;
+/** Below this width of a place, the shelf has two boards. */
+const NARROW = 60;
+
+function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[] {
+  const [from, to] = [widthOf(first, LABEL) + 16, width - widthOf(last, LABEL) - 16];
+  if (first === '' || to - from < 12) return [];
+  const paint = { stroke: 'link' } as const;
+  return [
+    text(first, { x: 0, y }, LABEL),
+    line(
+      [
+        [from, y],
+        [to, y],
+      ],
+      paint,
+    ),
+    line(
+      [
+        [to - 7, y - 5],
+        [to, y],
+        [to - 7, y + 5],
+      ],
+      paint,
+    ),
+    text(last, { x: width, y }, { ...LABEL, align: 'end' }),
+  ];
+}
+
+/** The newest victim tips over the edge. It has the key of its place on the shelf, so it glides from there. */
+function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
+  const pitch = width > 800 ? 118 : 78;
+  const size = { width: pitch - 8, height: width > 800 ? 48 : 36 };
+  const shown = out.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
+  const marks = shown.map((slot, i): Mark => {
+    const at = { x: width - (shown.length - i - 0.5) * pitch, y };
+    return {
+      ...group(`slot ${slot.id}`, at, slotMarks(slot, size)),
+      turn: i === shown.length - 1 ? 8 : 0,
+    };
+  });
+  const x = width - shown.length * pitch - 6;
+  return shown.length === 0
+    ? []
+    : [...fitted(['evicted'], { x, y }, x, { ...LABEL, align: 'end' }), ...marks];
+}
+
+function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
+  const pitch = Math.max(44, ...reads.map((read) => itemWidth(read))) + 4;
+  const shown = reads.slice(-Math.floor(width / pitch));
+  const marks = shown.map((read, i) => {
+    const ink = read.isHit ? 'acc' : read.look === 'dim' ? 'ink2' : 'bad';
+    const end = text(read.isHit ? 'hit' : 'miss', { x: 0, y: 23 }, { ink, isBold: true, align: 'middle' });
+    const at = {
+      x: (i + 0.5) * (width / Math.max(shown.length, Math.min(12, Math.floor(width / pitch)))),
+      y: top + 42,
+    };
+    return group(`read ${read.id}`, at, [...itemMarks(read), end]);
+  });
+  return [
+    ...fitted(
+      ['The last reads, newest at the right. A miss must wait for the database.', 'The last reads'],
+      { x: 0, y: top + 14 },
+      width,
+    ),
+    ...marks,
+  ];
+}
+
+/** The caption stands above the shelf, where there is room. */
+export function shelfMarks(
+  { slots, caption }: Named<'slots'>,
+  shelf: Shelf,
+  { width, height }: Size,
+): Mark[] {
+  if (!caption || height < 240 + ROWS.caption) return boardMarks(slots, shelf, { width, height });
+  const type: Type = { ...LABEL, size: 20, align: 'middle', ink: STRESS[caption.stress ?? 'calm'] };
+  const boards = boardMarks(slots, shelf, { width, height: height - ROWS.caption });
+  return [
+    ...fitted(caption.words, { x: width / 2, y: 14 }, width, type),
+    group('boards', { x: 0, y: ROWS.caption }, boards),
+  ];
+}
+
+function boardMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
+  const boards = width / shelf.places < NARROW && height >= 110 ? 2 : 1;
+  const across = Math.ceil(shelf.places / boards);
+  const [ends, out, reads] = [
+    height >= 90 ? ROWS.ends : 0,
+    height >= 150 ? ROWS.out : 0,
+    height >= 240 ? ROWS.reads : 0,
+  ];
+  const high = Math.min(140, (height - ends - out - reads) / boards);
+  const spare = (height - ends - out - reads - high * boards) / 3;
+  const [wide, top] = [width / across, ends + spare];
+  const free = Array.from({ length: Math.max(0, shelf.places - slots.length) }, (_, i): Slot => ({
+    id: `free ${i}`,
+    title: 'free',
+    state: 'absent',
+  }));
+  const places = [...slots, ...free].map((slot, i) => {
+    const at = { x: ((i % across) + 0.5) * wide, y: top + (Math.floor(i / across) + 0.5) * high - 3 };
+    return group(`slot ${slot.id}`, at, slotMarks(slot, { width: wide - GAP / 2, height: high - GAP }));
+  });
+  const floor = top + high * boards;
+  return [
+    ...(ends > 0 ? endMarks(shelf.ends, boards > 1 ? width : wide * slots.length, top - 14) : []),
+    line(
+      [
+        [0, floor - 2],
+        [width, floor - 2],
+      ],
+      { stroke: 'ink3', thick: 3 },
+    ),
+    ...places,
+    ...(out > 0 ? outMarks(shelf.out, width, floor + (out + spare) / 2) : []),
+    ...(reads > 0 ? readMarks(shelf.reads, width, height - reads) : []),
+  ];
+}

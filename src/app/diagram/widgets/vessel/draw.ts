@@ -1,0 +1,214 @@
+/** Vessel: items lie from the floor up, and free places are dots, so that empty looks empty. */
+import type { Box, Point } from '../../canvas/geometry';
+import type { Size } from '../../../../ui/use-size';
+import { formatNumber } from '../../../../ui/format';
+import type { Drawer, Named, Place } from '../drawers';
+import { box, disc, group, line, ORIGIN, type Leg, type Mark } from '../marks';
+import { noteMarks } from '../note';
+import { widthOf } from '../../../../ui/text-width';
+import { fitted, paragraph, labelledValueMarks, labelledValueWidth, labelledValueWords } from '../type';
+import { drawPile } from './pile';
+import { lacking, wall } from './wall';
+import { drawWindow } from './window';
+
+type Vessel = Named<'vessel'>;
+
+/** More items are drawn as a level. */
+const MOST_ITEMS = 40;
+const EMPTY = { align: 'middle', ink: 'warn', isBold: true, size: 17 } as const;
+const CELL = { least: 13, most: 34 };
+
+/** The middles of so many places, from the floor up, and their size; null when they would be too small. */
+function placesIn({ x, y, width, height }: Box, count: number): { middles: Point[]; cell: number } | null {
+  const cellOf = (across: number): number =>
+    Math.min(CELL.most, width / across, height / Math.ceil(count / across));
+  const across = [1, 2, 3, 4, 5, 6, 8, 10].reduce((best, one) => (cellOf(one) > cellOf(best) ? one : best));
+  const cell = cellOf(across);
+  if (count > MOST_ITEMS || cell < CELL.least) return null;
+  const middles = Array.from({ length: count }, (_, i) => ({
+    x: x + ((i % across) + 0.5) * (width / across),
+    y: y + height - (Math.floor(i / across) + 0.5) * cell,
+  }));
+  return { middles, cell };
+}
+
+function token(radius: number, share: number): Mark[] {
+  if (share >= 1)
+    return [disc(ORIGIN, radius, { fill: 'acc' }), disc(ORIGIN, radius * 0.58, { stroke: 'acc2', thick: 1 })];
+  return [
+    disc(ORIGIN, radius, { stroke: 'acc', thick: 1, dash: [2, 3] }),
+    disc(ORIGIN, radius * Math.sqrt(share), { fill: 'acc', tint: 0.45 }),
+  ];
+}
+
+function content({ level, limit }: Vessel, inner: Box): Mark[] {
+  const top = limit ?? Math.max(MOST_ITEMS, level);
+  const places = placesIn(inner, Math.ceil(Math.max(top, level)));
+  if (!places) {
+    const height = level > 0 ? Math.max(3, (inner.height * Math.min(level, top)) / top) : 0;
+    return [box({ ...inner, y: inner.y + inner.height - height, height }, 6, { fill: 'acc', tint: 0.8 })];
+  }
+  const { middles, cell } = places;
+  // An empty vessel has a word in its middle.
+  const free = middles
+    .slice(Math.ceil(level))
+    .filter(({ y }) => level >= 1 || Math.abs(y - inner.y - inner.height / 2) > 15)
+    .flatMap(({ x, y }) => [x, y]);
+  const items = middles
+    .slice(0, Math.ceil(level))
+    .map((middle, i) => group(i, middle, token(cell / 2 - Math.min(3, cell / 9), level - i)));
+  return [{ is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...items];
+}
+
+function tap({ x, y }: Point): Mark {
+  const legs: Leg[] = [
+    [x - 22, y],
+    [x - 6, y],
+    [x - 2, y, x, y + 2, x, y + 6],
+    [x, y + 9],
+  ];
+  return line(legs, { stroke: 'ink3', thick: 6 });
+}
+
+function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
+  const { name, isOff, level, limit, refill, drain } = data;
+  const middle = width / 2;
+  const isHigh = height >= 250;
+  const [above, below] = [isHigh ? 58 : 0, isHigh ? 62 : 42];
+  const size = { width: Math.min(width - 6, 96), height: Math.min(184, height - above - below) };
+  const top = above + (height - above - below - size.height) / 2;
+  const body = { x: middle - size.width / 2, y: top, ...size };
+  const centred = { align: 'middle' } as const;
+  if (isOff) return lacking(name, body);
+  const isOut = level < 1;
+  const floor = top + size.height;
+  const said = {
+    value: Math.floor(level),
+    says: limit === null ? '' : `of ${formatNumber(limit)}`,
+    stress: isOut ? 'warns' : 'calm',
+  } as const;
+  const inner = { x: body.x + 6, y: top + 2, width: size.width - 12, height: size.height - 8 };
+  const small = { ...centred, size: 12 };
+  return [
+    ...(isHigh && refill
+      ? [...paragraph(refill, { x: middle, y: top - 50 }, width, 2, small), tap({ x: middle, y: top - 16 })]
+      : []),
+    wall(body, { stroke: isOut ? 'warn' : 'ink3', thick: 2.5 }),
+    ...content(data, inner),
+    ...(isOut && size.height >= 40
+      ? fitted(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY)
+      : []),
+    ...(labelledValueWidth(said, 20) <= width
+      ? labelledValueMarks(said, { x: middle, y: floor + 16 }, 20, 'middle')
+      : []),
+    ...fitted([name], { x: middle, y: floor + 35 }, width, {
+      ...centred,
+      ink: 'ink',
+      isBold: true,
+      size: widthOf(name, { size: 15, isBold: true }) <= width ? 15 : 13,
+    }),
+    ...(isHigh && drain ? fitted([drain], { x: middle, y: floor + 53 }, width, small) : []),
+  ];
+}
+
+const BUCKET = { least: 84, most: 210, small: 26 };
+
+/** Small vessels with their levels, for the clients that have no large one. */
+function smallOnes(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
+  const across = Math.floor(width / BUCKET.small);
+  const shown = some.slice(0, across * Math.floor((height - 24) / BUCKET.small));
+  const top = height - 24 - Math.ceil(shown.length / across) * BUCKET.small;
+  const marks = shown.flatMap(({ level, limit }, i) => {
+    const body = {
+      x: (i % across) * BUCKET.small + 3,
+      y: top + Math.floor(i / across) * BUCKET.small,
+      width: 20,
+      height: 20,
+    };
+    const high = (16 * level) / (limit ?? level);
+    return [
+      wall(body, { stroke: level < 1 ? 'warn' : 'ink3' }),
+      box({ x: body.x + 3, y: body.y + 17 - high, width: 14, height: high }, 2, { fill: 'acc' }),
+    ];
+  });
+  return [
+    ...marks,
+    ...fitted([`${formatNumber(count)} more`], { x: (across * BUCKET.small) / 2, y: height - 10 }, width, {
+      align: 'middle',
+    }),
+  ];
+}
+
+function drawMany(
+  data: Vessel,
+  { count, first }: NonNullable<Vessel['others']>,
+  { width, height }: Size,
+): Mark[] {
+  const top = data.refill !== undefined && height >= 130 ? 24 : 0;
+  const small = width >= 3 * BUCKET.least && count > 3 ? Math.min(5 * BUCKET.small, width / 4) : 0;
+  const large = [data, ...first].slice(
+    0,
+    Math.max(1, Math.min(4, Math.floor((width - small) / BUCKET.least))),
+  );
+  const pitch = Math.min(BUCKET.most, (width - small) / large.length);
+  const [size, rest] = [{ width: pitch - 8, height: Math.min(249, height - top) }, count + 1 - large.length];
+  const others =
+    small > 0 && rest > 0 ? smallOnes(first.slice(large.length - 1), rest, { ...size, width: small }) : [];
+  return [
+    ...(top > 0
+      ? data.note
+        ? noteMarks(data.note, { x: 0, y: 9 }, width)
+        : fitted([data.refill ?? ''], { x: 0, y: 9 }, width)
+      : []),
+    ...large.map((one, i) => group(one.name, { x: i * pitch, y: top }, drawTokens(one, size))),
+    group('others', { x: large.length * pitch, y: top }, others),
+  ];
+}
+
+/** In an upright place a few buckets stand in two rows, the first alone in the lower one. */
+function drawTwoRows(data: Vessel, others: readonly Vessel[], { width, height }: Size): Mark[] {
+  const [top, pitch] = [26, width / others.length];
+  const size = { width: pitch - 8, height: (height - top) / 2 - 8 };
+  return [
+    ...noteMarks(data.note, { x: width / 2, y: 9 }, width, 1, { align: 'middle' }),
+    ...others.map((one, i) => group(one.name, { x: i * pitch + 4, y: top }, drawTokens(one, size))),
+    group(data.name, { x: (width - size.width) / 2, y: height - size.height }, drawTokens(data, size)),
+  ];
+}
+
+function draw(data: Vessel, place: Place<Vessel>): Mark[] {
+  if (data.holds === 'items') return drawPile(data, place);
+  if (data.holds === 'calls') return drawWindow(data, place);
+  if (data.isOff && place.width > 180)
+    return lacking(data.name, { x: 2, y: 4, width: place.width - 4, height: place.height - 8 });
+  const { count = 0, first = [] } = data.others ?? {};
+  if (
+    count > 0 &&
+    count * BUCKET.least <= place.width &&
+    place.width < place.height * 1.2 &&
+    place.height >= 220
+  )
+    return drawTwoRows(data, first, place);
+  return data.others ? drawMany(data, data.others, place) : drawTokens(data, place);
+}
+
+function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers, note }: Vessel): string {
+  if (isOff) return `No ${name}.`;
+  const count = `${formatNumber(Math.floor(level))}${limit === null ? '' : ` of ${formatNumber(limit)}`}`;
+  const facts = {
+    tokens: `${name}: ${count} tokens`,
+    items: `${count} ${name}`,
+    calls: `${name}: ${formatNumber(level)} of the last ${formatNumber(calls)} calls failed`,
+  };
+  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? labelledValueWords(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
+}
+
+export const drawer: Drawer<Vessel> = {
+  wants: ({ holds, others }, height) => {
+    if (holds === 'items') return { least: 56, grows: 1 };
+    if (holds === 'calls') return { least: 146, grows: 1.1 };
+    return { least: height >= 250 ? 112 : 86, grows: others ? 1 : 0 };
+  },
+  draw,
+  say: (data) => [data, ...(data.others?.first.slice(0, 3) ?? [])].map(sayOne),
+};

@@ -1,0 +1,191 @@
+/** A vessel of items. The more there are, the smaller they get; its limit gives its height. */
+import type { LabelledValue } from '../../../../protocol/messages';
+import { formatNumber } from '../../../../ui/format';
+import type { Box } from '../../canvas/geometry';
+import type { Named, Place } from '../drawers';
+import { around, box, disc, group, line, ORIGIN, type Mark } from '../marks';
+import { noteMarks } from '../note';
+import { inkOf, itemMarks, itemWidth } from '../signs';
+import { fitted, paragraph, labelledValueMarks, labelledValueWidth } from '../type';
+import { lacking, wall } from './wall';
+
+type Vessel = Named<'vessel'>;
+
+/** The cells in which items lie, from the largest. Only the first has room for words. */
+const CELLS = [
+  { width: 41, height: 27 },
+  { width: 22, height: 22 },
+  { width: 16, height: 16 },
+  { width: 11, height: 11 },
+] as const;
+/** A lower pile is one row. */
+const LOW = 110;
+const WIDEST = 330;
+
+const isFull = ({ level, limit }: Vessel): boolean => limit !== null && level >= limit;
+
+function countOf(data: Vessel): LabelledValue {
+  const { name, level, limit, isDamage, mark } = data;
+  if (limit !== null)
+    return {
+      value: level,
+      says: `of ${formatNumber(limit)}${isFull(data) ? ': full' : ''}`,
+      stress: isFull(data) ? 'warns' : 'calm',
+    };
+  const hurts = isDamage ? level > 0 : mark !== undefined && level > mark.level;
+  return { value: level, says: name, stress: hurts ? 'hurts' : 'calm' };
+}
+
+function drawRow(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
+  const { items = [], state } = data;
+  const said = [state ?? countOf(data), countOf(data)].find((one) => labelledValueWidth(one, 17) <= width);
+  const top = height >= 46 && said && !data.isCounted ? 22 : 0;
+  const isPlain = items.every(({ text: words }) => words === '');
+  const size = Math.min(isPlain ? 13 : 24, height - top - 2);
+  const pitch = Math.max(size, ...items.map((item) => (isPlain ? 0 : itemWidth(item, size)))) + 3;
+  const rows = Math.max(1, Math.floor((height - top) / (size + 3)));
+  const hasWords = items.length <= rows * Math.floor(width / pitch);
+  const [step, small] = hasWords ? [pitch, size] : [Math.min(size, 16) + 3, Math.min(size, 16)];
+  const across = Math.max(1, Math.floor(width / step));
+  const widgetItems = items.slice(-across * rows).map((item, i) => {
+    const at = {
+      x: ((i % across) + 0.5) * step,
+      y: top + (Math.floor(i / across) + 0.5) * ((height - top) / rows),
+    };
+    return group(
+      item.id,
+      at,
+      isPlain
+        ? [
+            disc(ORIGIN, small / 2, {
+              fill: inkOf(item),
+              ...(item.id === data.ringed && { stroke: 'ink', thick: 3 }),
+            }),
+          ]
+        : itemMarks(item, small, hasWords ? step : 0),
+    );
+  });
+  return [...(top > 0 && said ? labelledValueMarks(said, { x: 0, y: 9 }, 17) : []), ...widgetItems];
+}
+
+function workerMarks({ workers }: Vessel, width: number, y: number): Mark[] {
+  if (!workers) return [];
+  const { states, said } = workers;
+  const pitch = Math.min(28, width / states.length);
+  const seats = states.flatMap((state, i) => {
+    const at = { x: width / 2 + (i + 0.5 - states.length / 2) * pitch, y };
+    const ink = ({ free: 'link', busy: 'acc', blocked: 'warn' } as const)[state];
+    const bars = [-3, 3].map((x) => box(around({ x: at.x + x, y }, 3, 10), 1, { fill: ink }));
+    const sign = state === 'busy' ? [disc(at, pitch / 5, { fill: ink })] : state === 'blocked' ? bars : [];
+    return [box(around(at, pitch - 4), 5, { stroke: ink }), ...sign];
+  });
+  const type = said.stress ? ({ ink: 'warn', isBold: true, size: 15 } as const) : {};
+  return [...seats, ...fitted([said.says], { x: width / 2, y: y + 25 }, width, { ...type, align: 'middle' })];
+}
+
+/** The count, with its words beside it or below it. @returns them and their height */
+function headOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number] {
+  const [said, x] = [countOf(data), width / 2];
+  if (data.isOff) return [[], isNarrow ? 62 : 32];
+  if (!isNarrow)
+    return [
+      labelledValueWidth(said, 24) <= width ? labelledValueMarks(said, { x, y: 14 }, 24, 'middle') : [],
+      32,
+    ];
+  const words = paragraph(said.says, { x, y: 35 }, width, 2, { align: 'middle', ink: 'ink', isBold: true });
+  return [[...labelledValueMarks({ ...said, says: '' }, { x: x + 2, y: 13 }, 24, 'middle'), ...words], 62];
+}
+
+/** The items in a row: so many that a full vessel has only full rows, where these fit. */
+function acrossOf(most: number, limit: number | null, rows: number): number {
+  const even = [0, 1, 2]
+    .map((less) => most - less)
+    .find((one) => one > 0 && (limit ?? 0) % one === 0 && (limit ?? 0) / one <= rows);
+  return even ?? most;
+}
+
+/** A caller who has gone keeps the shape of a ghost. */
+function smallMarks(item: NonNullable<Vessel['items']>[number], cell: number): Mark[] {
+  return item.look === 'gone' ? itemMarks(item, cell - 2) : [disc(ORIGIN, cell * 0.4, { fill: inkOf(item) })];
+}
+
+/** A dashed line across the vessel, with its words above the row that overflows. */
+function brimMarks(says: string, { x, y: top, width }: Box, y: number): Mark[] {
+  const type = { ink: 'bad', isBold: true, size: 15, align: 'middle' } as const;
+  return [
+    line(
+      [
+        [x, y],
+        [x + width, y],
+      ],
+      { stroke: 'bad', thick: 2, dash: [8, 5] },
+    ),
+    ...(y - top >= 34 ? fitted([says], { x: x + width / 2, y: y - 34 }, width - 8, type) : []),
+  ];
+}
+
+export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
+  const { width, height } = place;
+  if (height < LOW)
+    return data.isOff
+      ? lacking(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
+      : drawRow(data, place);
+  const { level, limit, mark, brim, items = [], state } = data;
+  const [head, below] = headOf(data, width, width < 150 || labelledValueWidth(countOf(data), 24) > width);
+  const note = height >= 200 && !data.isOff ? data.note : undefined;
+  const top = below + (note ? 42 : 0);
+  const hasWorkers = data.workers !== undefined && height >= 190;
+  const floor = height - (hasWorkers ? 58 : data.workers ? 2 : 24);
+  const inner = Math.min(width - 12, WIDEST);
+  const most = Math.max(level, limit ?? brim?.level ?? 0);
+  const placesIn = (one: (typeof CELLS)[number]): number =>
+    Math.floor(inner / one.width) * Math.floor((floor - top - 4) / one.height);
+  const cell =
+    CELLS.slice(items.some(({ text: words }) => words !== '') ? 0 : 1).find((one) => placesIn(one) >= most) ??
+    CELLS[3];
+  const across = acrossOf(
+    Math.max(1, Math.floor(inner / cell.width)),
+    limit,
+    (floor - top - 4) / cell.height,
+  );
+  const rim = limit ?? Infinity;
+  const high = Math.min(floor - top, Math.ceil(rim / across) * cell.height + 6);
+  const wide = limit === null ? inner : Math.min(inner, across * cell.width + 4);
+  const body = { x: (width - wide) / 2 - 4, y: floor - high, width: wide + 8, height: high };
+  if (data.isOff) return lacking(data.name, body);
+  const placeOf = (i: number) => ({
+    x: width / 2 + ((i % across) + 0.5 - across / 2) * cell.width,
+    y: floor - 4 - (Math.floor(i / across) + 0.5) * cell.height,
+  });
+  const shown = items.slice(0, placesIn(cell));
+  const widgetItems = shown.map((item, i) =>
+    group(
+      item.id,
+      placeOf(i),
+      cell === CELLS[0] ? itemMarks(item, 23, cell.width) : smallMarks(item, cell.width),
+    ),
+  );
+  const free = Array.from({ length: Math.max(0, Math.min(limit ?? 0, placesIn(cell)) - level) }, (_, i) =>
+    placeOf(level + i),
+  );
+  const marks: Mark[] = [
+    ...head,
+    ...noteMarks(note, { x: width / 2, y: below + 10 }, width, 2, { align: 'middle' }),
+    wall(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
+    { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
+    ...widgetItems,
+    ...(hasWorkers ? workerMarks(data, width, floor + 21) : []),
+    ...(state && !data.workers && labelledValueWidth(state, 15) <= width + 14
+      ? labelledValueMarks(state, { x: width / 2, y: floor + 15 }, 15, 'middle')
+      : []),
+  ];
+  if (brim) {
+    const y = Math.max(body.y, placeOf(brim.level).y + cell.height / 2);
+    return [...marks, ...brimMarks(brim.says, body, y)];
+  }
+  if (limit !== null || !mark) return marks;
+  const type = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;
+  const y = body.y + 14;
+  const isFree = placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2 >= y + 10;
+  return [...marks, ...(isFree ? fitted([mark.says], { x: width / 2, y }, inner, type) : [])];
+}

@@ -1,0 +1,120 @@
+/** Draws the last messages of a wire beside it, on the side on which their dots travel, the newest nearest to the sender. Pure. */
+import type { Opened, DetailsView } from '../../../protocol/messages';
+import { headingOnTrack, placeOnTrack, touch, type Box, type Point, type Track } from '../canvas/geometry';
+import { LANE, type Scene } from '../canvas/scene';
+import type { Size } from '../../../ui/use-size';
+import type { Picture } from '../layout/types';
+import { drawArrows, hasArrows } from './arrows';
+import { around, group, outline, type Leg, type Mark } from './marks';
+import { itemMarks, itemWidth } from './signs';
+import { labelledValueMarks, labelledValueWidth } from './type';
+
+type Wire = DetailsView['wires'][number];
+
+const HEIGHT = 24;
+const CLEAR = 3;
+const STEP = 3;
+/** The mark of a fault and its label, around the middle of the link. */
+const FAULT = { x: -36, y: -14, width: 72, height: 42 };
+/** All wires together show about so many items. */
+const MOST = 14;
+const SAID_SIZE = 20;
+
+/** The middle of a box that stands beside a point of a track, so far from it. */
+function beside(track: Track, length: number, { width, height }: Size, apart: number): Point {
+  const share = length / track.length;
+  const [{ x, y }, heading] = [placeOnTrack(track, share, { x: 0, y: 0 }), headingOnTrack(track, share)];
+  const [right, down] = [-Math.sin(heading), Math.cos(heading)];
+  const far = apart + (Math.abs(right) * width + Math.abs(down) * height) / 2;
+  return { x: x + right * far, y: y + down * far };
+}
+
+/** A track lies beside its wire. */
+function onWire(track: Track, share: number): Point {
+  return beside(track, share * track.length, { width: 0, height: 0 }, -LANE);
+}
+
+function arrowhead(track: Track): Mark {
+  const heading = headingOnTrack(track, 0.99);
+  const { x, y } = onWire(track, 1);
+  const wing = (turn: number): Leg => [x - 9 * Math.cos(heading + turn), y - 9 * Math.sin(heading + turn)];
+  return outline([wing(-0.45), [x, y], wing(0.45)], { fill: 'ink2' });
+}
+
+const SHARES = [0.5, 0.42, 0.58, 0.35, 0.65, 0.27, 0.73, 0.2, 0.8];
+
+/** The last item, as near to the middle of its way as there is room. */
+function drawOnWire(wire: Wire, track: Track, take: (box: Box) => boolean): Mark[] {
+  const { from, to, items } = wire;
+  const item = items.at(-1);
+  if (!item) return [];
+  const width = itemWidth(item);
+  const middle = SHARES.map((share) => onWire(track, share)).find((point) =>
+    take(around(point, width + CLEAR, HEIGHT + CLEAR)),
+  );
+  if (!middle) return [];
+  return [group(`${from} ${to} ${item.id}`, middle, itemMarks(item)), arrowhead(track)];
+}
+
+function drawWire(
+  { from, to, items, said }: Wire,
+  track: Track,
+  most: number,
+  take: (box: Box) => boolean,
+): Mark[] {
+  const marks: Mark[] = [];
+  const isLevel = Math.abs(Math.cos(headingOnTrack(track, 0.5))) > 0.5;
+  const shown = items.toReversed().slice(0, most);
+  const lengths = shown.map((item) => (isLevel ? itemWidth(item) : HEIGHT) + CLEAR + 1);
+  while (lengths.length > 1 && lengths.reduce((a, b) => a + b) > track.length - 20) lengths.pop();
+  let at = Math.max(0, (track.length - lengths.reduce((a, b) => a + b, 0)) / 2);
+  for (const [i, length] of lengths.entries()) {
+    const item = shown[i];
+    if (!item) continue;
+    const size = { width: itemWidth(item), height: HEIGHT };
+    // From its own place on to the receiver, and then from the sender on.
+    for (let more = 0; more < track.length; more += STEP) {
+      const middle = beside(track, (at + length / 2 + more) % track.length, size, 8);
+      if (!take(around(middle, size.width + CLEAR, HEIGHT + CLEAR))) continue;
+      marks.push(group(`${from} ${to} ${item.id}`, middle, itemMarks(item)));
+      break;
+    }
+    at += length;
+  }
+  if (marks.length > 0) marks.push(arrowhead(track));
+  if (!said) return marks;
+  const size = { width: labelledValueWidth(said, SAID_SIZE), height: SAID_SIZE };
+  const middle = beside(track, track.length / 2, size, HEIGHT + 15);
+  return take(around(middle, size.width + CLEAR, size.height))
+    ? [...marks, ...labelledValueMarks(said, middle, SAID_SIZE, 'middle')]
+    : marks;
+}
+
+/** What would cover a card, a fault or another item is left out. */
+export function drawWires(
+  { wires, arrows }: Pick<DetailsView, 'wires' | 'arrows'>,
+  links: Opened['links'],
+  scene: Scene,
+  room: Picture,
+): Mark[] {
+  const drawn = wires.flatMap((wire) => {
+    if (hasArrows(arrows, room.cards, wire.from, wire.to)) return [];
+    const track = scene.tracks[links.findIndex(({ from, to }) => from === wire.from && to === wire.to)];
+    return track && track.length > 0 ? [{ wire, track }] : [];
+  });
+  const faults = drawn.flatMap(({ wire, track }) => {
+    const { x, y } = placeOnTrack(track, 0.5, { x: 0, y: 0 });
+    return wire.isFaulty ? [{ ...FAULT, x: x + FAULT.x, y: y + FAULT.y }] : [];
+  });
+  const taken = [...(scene.covered ?? []), ...faults];
+  const take = (box: Box): boolean => {
+    const isIn =
+      box.x >= 0 && box.y >= 0 && box.x + box.width <= room.width && box.y + box.height <= room.height;
+    return isIn && !taken.some((other) => touch(box, other)) && taken.push(box) > 0;
+  };
+  const most = Math.max(1, Math.round(MOST / drawn.length));
+  const items = drawn.flatMap(({ wire, track }) =>
+    wire.isOnIt ? drawOnWire(wire, track, take) : drawWire(wire, track, most, take),
+  );
+  return [...drawArrows(arrows, room.cards), ...items];
+}

@@ -1,0 +1,58 @@
+/** Requests and answers as items. */
+import { isGood, type Message } from '../../../kernel/index';
+import { clientFields } from '../client-fields';
+import { senderOf } from '../senders';
+import type { Watched } from './contract';
+import type { Item } from './widgets';
+
+/** Tells whether the caller has given this attempt up by a time. */
+export function isGone({ deadlineUs }: Message, atUs: number): boolean {
+  return deadlineUs > 0 && deadlineUs <= atUs;
+}
+
+/** The look of a message by its role, its try and its end. */
+export function lookOf({ role, attempt, status }: Message): Item['look'] {
+  if (role === 'request') return attempt > 1 ? 'repeat' : 'asks';
+  if (role !== 'reply') return 'note';
+  if (status === 'rejected') return 'refused';
+  return isGood(status ?? 'completed') ? 'answers' : 'failed';
+}
+
+/** A request in a server: with the name of its sender, or else with its try where tries are repeated. */
+export function requestItem(
+  message: Message,
+  { world, nowUs, secondUs }: Watched,
+  isQueued: boolean,
+): Pick<Item, 'text' | 'look' | 'who'> {
+  const look = lookOf(message);
+  const sender = senderOf(clientFields(message), world.nodes);
+  if (sender) return { text: sender.name, who: sender.who, look };
+  const { retry } = (world.nodes.find(({ id }) => id === message.from)?.params ?? {}) as { retry?: unknown };
+  if (retry === true || message.attempt > 1) return { text: String(message.attempt), look };
+  return { text: '', look: isQueued && nowUs - message.sentAtUs > secondUs ? 'wrong' : look };
+}
+
+/** Tells whether nobody waits for a reply any more when it is sent. */
+function isLate({ to, call, callSlot, attempt }: Message, { world, recent }: Watched): boolean {
+  const caller = world.nodes.find(({ id }) => id === to);
+  const record = caller?.calls.at(callSlot);
+  if (record?.id === call && (record.key === '' || record.open.some(({ number }) => number === attempt)))
+    return false;
+  // The attempt has ended. It has ended by this reply when the reply came before its limit.
+  let [askedBy, repliedUs] = [null as Message | null, Infinity];
+  for (const { kind, subject, atUs } of recent()) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const other = subject as Message;
+    if (other.call !== call || other.attempt !== attempt) continue;
+    if (other.role === 'request' && other.from === to) askedBy = other;
+    else if (kind === 'deliver' && other.role === 'reply' && other.to === to) repliedUs = atUs;
+  }
+  return askedBy === null || repliedUs === Infinity || isGone(askedBy, repliedUs);
+}
+
+/** A request or its reply with the number of its try. */
+export function tryItem(message: Message, seen: Watched): Pick<Item, 'text' | 'look'> | null {
+  if (message.request === 0 || message.role === 'note') return null;
+  const look = message.role === 'reply' && isLate(message, seen) ? 'gone' : lookOf(message);
+  return { text: String(message.attempt), look };
+}

@@ -1,0 +1,13 @@
+/** The messages of a queue, as opened cards show them. */
+import type { Message } from '../../kernel/index';
+import type { Item } from '../serving/details/widgets';
+import type { DeliveryBody } from '../serving/messages';
+
+export function messageName(id: number): string {
+  return String(id % 1000);
+}
+
+export function deliveryItem({ body }: Message): Pick<Item, 'text' | 'look'> {
+  const { id = 0, attempt = 1 } = (body ?? {}) as Partial<DeliveryBody>;
+  return { text: messageName(id), look: attempt > 1 ? 'repeat' : 'asks' };
+}
