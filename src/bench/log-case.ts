@@ -1,7 +1,7 @@
 /** A partitioned log under load: 50,000 records per second in twelve topic partitions, while a view is open. */
 import { nodeOf } from '../kernel/world';
 import type { ResultsState } from '../nodes/partitioned-log/results/state';
-import type { TopicPartitions } from '../nodes/partitioned-log/shown';
+import type { TopicPartitions } from '../nodes/partitioned-log/view';
 import { arrivedCount } from '../patterns/partitioned-log/index';
 import { glanceAt } from '../run/cards/summaries';
 import { createLog } from '../run/history/log';

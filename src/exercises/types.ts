@@ -1,6 +1,6 @@
 /** A check of a learner's code, as its hosts see it. */
 import type { Input } from '../kernel/input';
-import type { Sketch } from '../nodes/own-code/shown';
+import type { Sketch } from '../nodes/own-code/view';
 import type { CodeWarning } from '../nodes/own-code/warnings';
 import type { Move } from '../run/search/dice';
 import type { Program } from '../scenario/types';

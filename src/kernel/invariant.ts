@@ -1,4 +1,4 @@
-import type { Picture, Shown } from './contract';
+import type { Picture, NodeView } from './contract';
 import type { Finding } from './finding';
 import { ENTRY_KINDS, type EntryKind, type TraceEntry } from './trace';
 import type { SeenWorld } from './kinds';
@@ -51,7 +51,7 @@ export interface Invariant<M = unknown> {
   /** For an invariant that is about one case: that case, once it is found. */
   finding?: (memo: M) => Finding | null;
   /** The picture that a view draws of what the invariant has counted. */
-  picture?: Picture<Shown, M>;
+  picture?: Picture<NodeView, M>;
 }
 
 /** An invariant without the type of its memo. Only the invariant itself knows that type. */
@@ -106,7 +106,7 @@ export interface InvariantStanding {
 }
 
 /** The picture of an invariant, under the name that a `shown.ts` gives it. */
-export type InvariantView = Pick<Shown, 'name' | 'picture'>;
+export type InvariantView = Pick<NodeView, 'name' | 'picture'>;
 
 /** The picture that an invariant gives of its memo, if it gives one. */
 export function viewOfInvariant({ picture }: AnyInvariant, memo: unknown): InvariantView | undefined {

@@ -8,7 +8,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { SIGNAL_CHART_IDS } from '../scenario/signals';
-import type { Scoreboard } from '../nodes/quorum/shown';
+import type { Scoreboard } from '../nodes/quorum/view';
 import { holds } from '../run/grading/facts';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';

@@ -6,7 +6,7 @@ import { isLong } from '../kernel/testing/effort';
 import { Session } from '../run/session';
 import { stepOn, narrateStep } from '../run/stepping/index';
 import { meddle } from '../run/stepping/meddling';
-import type { ShownLetter, NarratedStep } from '../run/stepping/narrated-step';
+import type { LetterView, NarratedStep } from '../run/stepping/narrated-step';
 import { openSession, quiet } from '../run/testing/sessions';
 import { builtIn } from '../scenario/parts';
 import { openLab, testedLabs } from './testing/open-lab';
@@ -19,7 +19,7 @@ const ACTIONS = ['copy', 'drop', 'delay', 'deliver'] as const;
 const MOST_STEPS = 3_000;
 
 /** The times at which a message and its copies will arrive. */
-function arrivals({ sim }: Session, { link, number }: ShownLetter): number[] {
+function arrivals({ sim }: Session, { link, number }: LetterView): number[] {
   const times: number[] = [];
   forEachInFlight(sim, (message, atUs) => {
     if (message.link === link && message.number === number) times.push(atUs);
@@ -27,7 +27,7 @@ function arrivals({ sim }: Session, { link, number }: ShownLetter): number[] {
   return times;
 }
 
-function targetOf({ from, to, number }: ShownLetter): string {
+function targetOf({ from, to, number }: LetterView): string {
   return `${from}->${to}#${number}`;
 }
 
@@ -61,7 +61,7 @@ function expectEqualWhenReopened(session: Session): void {
 
 /** Acts on the letter of a step, and checks what follows. */
 function check(session: Session, step: NarratedStep, action: (typeof ACTIONS)[number]): NarratedStep | null {
-  const letter = step.next?.letter as ShownLetter;
+  const letter = step.next?.letter as LetterView;
   const [[dueUs], beforeUs] = [arrivals(session, letter), session.playheadUs];
   const act = { action, target: targetOf(letter), args: action === 'delay' ? [DELAY_US] : [] };
   // Without a step the run stays just after the action, where its effect can be seen.
@@ -102,9 +102,9 @@ describe('an action on the next letter', () => {
 
 describe('a message that is due in this microsecond', () => {
   /** A message and its copy arrive together. The run stands between them. */
-  function between(): { session: Session; target: string; letter: ShownLetter } {
+  function between(): { session: Session; target: string; letter: LetterView } {
     const session = openSession(quiet);
-    const letter = nextLetter(session, null)?.next?.letter as ShownLetter;
+    const letter = nextLetter(session, null)?.next?.letter as LetterView;
     meddle(session, { action: 'copy', target: targetOf(letter), args: [] }, null);
     while ((session.sim.peek() as { subject?: Message }).subject?.number !== letter.number)
       session.stepEvent();

@@ -1,6 +1,6 @@
 /** Systems come back when their faults have ended. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Recovery } from '../nodes/replication/shown';
+import type { Recovery } from '../nodes/replication/view';
 import { viewOf } from '../run/metrics/view';
 import { loadAllParts } from '../scenario/parts';
 import { lab as chat } from './chat/lab';

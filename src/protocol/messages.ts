@@ -14,13 +14,13 @@ import type { LogEdit } from '../run/steering/edits';
 import type { DetailsAsk, DetailsView } from '../run/cards/details';
 import type { InputLog } from '../run/history/log';
 import type { NarrationPart } from '../run/narration/narration';
-import type { JourneyAsk, ShownJourneys } from '../run/trace/journeys';
+import type { JourneyAsk, JourneysView } from '../run/trace/journeys';
 import type { Hit, SearchPlan } from '../run/search/search';
 import type { Searched, Seeds } from '../run/search/seeds';
-import type { HistoryQuery, ShownHistory } from '../run/trace/operations';
+import type { HistoryQuery, HistoryView } from '../run/trace/operations';
 import type { Act, RunSpec } from '../run/session';
 import type { ShivizLog } from '../run/trace/shiviz';
-import type { ShownLetter, StepSize, NarratedStep } from '../run/stepping/narrated-step';
+import type { LetterView, StepSize, NarratedStep } from '../run/stepping/narrated-step';
 import type { SweepPlan } from '../run/sweep/sweep-plan';
 import type { TypedAct } from '../run/steering/typed-act';
 import type { RunSummary } from '../run/metrics/view';
@@ -155,7 +155,7 @@ export interface Requests extends RowRequests {
   /** What the opened cards show. */
   details: { ask: DetailsAsk; answer: DetailsView };
   /** The operations and results of clients, and whether one order explains them. */
-  operations: { ask: HistoryQuery; answer: ShownHistory };
+  operations: { ask: HistoryQuery; answer: HistoryView };
   message: { ask: { link: number; number: number }; answer: MessageDetails | null };
   /** Rows of the log, newest first. */
   trace: { ask: TraceQuery; answer: TraceRow[] };
@@ -163,7 +163,7 @@ export interface Requests extends RowRequests {
   why: { ask: WhyAsk; answer: Why | null };
   replay: { ask: ReplayAsk; answer: Replay | null };
   /** Recently ended requests, and the journey of one of them. */
-  journeys: { ask: { of: JourneyAsk }; answer: ShownJourneys };
+  journeys: { ask: { of: JourneyAsk }; answer: JourneysView };
   /** A part of the trace, packed for drawing. */
   spaceTime: { ask: SpaceTimeQuery; answer: SpaceTimeData };
   /** A part of the trace as a log for ShiViz. */
@@ -298,7 +298,7 @@ export interface Acted {
 export interface MessageDetails {
   name: string;
   type: string;
-  letter: Pick<ShownLetter, 'title' | 'fields'>;
+  letter: Pick<LetterView, 'title' | 'fields'>;
   role: string;
   status: string;
   from: string;
@@ -316,7 +316,15 @@ export interface MessageDetails {
 
 /** Types of lower layers that the page needs to display the data. */
 export type { ClusterWords } from '../kernel/cluster-words';
-export type { ChartEdge, Glyph, MachineView, ModeChange, ModeChart, Shown, Tone } from '../kernel/contract';
+export type {
+  ChartEdge,
+  Glyph,
+  MachineView,
+  ModeChange,
+  ModeChart,
+  NodeView,
+  Tone,
+} from '../kernel/contract';
 export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/params';
 export type { Opened, OpenedNode } from './opened';
 export type * from './charts';
@@ -337,14 +345,14 @@ export type {
   Stress,
 } from '../run/cards/details';
 export type { Hop, HopEnd } from '../run/trace/hop';
-export type { EndedRequest, Journey, JourneyAsk, ShownJourneys } from '../run/trace/journeys';
+export type { EndedRequest, Journey, JourneyAsk, JourneysView } from '../run/trace/journeys';
 export type { AskedQuestion } from '../run/grading/questions';
 export type { Mark } from '../run/history/marks';
 export type { Hit, SearchPlan } from '../run/search/search';
-export type { HistoryQuery, ShownHistory, ShownOperation } from '../run/trace/operations';
+export type { HistoryQuery, HistoryView, OperationView } from '../run/trace/operations';
 export type { Act, RunSpec } from '../run/session';
 export type { ShivizLog } from '../run/trace/shiviz';
-export type { ShownLetter, StepSize, NarratedStep } from '../run/stepping/narrated-step';
+export type { LetterView, StepSize, NarratedStep } from '../run/stepping/narrated-step';
 export type { SweepPlan } from '../run/sweep/sweep-plan';
 export type { Narration, NarrationLink, NarrationPart } from '../run/narration/narration';
 export type { RunSummary } from '../run/metrics/view';

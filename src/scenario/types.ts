@@ -1,5 +1,5 @@
 /** Scenarios and labs as data: the start of a run, and the display of a lab. */
-import type { Shown } from '../kernel/contract';
+import type { NodeView } from '../kernel/contract';
 import type { DistributionName } from '../kernel/distributions';
 import type { ParamValue } from '../kernel/params';
 import type { Program } from '../nodes/own-code/guest/program';
@@ -380,7 +380,7 @@ export interface RunView {
   /** Invariants of the lab, by id. */
   held: (invariant: string) => boolean;
   /** The picture `V` of a `shown.ts` as an invariant of the lab gives it. @throws Error when none does */
-  picture: <V extends Shown>(name: V['name']) => V['picture'];
+  picture: <V extends NodeView>(name: V['name']) => V['picture'];
 }
 
 /** Checks the result of a finished run. In a comparison, `other` is the run beside it. */

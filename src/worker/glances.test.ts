@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Input } from '../kernel/input';
-import type { Shown } from '../kernel/contract';
-import type { EventStream } from '../nodes/events/shown';
-import type { ReplicatedLog } from '../nodes/serving/shown';
+import type { NodeView } from '../kernel/contract';
+import type { EventStream } from '../nodes/events/view';
+import type { ReplicatedLog } from '../nodes/serving/view';
 import type { Scenario } from '../scenario/types';
 import { DIAL_STRIDE } from '../protocol/messages';
 import { logOf } from '../run/testing/sessions';
@@ -91,7 +91,7 @@ describe('many nodes at once', () => {
 });
 
 /** The pictures that nodes give, by their ids. */
-async function picturesIn<V extends Shown>(
+async function picturesIn<V extends NodeView>(
   rig: Rig,
   name: V['name'],
   ask: V['ask'],

@@ -1,13 +1,13 @@
 /**
  * Requests about the operations of clients. A violation that was found cannot disappear, so it is not searched again.
  */
-import type { HistoryQuery, ShownHistory } from '../protocol/messages';
+import type { HistoryQuery, HistoryView } from '../protocol/messages';
 import { showHistory, type Flaw } from '../run/trace/operations';
 import type { Session } from '../run/session';
 
 const flaws = new WeakMap<Session, Flaw>();
 
-export function operationsAt(session: Session, query: HistoryQuery): ShownHistory {
+export function operationsAt(session: Session, query: HistoryQuery): HistoryView {
   const { shown, flaw } = showHistory(session, query, flaws.get(session) ?? null);
   if (flaw === null) flaws.delete(session);
   else flaws.set(session, flaw);

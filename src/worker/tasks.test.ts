@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KeyRace } from '../nodes/caching/shown';
+import type { KeyRace } from '../nodes/caching/view';
 import type { SentFile } from '../protocol/messages';
 import { Rig } from './testing/rig';
 

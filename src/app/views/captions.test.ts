@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadLesson } from '../../labs/lessons';
 import { openLab } from '../../labs/testing/open-lab';
-import type { Transactions } from '../../nodes/commit/shown';
-import type { Board, BoardRow } from '../../nodes/serving/shown';
+import type { Transactions } from '../../nodes/commit/view';
+import type { Board, BoardRow } from '../../nodes/serving/view';
 import { play } from '../../run/lesson/play';
 import { glanceAt } from '../../run/cards/summaries';
 import { viewOfDetails } from '../../run/cards/details';

@@ -19,14 +19,14 @@ const ROWS = 560;
 /** The canvas keeps this much of its width free. */
 const EDGES = 8;
 
-export interface Shown {
+export interface DiagramContent {
   open: readonly string[];
   opening: Opening | null;
   /** Ids of the nodes and groups that the canvas is limited to. */
   cards: readonly string[] | null;
 }
 
-interface PictureProps extends Shown {
+interface PictureProps extends DiagramContent {
   /** With a width, the views reflow for it, and take more height where they need it. Without, they fill their room. */
   width?: number;
   /** The user can move the border between the views. */

@@ -1,7 +1,7 @@
 /** Where the steps of the protocols pause, the data behind the marks shows what the line claims. */
 import { expect, it } from 'vitest';
-import type { Transactions } from '../../nodes/commit/shown';
-import type { Board, Clash } from '../../nodes/serving/shown';
+import type { Transactions } from '../../nodes/commit/view';
+import type { Board, Clash } from '../../nodes/serving/view';
 import { glanceAt } from '../../run/cards/summaries';
 import { viewOf } from '../../run/metrics/view';
 import type { Session } from '../../run/session';

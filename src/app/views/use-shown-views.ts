@@ -11,7 +11,7 @@ import { COMPARING, firstViews, knownViews, otherViews, toggled, TOPOLOGY } from
 import { chooseViews, ROOMY, useOpenViews } from '../state/open-views';
 import { VIEWS } from './views';
 
-export interface ShownViews {
+export interface OpenViews {
   /** Ids of all views, in the order of their buttons. */
   all: readonly string[];
   /** Those that add something to the first picture. */
@@ -23,7 +23,7 @@ export interface ShownViews {
   showFirst: () => void;
 }
 
-export function useShownViews(): ShownViews {
+export function useShownViews(): OpenViews {
   const lab = useLab((state) => state.lab);
   const labId = useLab((state) => state.labId);
   const pinned = useLab((state) => state.baseline !== null);

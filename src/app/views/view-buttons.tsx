@@ -2,7 +2,7 @@ import { ArrowLeft, ChevronDown } from 'lucide-react';
 import type { MenuItem } from '../../ui/menu';
 import { MenuButton } from '../state/loading/menus';
 import { COMPARING } from '../state/view-choice';
-import type { ShownViews } from './use-shown-views';
+import type { OpenViews } from './use-shown-views';
 import { viewTitle } from './views';
 import styles from './view-area.module.css';
 
@@ -10,7 +10,7 @@ import styles from './view-area.module.css';
 const MOST_NAMES = 2;
 
 /** The other views of the lab, and the way back to its first picture. */
-export function ViewButtons({ all, others, open, opening, toggle, showFirst }: ShownViews) {
+export function ViewButtons({ all, others, open, opening, toggle, showFirst }: OpenViews) {
   const isOwn = (id: string): boolean => !COMPARING.includes(id);
   const offered = opening ? others : all;
   const folded = others.filter(isOwn).length > MOST_NAMES ? offered.filter(isOwn) : [];

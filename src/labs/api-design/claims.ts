@@ -1,4 +1,4 @@
-import type { Walks } from '../../nodes/http-api/shown';
+import type { Walks } from '../../nodes/http-api/view';
 import type { Claims, RunView } from '../../scenario/types';
 
 /** A counter of the run, and of the one beside it. */

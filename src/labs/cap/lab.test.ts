@@ -4,7 +4,7 @@ import { historyOf } from '../../nodes/quorum/invariants/support/quorum';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { QuorumNodeState } from '../../nodes/quorum/quorum-node/index';
-import type { StoreScore } from '../../nodes/quorum/shown';
+import type { StoreScore } from '../../nodes/quorum/view';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';
 import type { Lab } from '../../scenario/types';

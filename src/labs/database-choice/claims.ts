@@ -1,4 +1,4 @@
-import type { Matrix } from '../../nodes/serving/shown';
+import type { Matrix } from '../../nodes/serving/view';
 import type { Claims, RunView } from '../../scenario/types';
 import { millis } from '../claim-words';
 

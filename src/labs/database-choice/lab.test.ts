@@ -4,7 +4,7 @@ import { diskOf } from '../../kernel/kinds';
 import { US_PER_S } from '../../kernel/time';
 import { STORE_SHARD, TASK_CLIENT } from '../../nodes/stores/kinds';
 import { candidatesOf } from '../../nodes/stores/measures';
-import type { Adviser } from '../../nodes/stores/shown';
+import type { Adviser } from '../../nodes/stores/view';
 import type { Task } from '../../patterns/access-paths/index';
 import { advise, PATHS, type Advice, type Answers, type Candidate } from '../../patterns/choice/index';
 import { glanceAt } from '../../run/cards/summaries';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { tableOf } from '../../app/views/board/layout';
-import type { Board, BoardRow } from '../../nodes/serving/shown';
+import type { Board, BoardRow } from '../../nodes/serving/view';
 import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
 import { nodeOf } from '../../kernel/world';
-import type { QueryLog, QueryRounds } from '../../nodes/graphql/shown';
+import type { QueryLog, QueryRounds } from '../../nodes/graphql/view';
 import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';

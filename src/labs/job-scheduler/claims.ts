@@ -1,4 +1,4 @@
-import type { Schedule, Totals } from '../../nodes/scheduling/shown';
+import type { Schedule, Totals } from '../../nodes/scheduling/view';
 import type { Claims, RunView } from '../../scenario/types';
 
 const ONCE = 'one-effect-per-due-time';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
-import type { Schedule, Totals } from '../../nodes/scheduling/shown';
+import type { Schedule, Totals } from '../../nodes/scheduling/view';
 import { viewOf } from '../../run/metrics/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';

@@ -1,4 +1,4 @@
-import type { WriteOrder } from '../../nodes/replication/shown';
+import type { WriteOrder } from '../../nodes/replication/view';
 import type { Claims, RunView } from '../../scenario/types';
 import { seconds, whole } from '../claim-words';
 

@@ -10,7 +10,7 @@ import { REGION } from '../../nodes/replication/kinds';
 import type { ReplicaAnswer } from '../../nodes/replication/messages';
 import { usersAt } from '../../nodes/replication/region-users/addresses';
 import type { RegionState } from '../../nodes/replication/region/state';
-import type { Recovery, RegionLoss, WriteOrder } from '../../nodes/replication/shown';
+import type { Recovery, RegionLoss, WriteOrder } from '../../nodes/replication/view';
 import { liveRows } from '../../patterns/regions/index';
 import { termAt } from '../../patterns/replication/index';
 import type { Session } from '../../run/session';

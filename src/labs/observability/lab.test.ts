@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ParamValue } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
-import type { Monitoring, Trace, Traces } from '../../nodes/telemetry/shown';
+import type { Monitoring, Trace, Traces } from '../../nodes/telemetry/view';
 import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/metrics/view';

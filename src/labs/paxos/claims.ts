@@ -1,4 +1,4 @@
-import type { Board } from '../../nodes/serving/shown';
+import type { Board } from '../../nodes/serving/view';
 import type { Claim, Claims, RunView } from '../../scenario/types';
 
 function isSafe(run: RunView): boolean {

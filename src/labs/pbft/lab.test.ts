@@ -10,7 +10,7 @@ import { standings } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';
 import { entriesOf, nodeIn } from '../../kernel/testing/tiny';
 import { PBFT_CLIENT, PBFT_REPLICA } from '../../nodes/pbft/kinds';
-import type { Board } from '../../nodes/serving/shown';
+import type { Board } from '../../nodes/serving/view';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';
 import { textOf } from '../../run/narration/parts';

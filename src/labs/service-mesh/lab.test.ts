@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message } from '../../kernel/message';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { sidecarOf } from '../../nodes/mesh/sidecars';
-import type { Beliefs } from '../../nodes/serving/shown';
+import type { Beliefs } from '../../nodes/serving/view';
 import { glanceAt } from '../../run/cards/summaries';
 import type { Session } from '../../run/session';
 import { narrate } from '../../run/narration/index';

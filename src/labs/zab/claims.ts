@@ -1,4 +1,4 @@
-import type { Matrix } from '../../nodes/serving/shown';
+import type { Matrix } from '../../nodes/serving/view';
 import type { Claim, Claims, RunView } from '../../scenario/types';
 import { SAFETY } from './invariants';
 

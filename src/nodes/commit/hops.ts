@@ -1,7 +1,7 @@
 /** The messages of the last transactions, as an observer notes them for the picture. */
 import { US_PER_S, type Context, type SeenWorld, type ReceivedNote } from '../../kernel/index';
 import type { CommitMessages, CommitNote } from './messages';
-import type { CoordinatorPicture, Hop } from './shown';
+import type { CoordinatorPicture, Hop } from './view';
 
 type Hops = Map<number, (Omit<Hop, 'fate'> & { hasArrived: boolean })[]>;
 type Noting = Pick<Context, 'id' | 'nowUs' | 'observer'>;

@@ -1,7 +1,7 @@
 /** What an observer knows of the elections of a cluster, and the words that all protocols share for it. */
 import type { Context, SeenWorld } from '../../kernel/index';
 import { counted } from './phrases';
-import type { VoteCount, VoteSeats } from './shown';
+import type { VoteCount, VoteSeats } from './view';
 
 /** The last time that a server became the leader, with those whose votes it had then. */
 export type Reign = { epoch: number; voters: string[] };

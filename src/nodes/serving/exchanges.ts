@@ -8,7 +8,7 @@ import {
   type HttpRequest,
   type HttpResponse,
 } from '../../patterns/edge/index';
-import type { ExchangePicture, ShownExchange } from './shown';
+import type { ExchangePicture, ExchangeView } from './view';
 
 export type Noted = {
   /** When the request was sent. */
@@ -37,7 +37,7 @@ export function noteExchange(log: ExchangeLog, label: string, noted: Noted): voi
   log.delete(oldest);
 }
 
-function show(label: string, { atUs, request, response }: Noted): ShownExchange {
+function show(label: string, { atUs, request, response }: Noted): ExchangeView {
   const isThere = typeof response !== 'string';
   return {
     label,

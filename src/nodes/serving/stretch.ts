@@ -1,5 +1,5 @@
 /** Parts of logs for views. */
-import type { LogAsk } from './shown';
+import type { LogAsk } from './view';
 
 /** The most entries that a view gets. */
 const LONGEST = 400;

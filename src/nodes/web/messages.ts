@@ -11,7 +11,7 @@ export type WebMessages = {
 };
 
 /** A comment in the body of the front page. */
-export type ShownComment = { readonly html: string; readonly postedAtUs: number };
+export type CommentView = { readonly html: string; readonly postedAtUs: number };
 
 export type Form = Readonly<Partial<Record<string, string>>>;
 

@@ -4,7 +4,7 @@ import { headerOf, jsonObjectOf, type HttpResponse } from '../../patterns/edge/i
 import { fateOf, ORDERS } from '../../patterns/web-defences/index';
 import { httpRequestIn, httpResponseIn } from '../serving/http';
 import type { Watched } from '../serving/details/contract';
-import { formOf, type ShownComment, type WebQuestion } from './messages';
+import { formOf, type CommentView, type WebQuestion } from './messages';
 
 /** An attack stays in sight for so many real seconds. */
 export const SHOWN_SEC = 10;
@@ -45,7 +45,7 @@ export function commentsIn(exchanges: readonly Exchange[]): { html: string; runs
   const fates = new Map<string, boolean>();
   for (const { response } of exchanges) {
     const comments = response.body.includes('postedAtUs') ? jsonObjectOf(response.body)?.comments : null;
-    for (const { html } of Array.isArray(comments) ? (comments as ShownComment[]) : [])
+    for (const { html } of Array.isArray(comments) ? (comments as CommentView[]) : [])
       if (/<|&lt;/.test(html))
         fates.set(html, fateOf(html, headerOf(response, 'Content-Security-Policy')) === 'runs');
   }

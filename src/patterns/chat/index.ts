@@ -5,4 +5,4 @@ export { gatheredNotices, singleNotices } from './presence';
 export { advance, append, createRoomLog, isRepeat, PAGE, restAfter, takeRoom } from './room-log';
 export type { Draft, Line, RoomLog, Tenure } from './room-log';
 export { createTimeline, isEarly, show } from './timeline';
-export type { ShownLine, Timeline } from './timeline';
+export type { LineView, Timeline } from './timeline';

@@ -2,7 +2,7 @@
 import type { Shared } from '../../kernel/plain';
 import { PAGE, type Line } from './room-log';
 
-export type ShownLine = Shared & {
+export type LineView = Shared & {
   readonly line: Line;
   /** It is the device's nth message, from 1. */
   readonly nth: number;
@@ -15,7 +15,7 @@ export type Timeline = {
   cursor: number;
   taken: number;
   /** The newest messages, from the top of the screen. */
-  shown: ShownLine[];
+  shown: LineView[];
 };
 
 const KEPT = 3 * PAGE;
@@ -32,11 +32,11 @@ export function isEarly({ cursor }: Timeline, { number }: Line): boolean {
 /** [CH5] [CH7] @returns whether the message is new to the device */
 export function show(
   timeline: Timeline,
-  { line, atUs, isFetched }: Pick<ShownLine, 'line' | 'atUs' | 'isFetched'>,
+  { line, atUs, isFetched }: Pick<LineView, 'line' | 'atUs' | 'isFetched'>,
   sortsByClock: boolean,
 ): boolean {
   const { shown, cursor } = timeline;
-  const isSame = (one: ShownLine): boolean => one.line.number === line.number && one.line.text === line.text;
+  const isSame = (one: LineView): boolean => one.line.number === line.number && one.line.text === line.text;
   if (line.number <= cursor - KEPT || (line.number <= cursor && shown.some(isSame))) return false;
   if (shown.length === KEPT) shown.shift();
   const place = sortsByClock

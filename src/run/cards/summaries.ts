@@ -1,5 +1,5 @@
 /** The display of a node on the canvas and in the inspector, with readings filled in from the metrics. */
-import type { AnyNodeKind, NodeSummary, MachineView, Reading, Shown, Tone } from '../../kernel/contract';
+import type { AnyNodeKind, NodeSummary, MachineView, Reading, NodeView, Tone } from '../../kernel/contract';
 import { findingIn } from '../../kernel/invariant';
 import type { ParamValues } from '../../kernel/params';
 import type { Plain } from '../../kernel/plain';
@@ -187,7 +187,7 @@ export interface NodeDetails {
 }
 
 /** The data about one node in a view of many nodes. */
-export interface Glance<V extends Shown = Shown> {
+export interface Glance<V extends NodeView = NodeView> {
   id: string;
   up: boolean;
   /** The mode of the node's first machine; null when it has none, or is down. */
@@ -199,14 +199,14 @@ export interface Glance<V extends Shown = Shown> {
 }
 
 /** The name of a picture, and the question of the view. */
-export type PictureAsk = Pick<Shown, 'name' | 'ask'>;
+export type PictureAsk = Pick<NodeView, 'name' | 'ask'>;
 
 /** Tells whether nodes of this kind provide a picture with this name. */
 export function givesPicture({ pictures = [] }: AnyNodeKind, name: string): boolean {
   return pictures.some((picture) => picture.name === name);
 }
 
-export function glanceAt<V extends Shown = Shown>(
+export function glanceAt<V extends NodeView = NodeView>(
   sim: Simulation,
   node: SimNode,
   of: Pick<V, 'name' | 'ask'> | null,

@@ -6,7 +6,7 @@ import type { NarrationPart } from '../narration/narration';
 export type StepSize = 'event' | 'protocol';
 
 /** A message in flight, with its words. */
-export interface ShownLetter extends Pick<Letter, 'title' | 'fields'> {
+export interface LetterView extends Pick<Letter, 'title' | 'fields'> {
   from: string;
   to: string;
   /** The index of its link, and its number there. */
@@ -22,7 +22,7 @@ export interface NextStep {
   /** A clause without a full stop. */
   parts: readonly NarrationPart[];
   /** The message that will arrive; null for a timer, work or a fault. */
-  letter: ShownLetter | null;
+  letter: LetterView | null;
   /** The case that it belongs to. */
   of?: string;
 }

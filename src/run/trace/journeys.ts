@@ -41,7 +41,7 @@ export interface Journey {
   hops: Hop[];
 }
 
-export interface ShownJourneys {
+export interface JourneysView {
   atUs: number;
   /** The last requests that ended, oldest first, as far as the trace reaches back. */
   recent: EndedRequest[];
@@ -60,7 +60,7 @@ interface Seen extends EndedRequest {
 }
 
 /** The requests in the trace up to the playhead. */
-export function showJourneys({ recorder, playheadUs, model }: Session, ask: JourneyAsk): ShownJourneys {
+export function showJourneys({ recorder, playheadUs, model }: Session, ask: JourneyAsk): JourneysView {
   const atUs = playheadUs;
   if (recorder === null) return { atUs, recent: [], journey: null };
   const seen = requestsIn(recorder, clientsOf(model), playheadUs);

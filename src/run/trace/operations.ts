@@ -20,7 +20,7 @@ import {
 import type { Session } from '../session';
 
 /** One operation as the view draws it. */
-export interface ShownOperation {
+export interface OperationView {
   /** The session, and the node that it belongs to. */
   client: string;
   node: string;
@@ -45,11 +45,11 @@ export interface ShownOperation {
   misfit: boolean;
 }
 
-export interface ShownHistory {
+export interface HistoryView {
   /**
    * The operations of the requested interval, and those that break the rule at any time, in the order of their calls.
    */
-  operations: ShownOperation[];
+  operations: OperationView[];
   /** All sessions with recent operations, each with its node. */
   sessions: { id: string; node: string }[];
   keys: number[];
@@ -91,7 +91,7 @@ export function showHistory(
   { sim, playheadUs }: Session,
   query: HistoryQuery,
   flaw: Flaw | null,
-): { shown: ShownHistory; flaw: Flaw | null } {
+): { shown: HistoryView; flaw: Flaw | null } {
   const owned = sim.world.nodes.flatMap((node): Owned[] => {
     const history =
       sim.kindOf(node).keepsHistory && diskOf(node, kindName<{ durable: ClientHistory }>(node.kind));
@@ -102,7 +102,7 @@ export function showHistory(
   const judged = found ? judgedBy(found) : judge(recorded);
   const all = owned.flatMap((one) => listOf(one, judged));
   const wanted = all.filter((one) => isWanted(one, query));
-  const shown: ShownHistory = {
+  const shown: HistoryView = {
     operations: wanted.sort((a, b) => a.invokedUs - b.invokedUs).slice(-MOST_SHOWN),
     sessions: sessionsOf(owned, wanted),
     keys: [...new Set(all.map(({ key }) => key))].sort((a, b) => a - b),
@@ -113,13 +113,13 @@ export function showHistory(
   return { shown, flaw: judged.flaw };
 }
 
-function isWanted(one: ShownOperation, { fromUs, toUs, key }: HistoryQuery): boolean {
+function isWanted(one: OperationView, { fromUs, toUs, key }: HistoryQuery): boolean {
   if (key !== null && one.key !== key) return false;
   return one.failing || (one.invokedUs <= toUs && (one.endedUs ?? Infinity) >= fromUs);
 }
 
 /** The sessions of present nodes, and those with operations in the interval. */
-function sessionsOf(owned: readonly Owned[], shown: readonly ShownOperation[]): ShownHistory['sessions'] {
+function sessionsOf(owned: readonly Owned[], shown: readonly OperationView[]): HistoryView['sessions'] {
   return owned.flatMap(({ node, history }) => {
     const mine = shown.filter((one) => one.node === node).map(({ client }) => client);
     const open = history.open.flatMap((one) => (one === null ? [] : [one.session]));
@@ -133,7 +133,7 @@ function numberOf(session: string): number {
 }
 
 interface Judged {
-  verdict: ShownHistory['verdict'];
+  verdict: HistoryView['verdict'];
   says: string;
   flaw: Flaw | null;
   /** For each record, the time at which it takes effect and its position in the order of its key. */
@@ -211,8 +211,8 @@ function effectsOf(order: readonly Recorded[]): Judged['effects'] {
   return effects;
 }
 
-function listOf({ node, history }: Owned, judged: Judged): ShownOperation[] {
-  const shown: ShownOperation[] = [];
+function listOf({ node, history }: Owned, judged: Judged): OperationView[] {
+  const shown: OperationView[] = [];
   for (let i = 0; i < history.history.length; i++) {
     const record = logItem(history.history, i);
     if (record) shown.push(asShown(node, record.client, record, record.outcome, record.endedUs, judged));
@@ -226,10 +226,10 @@ function asShown(
   node: string,
   client: string,
   record: OperationRecord | OpenOperation,
-  outcome: ShownOperation['outcome'],
+  outcome: OperationView['outcome'],
   endedUs: number | null,
   { effects, failing, misfit }: Judged,
-): ShownOperation {
+): OperationView {
   const { operation, invokedUs, request } = record;
   const effect = effects.get(record);
   return {

@@ -21,7 +21,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'types:nodes',
   ],
   // Claims read the pictures that promises give, in the types that views read.
-  labs: ['types:scenario', 'types:kernel', 'types:nodes/*/shown'],
+  labs: ['types:scenario', 'types:kernel', 'types:nodes/*/view'],
   run: ['builder', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
   // Challenges as data, the checks of a design, and its verdict.
   challenges: ['nodes/serving/operations', 'builder', 'kernel', 'scenario', 'run', 'patterns/reading/*'],
@@ -219,8 +219,8 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'worker/main',
     'types:offline',
   ],
-  // Views may import the types of node data from the `shown.ts` of a room, and nothing else of that room.
-  'app/views': ['types:nodes/*/shown'],
+  // Views may import the types of node data from the `view.ts` of a room, and nothing else of that room.
+  'app/views': ['types:nodes/*/view'],
   // The page leads a check, and workers make its runs.
   'app/pages/exercise': [
     ...'check class code-file faults fitting lab list moment scenario terms types'
@@ -228,14 +228,14 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
       .map((name) => `exercises/${name}`),
     'kernel/input',
     'nodes/own-code/rules',
-    'types:nodes/own-code/shown',
+    'types:nodes/own-code/view',
   ],
   'app/state': ['types:exercises/*'],
   'app/diagram/layout': ['kernel/input'],
-  'app/diagram/sketch': ['types:nodes/own-code/shown'],
+  'app/diagram/sketch': ['types:nodes/own-code/view'],
   'app/state/programs': ['nodes/own-code/guest/watchdog'],
   // Widgets know no system: only the data that all rooms share.
-  'app/diagram/widgets': ['types:nodes/serving/shown'],
+  'app/diagram/widgets': ['types:nodes/serving/view'],
 };
 
 /** The floors of `app/`, from the lowest. A floor imports only from lower ones, so equal ones not from each other. */

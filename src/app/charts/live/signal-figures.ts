@@ -7,12 +7,12 @@ import { hasRequests } from '../model/ask';
 import { subjectOf } from '../model/subject';
 
 /** The signals that the run on screen has, and whose requests its charts count. */
-export interface ShownSignals {
+export interface SignalsView {
   scope: SignalScope;
   figures: readonly SignalFigure[];
 }
 
-export function shownSignals(): ShownSignals {
+export function shownSignals(): SignalsView {
   const state = useLab.getState();
   const { lab, opened } = state;
   if (!lab || !opened) return { scope: {}, figures: NONE };

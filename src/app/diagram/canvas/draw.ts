@@ -29,7 +29,7 @@ export interface View {
 }
 
 /** A flash on the canvas. Its age runs from 0 to 1. */
-export interface ShownFlash {
+export interface FlashView {
   kind: 'drop' | 'refuse' | 'timeout';
   at: Point;
   age: number;
@@ -292,7 +292,7 @@ function ring(context: Pen, at: Point, palette: Palette): void {
  * Draws the end of a message. The mark of a dropped message is a fading cross, a refused message bounces back, and a
  * timeout drains.
  */
-export function drawFlash(context: Pen, flash: ShownFlash, palette: Palette): void {
+export function drawFlash(context: Pen, flash: FlashView, palette: Palette): void {
   const { kind, at, age } = flash;
   context.globalAlpha = 1 - age;
   if (kind === 'drop') cross(context, { x: at.x, y: at.y + age * 14 }, 5, palette.bad, 2.5);

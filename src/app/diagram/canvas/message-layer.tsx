@@ -6,7 +6,7 @@ import type { Picture } from '../layout/types';
 import { lessonStepOn } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
 import { useWhy } from '../../state/why/store';
-import { drawFlash, nameTimeouts, drawLinks, drawMessages, type ShownFlash, type View } from './draw';
+import { drawFlash, nameTimeouts, drawLinks, drawMessages, type FlashView, type View } from './draw';
 import { fitCanvas } from '../../../ui/fit-canvas';
 import { placeOnTrack, type Box } from './geometry';
 import { shownAge } from './stillness';
@@ -115,7 +115,7 @@ class Painter {
     for (const flash of this.flashes) {
       const at = this.placeOf(flash);
       if (!at) continue;
-      const shown: ShownFlash = { kind: flash.kind, at, age: shownAge((nowMs - flash.sinceMs) / FLASH_MS) };
+      const shown: FlashView = { kind: flash.kind, at, age: shownAge((nowMs - flash.sinceMs) / FLASH_MS) };
       drawFlash(context, shown, this.palette);
       if (flash.kind !== 'timeout' || named.has(flash.node)) continue;
       named.add(flash.node);

@@ -6,7 +6,7 @@ import type { Palette } from '../../../ui/colours';
 import type { Scene } from './scene';
 
 /** The boxes of the cards, the colours, and the functions that draw the rest of the topology. */
-export interface ShownTopology {
+export interface TopologyView {
   readonly boxes: ReadonlyMap<string, Box>;
   readonly placed: { picture: Picture; scene: Scene } | null;
   readonly palette: Palette;
@@ -14,17 +14,17 @@ export interface ShownTopology {
   drawInto: (pen: Pen) => void;
 }
 
-let shown: ShownTopology | null = null;
+let shown: TopologyView | null = null;
 
 /** The visible topology; null when the topology is not shown. */
-export function shownTopology(): ShownTopology | null {
+export function shownTopology(): TopologyView | null {
   return shown;
 }
 
-export function showTopology(topology: ShownTopology): void {
+export function showTopology(topology: TopologyView): void {
   shown = topology;
 }
 
-export function hideTopology(topology: ShownTopology): void {
+export function hideTopology(topology: TopologyView): void {
   if (shown === topology) shown = null;
 }

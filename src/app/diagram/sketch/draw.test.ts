@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Sketch } from '../../../nodes/own-code/shown';
+import type { Sketch } from '../../../nodes/own-code/view';
 import { touch } from '../canvas/geometry';
 import { boxOf } from '../widgets/type';
 import { placeCrowd } from '../layout/crowd';

@@ -1,5 +1,5 @@
 /** Draws the sketch of a failure, and the walls of partitions. Pure. */
-import type { Arrow, Sketch } from '../../../nodes/own-code/shown';
+import type { Arrow, Sketch } from '../../../nodes/own-code/view';
 import type { Box, Point } from '../canvas/geometry';
 import {
   around,

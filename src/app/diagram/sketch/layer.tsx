@@ -1,7 +1,7 @@
 import { useStore } from '@xyflow/react';
 import { useLayoutEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Sketch, CodeVerdict } from '../../../nodes/own-code/shown';
+import type { Sketch, CodeVerdict } from '../../../nodes/own-code/view';
 import styles from '../canvas/canvas.module.css';
 import type { Box } from '../canvas/geometry';
 import { useOverlay } from '../canvas/overlay';

@@ -1,5 +1,5 @@
 /** The picture below a sketch: no links, closed cards with only their name, and a crowd as a ring. Pure. */
-import type { Sketch } from '../../../nodes/own-code/shown';
+import type { Sketch } from '../../../nodes/own-code/view';
 import type { Point } from '../canvas/geometry';
 import { around } from '../widgets/marks';
 import { middleOf } from '../layout/curves';

@@ -1,5 +1,5 @@
 /** The parts of a still picture: what they are drawn from, and how they are put together. Pure. */
-import type { Clip, Glance, Opened, Shown, SummaryView, Traffic } from '../../../protocol/messages';
+import type { Clip, Glance, Opened, NodeView, SummaryView, Traffic } from '../../../protocol/messages';
 import { widthOf } from '../../../ui/text-width';
 import { openClips } from '../../state/run/open-clips';
 import type { Box, Point } from '../canvas/geometry';
@@ -14,9 +14,9 @@ export interface Sight {
   /** The inputs of the run, also those that are over. */
   clips: Clip[];
   /** The data `V` of a `shown.ts`, from all nodes that give it. */
-  pictures: <V extends Shown>(name: V['name'], ask: V['ask']) => readonly Glance<V>[];
+  pictures: <V extends NodeView>(name: V['name'], ask: V['ask']) => readonly Glance<V>[];
   /** The same from an invariant; null when none gives it. */
-  invariantView: <V extends Shown>(name: V['name']) => V['picture'] | null;
+  invariantView: <V extends NodeView>(name: V['name']) => V['picture'] | null;
 }
 
 export interface Part {

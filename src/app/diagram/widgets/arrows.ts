@@ -7,7 +7,7 @@ import { disc, group, line, outline, text, type Ink, type Leg, type Mark } from 
 import { cross, inkOf, itemMarks, itemWidth } from './signs';
 import { fitted } from './type';
 
-type Shown = DetailsView['arrows'][number];
+type ArrowView = DetailsView['arrows'][number];
 type Label = Omit<Arrow, 'from' | 'to' | 'at'>;
 
 const PILL = 22;
@@ -150,7 +150,7 @@ function spansOf(a: Span, b: Span, count: number): [Span, Span] {
 }
 
 /** The arrows between two cards, of which `a` is the left or the upper one. */
-function between(a: Box, b: Box, arrows: readonly (Shown & { isBack: boolean })[]): Mark[] {
+function between(a: Box, b: Box, arrows: readonly (ArrowView & { isBack: boolean })[]): Mark[] {
   const isLevel = a.x + a.width <= b.x;
   const edge = ({ x, y, width, height }: Box): Span => (isLevel ? [y, y + height] : [x, x + width]);
   const spans = spansOf(edge(a), edge(b), arrows.length);
@@ -234,8 +234,8 @@ function inOrder(a: Card, b: Card): [Card, Card] {
 }
 
 /** Arrows join neighbours only. Between other cards the link stays as it is. */
-export function drawArrows(arrows: readonly Shown[], cards: readonly Card[]): Mark[] {
-  const pairs = new Map<string, { a: Card; b: Card; own: (Shown & { isBack: boolean })[] }>();
+export function drawArrows(arrows: readonly ArrowView[], cards: readonly Card[]): Mark[] {
+  const pairs = new Map<string, { a: Card; b: Card; own: (ArrowView & { isBack: boolean })[] }>();
   for (const arrow of arrows) {
     const [from, to] = [cardOf(cards, arrow.from), cardOf(cards, arrow.to)];
     if (!from || !to || from === to || !areNeighbours(from, to, cards)) continue;

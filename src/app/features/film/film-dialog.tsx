@@ -5,7 +5,7 @@ import { Button } from '../../../ui/button';
 import { Dialog } from '../../../ui/dialog';
 import { useRowSetting } from '../../charts/live/use-row';
 import { closeDialogs, useDialogs } from '../../state/dialogs';
-import type { Shown } from '../../views/picture';
+import type { DiagramContent } from '../../views/picture';
 import { useOpenedCards, useShownPicture } from '../../diagram/detail/open-cards';
 import { useLab } from '../../state/run/store';
 import { COMPARING, TOPOLOGY } from '../../state/view-choice';
@@ -36,7 +36,7 @@ function offered(): Record<(typeof FIELDS)[number][0], string> {
 }
 
 /** The picture that is open, with its opened cards. A film has one run, so it has no view that compares runs. */
-function useFilmed(): { shown: Shown; leavesOut: boolean } {
+function useFilmed(): { shown: DiagramContent; leavesOut: boolean } {
   const views = useShownViews();
   const canvas = useShownPicture(({ shown }) => shown);
   const opening = canvas ? canvas.opening : views.opening;

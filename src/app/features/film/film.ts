@@ -2,7 +2,7 @@
 import { fileStem } from '../../../scenario/file-names';
 import { lessonStepNarration, invitationOf } from '../../state/lesson/store';
 import type { Subject } from '../../charts/model/subject';
-import type { Shown } from '../../views/picture';
+import type { DiagramContent } from '../../views/picture';
 import { fileName } from '../export/names';
 import { saveBlob } from '../../../ui/save-file';
 import { themeInForce } from '../../state/storage/prefs';
@@ -18,7 +18,7 @@ const STARTS_WITHIN_MS = 60_000;
 export interface Film {
   times: readonly number[];
   speed: number;
-  shown: Shown;
+  shown: DiagramContent;
   subject: Subject;
 }
 

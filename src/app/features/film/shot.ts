@@ -2,7 +2,7 @@
 import type { RunSpec, Narration } from '../../../protocol/messages';
 import type { Lab } from '../../../scenario/types';
 import type { Subject } from '../../charts/model/subject';
-import type { Shown } from '../../views/picture';
+import type { DiagramContent } from '../../views/picture';
 import type { Theme } from '../../state/storage/prefs';
 import type { Selection } from '../../state/run/store';
 
@@ -10,7 +10,7 @@ import type { Selection } from '../../state/run/store';
 export interface Shot {
   lab: Lab;
   spec: RunSpec;
-  shown: Shown;
+  shown: DiagramContent;
   /** What the lesson chart is about. The frame knows no steps. */
   subject: Subject;
   selection: Selection | null;

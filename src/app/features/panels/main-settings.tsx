@@ -16,7 +16,7 @@ import { useShownValue } from './use-hold';
 /** In pixels, as the styles have them: the narrowest slider, a menu without its text, a switch, and the gaps. */
 const PX = { slider: 72, menu: 44, switch: 38, gap: 8, between: 24 };
 
-interface Shown {
+interface SettingView {
   setting: MainSetting;
   /** For a slider: the values that are valid beside the other settings. */
   stops: number[];
@@ -25,7 +25,7 @@ interface Shown {
   leastPx: number;
 }
 
-function shownOf(main: MainSetting): Shown {
+function shownOf(main: MainSetting): SettingView {
   const { spec, value, problem } = main;
   const stops = spec.type === 'number' ? stopsOf(spec).filter((stop) => problem(stop) === null) : [];
   const widths = [value, ...stops].map((one) => widthOf(valueText(spec, one), { isBold: true }));
@@ -77,7 +77,7 @@ export function MainSettings({ roomPx }: { roomPx?: number }) {
   );
 }
 
-function Control({ setting, stops, valuePx, side }: Shown & { side: 'top' | 'bottom' }) {
+function Control({ setting, stops, valuePx, side }: SettingView & { side: 'top' | 'bottom' }) {
   const id = useId();
   const { spec, value } = setting;
   const shown = useShownValue(id, setting);

@@ -2,7 +2,7 @@
 import type { Awaited, Until } from '../../../protocol/messages';
 import { typedAmount } from '../../../scenario/typed';
 import type { ChartSpec } from '../../../scenario/types';
-import type { ShownSignals } from '../../charts/live/signal-figures';
+import type { SignalsView } from '../../charts/live/signal-figures';
 import { linesOf } from '../../charts/model/lab-chart';
 import { shownUnit, unitOfFigure } from '../../charts/units';
 import { decimalSign } from '../../../ui/decimal-sign';
@@ -45,7 +45,7 @@ export interface WatchedLine {
   factor: number;
 }
 
-export function watchedSignals({ scope, figures }: ShownSignals): WatchedLine[] {
+export function watchedSignals({ scope, figures }: SignalsView): WatchedLine[] {
   return figures.map((figure) => ({
     key: figure.signal,
     title: `${figure.chart}: ${figure.label}`,

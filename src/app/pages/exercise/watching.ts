@@ -1,7 +1,7 @@
 /** Puts runs of an exercise on screen, and goes to the moments of a failure. */
 import { endUsOf } from '../../../exercises/fitting';
 import { labOf } from '../../../exercises/lab';
-import type { CodeVerdict } from '../../../nodes/own-code/shown';
+import type { CodeVerdict } from '../../../nodes/own-code/view';
 import { createLog } from '../../../run/history/log';
 import { CODE_LAB } from '../../../scenario/types';
 import { useDialogs } from '../../state/dialogs';

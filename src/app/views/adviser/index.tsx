@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Adviser } from '../../../nodes/stores/shown';
+import type { Adviser } from '../../../nodes/stores/view';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import styles from './adviser.module.css';

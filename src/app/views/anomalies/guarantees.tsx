@@ -1,4 +1,4 @@
-import type { AnomaliesPicture, ShownAnomaly } from '../../../nodes/consistency/shown';
+import type { AnomaliesPicture, AnomalyView } from '../../../nodes/consistency/view';
 import styles from './anomalies.module.css';
 import { plainest, sayModel, sayStanding, standingOf } from './picture';
 
@@ -11,7 +11,7 @@ export function Guarantees({
   picture: AnomaliesPicture;
   /** The selected guarantee, or empty. */
   chosen: string;
-  onChoose: (guarantee: string, anomaly: ShownAnomaly | null) => void;
+  onChoose: (guarantee: string, anomaly: AnomalyView | null) => void;
 }) {
   const { model, guarantees } = picture;
   const isBroken = guarantees.some((one) => standingOf(one) === 'broken');

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Anomalies, ShownAnomaly } from '../../../nodes/consistency/shown';
-import type { ShownOperation } from '../../../protocol/messages';
+import type { Anomalies, AnomalyView } from '../../../nodes/consistency/view';
+import type { OperationView } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
 import { useLook } from '../../state/run/use-look';
@@ -20,10 +20,10 @@ import { Telling } from './telling';
 const CLOSER = 6;
 
 /** The selected anomaly and its guarantee. They are kept while the user goes back to an earlier time. */
-interface Shown {
+interface SelectedAnomaly {
   opened: unknown;
   guarantee: string;
-  anomaly: ShownAnomaly;
+  anomaly: AnomalyView;
 }
 
 /** Shows the guarantees for the clients, and the operations that form each anomaly. */
@@ -32,7 +32,7 @@ export function View() {
   const pace = useLab((state) => state.lab?.scenario.pace ?? 1);
   const us = useLab((state) => state.position.us);
   const clients = useGivers<Anomalies>('anomalies');
-  const [last, setShown] = useState<Shown | null>(null);
+  const [last, setShown] = useState<SelectedAnomaly | null>(null);
   const [chosen, setChosen] = useState<Chosen | null>(null);
   const [request, setRequest] = useState(0);
   const shown = last?.opened === opened ? last : null;
@@ -46,12 +46,12 @@ export function View() {
   if (!picture || answer === null) return <Loading />;
   const bars = marked(operations, shown?.anomaly ?? null);
   const found = bars.find((one) => one.request === request) ?? null;
-  const choose = (guarantee: string, anomaly: ShownAnomaly | null): void => {
+  const choose = (guarantee: string, anomaly: AnomalyView | null): void => {
     setShown(anomaly && { opened, guarantee, anomaly });
     setRequest(0);
     if (anomaly) setChosen(stretchOf(anomaly, operations));
   };
-  const onChoose = (one: Pick<ShownOperation, 'request' | 'endedUs' | 'invokedUs'>, go: boolean): void => {
+  const onChoose = (one: Pick<OperationView, 'request' | 'endedUs' | 'invokedUs'>, go: boolean): void => {
     setRequest(one.request);
     if (go) void controller.seek(one.endedUs ?? one.invokedUs);
   };

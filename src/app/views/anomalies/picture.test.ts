@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ShownAnomaly, ShownGuarantee } from '../../../nodes/consistency/shown';
-import type { ShownOperation } from '../../../protocol/messages';
+import type { AnomalyView, GuaranteeView } from '../../../nodes/consistency/view';
+import type { OperationView } from '../../../protocol/messages';
 import {
   isPartOf,
   marked,
@@ -17,12 +17,12 @@ function guarantee(
   title: string,
   promised: boolean,
   count: number,
-  anomalies: readonly ShownAnomaly[] = [],
-): ShownGuarantee {
+  anomalies: readonly AnomalyView[] = [],
+): GuaranteeView {
   return { id: title, title, help: '', promised, count, anomalies };
 }
 
-function anomaly(atUs: number, ...requests: readonly number[]): ShownAnomaly {
+function anomaly(atUs: number, ...requests: readonly number[]): AnomalyView {
   const events = requests.map((request) => ({
     request,
     session: `c/${request}`,
@@ -35,7 +35,7 @@ function anomaly(atUs: number, ...requests: readonly number[]): ShownAnomaly {
   return { atUs, says: '', events };
 }
 
-function operation(request: number, invokedUs = 0): ShownOperation {
+function operation(request: number, invokedUs = 0): OperationView {
   return {
     client: 'c/1',
     node: 'c',
@@ -66,7 +66,7 @@ describe('guarantees', () => {
   });
 
   it('tell what the model comes to', () => {
-    const says = (...guarantees: ShownGuarantee[]): string => sayModel({ model: 'causal', guarantees });
+    const says = (...guarantees: GuaranteeView[]): string => sayModel({ model: 'causal', guarantees });
     expect(says(guarantee('Monotonic reads', true, 2), guarantee('C', false, 3))).toBe(
       'Promised, but broken: monotonic reads.',
     );

@@ -2,10 +2,10 @@
 import type {
   AnomaliesPicture,
   AnomalyEvent,
-  ShownAnomaly,
-  ShownGuarantee,
-} from '../../../nodes/consistency/shown';
-import type { ShownOperation } from '../../../protocol/messages';
+  AnomalyView,
+  GuaranteeView,
+} from '../../../nodes/consistency/view';
+import type { OperationView } from '../../../protocol/messages';
 import { sayWhole } from '../operation-timeline/words';
 
 export type Standing = 'kept' | 'broken' | 'seen' | 'unseen';
@@ -14,12 +14,12 @@ export type Standing = 'kept' | 'broken' | 'seen' | 'unseen';
  * The state of a guarantee. A promised guarantee is kept or broken. Any other guarantee has been violated or has not
  * been violated yet.
  */
-export function standingOf({ promised, count }: ShownGuarantee): Standing {
+export function standingOf({ promised, count }: GuaranteeView): Standing {
   if (promised) return count === 0 ? 'kept' : 'broken';
   return count === 0 ? 'unseen' : 'seen';
 }
 
-export function sayStanding(guarantee: ShownGuarantee): string {
+export function sayStanding(guarantee: GuaranteeView): string {
   const times = `${guarantee.count}×`;
   return { kept: 'kept', broken: `broken ${times}`, seen: `violated ${times}`, unseen: '–' }[
     standingOf(guarantee)
@@ -37,7 +37,7 @@ export function sayModel({ model, guarantees }: AnomaliesPicture): string {
     : 'The model does not promise the violated ones. Click one to see a case.';
 }
 
-function titleOf({ title }: ShownGuarantee): string {
+function titleOf({ title }: GuaranteeView): string {
   return title.charAt(0).toLowerCase() + title.slice(1);
 }
 
@@ -47,18 +47,15 @@ export function sayEvent({ session, kind, value, replica }: AnomalyEvent): strin
 }
 
 /** The anomaly to show first: it has the fewest operations, and is the newest of these. */
-export function plainest({ anomalies }: ShownGuarantee): ShownAnomaly | null {
-  return anomalies.reduce<ShownAnomaly | null>(
+export function plainest({ anomalies }: GuaranteeView): AnomalyView | null {
+  return anomalies.reduce<AnomalyView | null>(
     (best, one) => (best === null || one.events.length <= best.events.length ? one : best),
     null,
   );
 }
 
 /** The operations, of which only those of an anomaly are marked. */
-export function marked(
-  operations: readonly ShownOperation[],
-  anomaly: ShownAnomaly | null,
-): ShownOperation[] {
+export function marked(operations: readonly OperationView[], anomaly: AnomalyView | null): OperationView[] {
   const requests = anomaly?.events.map(({ request }) => request) ?? [];
   return operations.map((one) => ({
     ...one,
@@ -70,24 +67,24 @@ export function marked(
 }
 
 /** An operation without marks. */
-export function unmarked(one: ShownOperation): ShownOperation {
+export function unmarked(one: OperationView): OperationView {
   return { ...one, failing: false, misfit: false };
 }
 
 /** The complete description of an operation in one sentence, for screen readers. */
-export function sayBar(one: ShownOperation): string {
+export function sayBar(one: OperationView): string {
   return `${sayWhole(unmarked(one))}${one.failing ? ', belongs to the anomaly' : ''}`;
 }
 
 /** Tells whether an anomaly includes operations of a session. */
-export function isPartOf({ events }: ShownAnomaly, session: string): boolean {
+export function isPartOf({ events }: AnomalyView, session: string): boolean {
   return events.some((one) => one.session === session);
 }
 
 /** The time range of an anomaly, with some space around it. */
 export function stretchOf(
-  { events, atUs }: ShownAnomaly,
-  operations: readonly ShownOperation[],
+  { events, atUs }: AnomalyView,
+  operations: readonly OperationView[],
 ): { fromUs: number; widthUs: number } {
   const requests = events.map(({ request }) => request);
   const begun = operations

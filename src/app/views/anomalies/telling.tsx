@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import type { AnomalyEvent, ShownAnomaly } from '../../../nodes/consistency/shown';
+import type { AnomalyEvent, AnomalyView } from '../../../nodes/consistency/view';
 import { Button, IconButton } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
 import styles from './anomalies.module.css';
@@ -16,16 +16,16 @@ export function Telling({
   onAnomaly,
   onEvent,
 }: {
-  list: readonly ShownAnomaly[];
-  anomaly: ShownAnomaly;
+  list: readonly AnomalyView[];
+  anomaly: AnomalyView;
   /** The selected operation. */
   request: number;
-  onAnomaly: (anomaly: ShownAnomaly) => void;
+  onAnomaly: (anomaly: AnomalyView) => void;
   onEvent: (event: AnomalyEvent) => void;
 }) {
   const earlier = list.findLast(({ atUs }) => atUs < anomaly.atUs);
   const later = list.find(({ atUs }) => atUs > anomaly.atUs);
-  const go = (to: ShownAnomaly | undefined) => (): void => {
+  const go = (to: AnomalyView | undefined) => (): void => {
     if (to) onAnomaly(to);
   };
   return (

@@ -1,4 +1,4 @@
-import type { Beliefs } from '../../../nodes/serving/shown';
+import type { Beliefs } from '../../../nodes/serving/view';
 import { usePictures } from '../cluster/use-pictures';
 import { Aside, Empty, Loading } from '../frame';
 import styles from './beliefs.module.css';

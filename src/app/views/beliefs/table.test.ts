@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Believer } from '../../../nodes/serving/shown';
+import type { Believer } from '../../../nodes/serving/view';
 import { tableOf } from './table';
 
 const truths = [

@@ -1,5 +1,5 @@
 /** Joins the pictures of all nodes into the table of beliefs. Pure. */
-import type { BeliefsPicture, BeliefsTopic, Believer, Statement } from '../../../nodes/serving/shown';
+import type { BeliefsPicture, BeliefsTopic, Believer, Statement } from '../../../nodes/serving/view';
 
 export interface Cell {
   says: string;

@@ -1,4 +1,4 @@
-import type { Answers } from '../../../nodes/serving/shown';
+import type { Answers } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';

@@ -1,7 +1,7 @@
 /** What a board with words has around its marks: faults behind them, a tool above them, and a verdict below. */
 import { ReactFlowProvider } from '@xyflow/react';
 import { useShallow } from 'zustand/react/shallow';
-import type { BoardFrame } from '../../../nodes/serving/shown';
+import type { BoardFrame } from '../../../nodes/serving/view';
 import type { SummaryView } from '../../../protocol/messages';
 import { PartitionTool } from '../../diagram/canvas/partition';
 import { Drawing } from '../../diagram/detail/drawing';

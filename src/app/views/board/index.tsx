@@ -1,5 +1,5 @@
 import { useRef, type MouseEvent } from 'react';
-import type { Board, BoardLook } from '../../../nodes/serving/shown';
+import type { Board, BoardLook } from '../../../nodes/serving/view';
 import { useSize } from '../../../ui/use-size';
 import { openClips } from '../../state/run/open-clips';
 import { NONE, select, useLab } from '../../state/run/store';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Board, BoardFrame } from '../../../nodes/serving/shown';
+import type { Board, BoardFrame } from '../../../nodes/serving/view';
 import { glance } from '../cluster/testing/glance';
 import {
   countsOf,

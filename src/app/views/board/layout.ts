@@ -1,5 +1,5 @@
 /** The content of a board, and the places of its parts. Pure. */
-import type { Board, BoardFrame, BoardRow } from '../../../nodes/serving/shown';
+import type { Board, BoardFrame, BoardRow } from '../../../nodes/serving/view';
 import type { Glance } from '../../../protocol/messages';
 
 export interface Table {

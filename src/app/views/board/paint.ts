@@ -1,5 +1,5 @@
 /** Draws the marks of a board on a canvas. */
-import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/shown';
+import type { BoardLook, BoardRow, BoardTone } from '../../../nodes/serving/view';
 import type { Pen as PlainPen } from '../../../ui/pen';
 import type { Box } from '../../diagram/canvas/geometry';
 import { epochToken } from '../../../ui/epochs';

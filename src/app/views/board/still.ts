@@ -1,5 +1,5 @@
 /** The board in a still picture: the marks of its painter, and the words around them. Pure. */
-import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/shown';
+import type { Board, BoardRow, BoardTone } from '../../../nodes/serving/view';
 import { widthOf } from '../../../ui/text-width';
 import { box, text, type Ink, type Mark, type Type } from '../../diagram/widgets/marks';
 import { broken, fitted, paragraph } from '../../diagram/widgets/type';

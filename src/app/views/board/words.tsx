@@ -2,7 +2,7 @@
 import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { widthOf } from '../../../ui/text-width';
-import type { BoardRow } from '../../../nodes/serving/shown';
+import type { BoardRow } from '../../../nodes/serving/view';
 import { openActionMenu } from '../../diagram/canvas/open-menu';
 import { downWord } from '../../state/down-words';
 import { useLab } from '../../state/run/store';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MemberPicture, Membership } from '../../../nodes/serving/shown';
+import type { MemberPicture, Membership } from '../../../nodes/serving/view';
 import type { Glance, OpenedNode } from '../../../protocol/messages';
 import { epochToken } from '../../../ui/epochs';
 import { largestGroup, memberOf, sayLeaders, sayVotes } from './members';

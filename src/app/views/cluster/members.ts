@@ -1,5 +1,5 @@
 /** Nodes that form a cluster. Pure. */
-import type { Membership, MemberVote } from '../../../nodes/serving/shown';
+import type { Membership, MemberVote } from '../../../nodes/serving/view';
 import type { ClusterWords, Glance, OpenedNode } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 

@@ -1,4 +1,4 @@
-import type { Clash, ClashPicture } from '../../../nodes/serving/shown';
+import type { Clash, ClashPicture } from '../../../nodes/serving/view';
 import { NONE } from '../../state/run/store';
 import { usePictures } from './use-pictures';
 

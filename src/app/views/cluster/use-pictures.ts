@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Glance, Shown } from '../../../protocol/messages';
+import type { Glance, NodeView } from '../../../protocol/messages';
 import { NONE, useLab } from '../../state/run/store';
 import { useLook } from '../../state/run/use-look';
 
@@ -9,7 +9,7 @@ import { useLook } from '../../state/run/use-look';
  * @param nodes the nodes to ask; null for all nodes with such data
  * @param everyMs as in `useLook`
  */
-export function usePictures<V extends Shown>(
+export function usePictures<V extends NodeView>(
   name: V['name'],
   ask: V['ask'],
   nodes: readonly string[] | null = null,
@@ -21,7 +21,7 @@ export function usePictures<V extends Shown>(
 }
 
 /** Ids of the nodes that give a picture, or one part of it, whether they are present or not. */
-export function useGivers<V extends Shown>(
+export function useGivers<V extends NodeView>(
   name: V['name'],
   role?: Extract<V['picture'], { role: string }>['role'],
 ): readonly string[] {

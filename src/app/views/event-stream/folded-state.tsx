@@ -1,4 +1,4 @@
-import type { StreamPicture } from '../../../nodes/events/shown';
+import type { StreamPicture } from '../../../nodes/events/view';
 import { Button } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';

@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react';
-import type { EventStream, StreamPicture } from '../../../nodes/events/shown';
+import type { EventStream, StreamPicture } from '../../../nodes/events/view';
 import { NONE, useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type KeyboardEvent } from 'react';
-import type { StreamPicture } from '../../../nodes/events/shown';
+import type { StreamPicture } from '../../../nodes/events/view';
 import { useSize } from '../../../ui/use-size';
 import styles from './event-stream.module.css';
 import { Row } from './row';

@@ -1,5 +1,5 @@
 import { memo, type CSSProperties } from 'react';
-import type { ShownEvent } from '../../../nodes/events/shown';
+import type { EventView } from '../../../nodes/events/view';
 import { counted } from '../../../scenario/wording';
 import { epochColour } from '../../../ui/epochs';
 import styles from './event-stream.module.css';
@@ -25,7 +25,7 @@ export const Row = memo(function Row({
   readers,
   onChoose,
 }: {
-  event: ShownEvent;
+  event: EventView;
   newestSchema: number;
   /** The newest version of the stream. */
   last: number;

@@ -1,4 +1,4 @@
-import type { StreamPicture } from '../../../nodes/events/shown';
+import type { StreamPicture } from '../../../nodes/events/view';
 import styles from './event-stream.module.css';
 import type { Reader } from './words';
 

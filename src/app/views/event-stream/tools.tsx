@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronUp, SkipForward } from 'lucide-react';
-import type { StreamPicture } from '../../../nodes/events/shown';
+import type { StreamPicture } from '../../../nodes/events/view';
 import { IconButton } from '../../../ui/button';
 import { DetailsSwitch } from '../rows/details-switch';
 import styles from './event-stream.module.css';

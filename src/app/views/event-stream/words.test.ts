@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { EventStream, FoldedState } from '../../../nodes/events/shown';
+import type { EventStream, FoldedState } from '../../../nodes/events/view';
 import { glance } from '../cluster/testing/glance';
 import { readersOf, sayEvent, sayReplay, saySchema, sayTime } from './words';
 

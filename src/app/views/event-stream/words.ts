@@ -1,5 +1,5 @@
 /** The words of the view for events, states and subscribers. Pure. */
-import type { EventStream, FoldedState, ShownEvent } from '../../../nodes/events/shown';
+import type { EventStream, FoldedState, EventView } from '../../../nodes/events/view';
 import type { Glance } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 
@@ -24,13 +24,13 @@ export function sayTime(atUs: number): string {
 }
 
 /** The schema in which an event was written, and the newest schema if the event is converted to it. */
-export function saySchema({ schema, written }: ShownEvent, newest: number): string {
+export function saySchema({ schema, written }: EventView, newest: number): string {
   return written === '' ? `v${schema}` : `v${schema} → v${newest}`;
 }
 
 /** The complete description of a row, for screen readers. */
 export function sayEvent(
-  event: ShownEvent,
+  event: EventView,
   newest: number,
   readers: readonly string[],
   isSnapshot: boolean,

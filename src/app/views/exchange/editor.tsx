@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ExchangePicture } from '../../../nodes/serving/shown';
+import type { ExchangePicture } from '../../../nodes/serving/view';
 import { Button } from '../../../ui/button';
 import { lineOf, LONGEST, tokenIn, withToken } from './draft';
 import styles from './exchange.module.css';

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { ExchangePicture, Exchanges, ShownExchange } from '../../../nodes/serving/shown';
+import type { ExchangePicture, Exchanges, ExchangeView } from '../../../nodes/serving/view';
 import { Button } from '../../../ui/button';
 import { controller } from '../../state/run/controller';
 import { usePictures } from '../cluster/use-pictures';
@@ -33,11 +33,11 @@ function Desk({
   onChoose: (id: string) => void;
 }) {
   // A copy, because the newest exchange changes faster than anybody reads.
-  const [held, setHeld] = useState<ShownExchange | null>(null);
+  const [held, setHeld] = useState<ExchangeView | null>(null);
   const shown = held ?? picture.typed;
   const heading = useRef<HTMLHeadingElement>(null);
   // In a narrow or low view the response may be out of sight.
-  const show = (exchange: ShownExchange | null): void => {
+  const show = (exchange: ExchangeView | null): void => {
     setHeld(exchange);
     const view = heading.current?.closest('section');
     if (view) view.scrollTop = heading.current?.offsetTop ?? 0;

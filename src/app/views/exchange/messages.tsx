@@ -1,4 +1,4 @@
-import type { ShownExchange } from '../../../nodes/serving/shown';
+import type { ExchangeView } from '../../../nodes/serving/view';
 import { formatMoment } from '../../../ui/format';
 import { tokenIn } from './draft';
 import styles from './exchange.module.css';
@@ -10,7 +10,7 @@ const WITHOUT = {
 };
 
 /** One exchange as on the wire. The response comes first, because it is the news. */
-export function Messages({ exchange, isTyped }: { exchange: ShownExchange; isTyped: boolean }) {
+export function Messages({ exchange, isTyped }: { exchange: ExchangeView; isTyped: boolean }) {
   const { atUs, request, response, status } = exchange;
   const [first, ...rest] = response.split('\n');
   const token = tokenIn(request);

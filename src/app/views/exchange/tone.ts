@@ -1,5 +1,5 @@
-import type { ShownExchange } from '../../../nodes/serving/shown';
+import type { ExchangeView } from '../../../nodes/serving/view';
 
-export function toneOf({ status }: ShownExchange): 'bad' | undefined {
+export function toneOf({ status }: ExchangeView): 'bad' | undefined {
   return status === 'no answer' || (status !== 'under way' && status >= 400) ? 'bad' : undefined;
 }

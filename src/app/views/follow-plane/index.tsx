@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { FollowPlane, FollowPlanePicture } from '../../../nodes/social/shown';
+import type { FollowPlane, FollowPlanePicture } from '../../../nodes/social/view';
 import { useSize, type Size } from '../../../ui/use-size';
 import { formatNumber } from '../../../ui/format';
 import { usePictures } from '../cluster/use-pictures';

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { HashRing, RingPicture } from '../../../nodes/placement/shown';
+import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { NONE, useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';

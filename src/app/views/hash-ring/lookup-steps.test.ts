@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lookupSteps } from './lookup-steps';
-import type { RingPicture } from '../../../nodes/placement/shown';
+import type { RingPicture } from '../../../nodes/placement/view';
 
 const picture = {
   title: 'ring',

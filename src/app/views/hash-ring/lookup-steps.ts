@@ -1,5 +1,5 @@
 /** The steps of a key's lookup in words, with the point of the ring that each step reads. Pure. */
-import type { RingPicture } from '../../../nodes/placement/shown';
+import type { RingPicture } from '../../../nodes/placement/view';
 import { searchSteps } from '../../../patterns/consistent-hashing/search';
 import { counted } from '../../../scenario/wording';
 import { hashTitle, hex, ownerOf } from './picture';

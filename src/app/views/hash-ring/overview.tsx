@@ -1,4 +1,4 @@
-import type { RingPicture } from '../../../nodes/placement/shown';
+import type { RingPicture } from '../../../nodes/placement/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
 import { useOutOfReach } from '../cluster/use-out-of-reach';

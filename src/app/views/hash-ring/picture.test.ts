@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RingPicture } from '../../../nodes/placement/shown';
+import type { RingPicture } from '../../../nodes/placement/view';
 import { hex, lookOf, movedFrom, ownerOf, sayModulo, sayMove, saySpread, spotOf } from './picture';
 
 const picture: RingPicture = {

@@ -1,5 +1,5 @@
 /** The ring of a hash router, and the words of the view. Pure. */
-import type { RingPicture } from '../../../nodes/placement/shown';
+import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/wording';
 import { formatNumber, formatPercent } from '../../../ui/format';
 

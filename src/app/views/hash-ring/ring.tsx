@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react';
-import type { RingPicture } from '../../../nodes/placement/shown';
+import type { RingPicture } from '../../../nodes/placement/view';
 import { counted } from '../../../scenario/wording';
 import { arcPath, arcsOf, INNER, keyPlaces, OUTER, placeAt } from './geometry';
 import styles from './hash-ring.module.css';

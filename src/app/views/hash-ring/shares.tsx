@@ -1,4 +1,4 @@
-import type { RingPicture } from '../../../nodes/placement/shown';
+import type { RingPicture } from '../../../nodes/placement/view';
 import { select, useLab } from '../../state/run/store';
 import { formatNumber } from '../../../ui/format';
 import styles from './hash-ring.module.css';

@@ -1,5 +1,5 @@
 /** The ring in a still picture. The parts of the nodes that matter stand out. Pure. */
-import type { HashRing, RingPicture } from '../../../nodes/placement/shown';
+import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { formatNumber } from '../../../ui/format';
 import { disc, line, ORIGIN, outline, text, type Ink, type Mark } from '../../diagram/widgets/marks';
 import { broken } from '../../diagram/widgets/type';

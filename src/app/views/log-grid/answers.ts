@@ -1,5 +1,5 @@
 /** A server's answers in an election, in the lines that its row has. Pure. */
-import type { ElectionPicture, VoteAnswer, VoteCount } from '../../../nodes/serving/shown';
+import type { ElectionPicture, VoteAnswer, VoteCount } from '../../../nodes/serving/view';
 
 export interface AnswerLine {
   marks: { isYes: boolean; text: string }[];

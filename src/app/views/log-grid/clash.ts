@@ -1,5 +1,5 @@
 /** How the grid shows logs that have parted. Pure. */
-import type { ShownEntry, VoteCount } from '../../../nodes/serving/shown';
+import type { EntryView, VoteCount } from '../../../nodes/serving/view';
 import type { NodeClash } from '../cluster/use-clashes';
 import { differs, entryOf, type NodeLog } from './logs';
 
@@ -36,7 +36,7 @@ export function bySide(logs: readonly NodeLog[], sides: readonly Tally[]): NodeL
 }
 
 /** The entries of a follower in the columns of its leader, so that what it has skipped leaves holes. */
-export function withHoles(entries: readonly ShownEntry[], log: NodeLog, leader?: NodeLog): ShownEntry[] {
+export function withHoles(entries: readonly EntryView[], log: NodeLog, leader?: NodeLog): EntryView[] {
   return entries.map((entry) => {
     const { at, state } = entry;
     const right = entryOf(leader, at);

@@ -6,7 +6,7 @@ import {
   type ReactNode,
   type WheelEvent,
 } from 'react';
-import type { Election, ElectionPicture } from '../../../nodes/serving/shown';
+import type { Election, ElectionPicture } from '../../../nodes/serving/view';
 import { useSize, type Size } from '../../../ui/use-size';
 import { cellWidthFor, columnsFor, isFold, type Column } from '../../diagram/widgets/log/columns';
 import { Logs, type LogRow } from './rows';
@@ -23,7 +23,7 @@ import styles from './log-grid.module.css';
 import { leaderOf, shownLog, type NodeLog } from './logs';
 import { measure } from './measure';
 import { Tail } from './tail';
-import { useLogs, type ShownLogs } from './use-logs';
+import { useLogs, type LogsView } from './use-logs';
 import { verdictOf, type Verdict } from './verdict';
 import { Counts } from './votes';
 
@@ -92,12 +92,12 @@ function Header({
 }
 
 /** @param isPlain the fold of the oldest entries gives its place to one more entry */
-function columnsIn(window: ShownLogs['window'], slots: number, isPlain: boolean): Column[] {
+function columnsIn(window: LogsView['window'], slots: number, isPlain: boolean): Column[] {
   const [first, ...rest] = columnsFor(window, slots + 1);
   return isPlain && first && isFold(first) ? rest : columnsFor(window, slots);
 }
 
-interface CardProps extends ShownLogs {
+interface CardProps extends LogsView {
   election: ElectionPicture | null;
   size: Size;
   /** Ends the columns at an index; null follows a clash or the newest entries again. */

@@ -1,11 +1,11 @@
-import type { ShownEntry } from '../../../nodes/serving/shown';
+import type { EntryView } from '../../../nodes/serving/view';
 import { useLab } from '../../state/run/store';
 import { Pin, Swatch } from './rows';
 import styles from './log-grid.module.css';
 import { STATE_WORDS } from './logs';
 
 interface KeyProps {
-  entries: readonly ShownEntry[];
+  entries: readonly EntryView[];
   /** The name of a term in the protocol. */
   word: string;
   hasPins: boolean;

@@ -1,6 +1,6 @@
 /** The replicated logs of a cluster as the widget *log* draws them. Pure. */
-import type { LogEntry, LogPicture, ReplicatedLog, ShownEntry, ShownLog } from '../../../nodes/serving/shown';
-import type { Glance, ShownLetter } from '../../../protocol/messages';
+import type { LogEntry, LogPicture, ReplicatedLog, EntryView, LogView } from '../../../nodes/serving/view';
+import type { Glance, LetterView } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 
 /** A node's copy of the log. */
@@ -50,7 +50,7 @@ export function rivalOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[])
   return logs.find((other) => index <= other.commitIndex && differs(entry, entryOf(other, index)));
 }
 
-function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): ShownEntry['state'] {
+function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): EntryView['state'] {
   const { index, epoch } = entry;
   const rival = rivalOf(log, entry, logs);
   const right = entryOf(leaderOf(logs), index);
@@ -69,7 +69,7 @@ function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): Shown
   return hasForgotten && logs.some(knows) ? 'settled' : 'tentative';
 }
 
-export const STATE_WORDS: Readonly<Record<ShownEntry['state'], string>> = {
+export const STATE_WORDS: Readonly<Record<EntryView['state'], string>> = {
   settled: 'committed',
   tentative: 'not known to be committed',
   due: 'still to come',
@@ -77,7 +77,7 @@ export const STATE_WORDS: Readonly<Record<ShownEntry['state'], string>> = {
   rival: 'committed, but another entry is too',
 };
 
-function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: string): ShownEntry | null {
+function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: string): EntryView | null {
   if (at <= log.snapshotIndex) return { at, state: 'settled', says: `${at}: in a snapshot` };
   const source = logs.find(({ id }) => id === log.takesFrom);
   const entry = entryOf(at <= log.lastIndex ? log : source, at);
@@ -93,7 +93,7 @@ export function shownLog(
   indices: readonly number[],
   logs: readonly NodeLog[],
   word: string,
-): ShownLog {
+): LogView {
   const entries = indices.flatMap((at) => shownEntry(log, at, logs, word) ?? []);
   return { form: 'row', entries, headline: sayLog(log, leaderOf(logs)) };
 }
@@ -121,9 +121,9 @@ export interface Named {
 }
 
 /** Fields name an entry of the sender by its index and term, as `prevIndex` and `prevTerm` do, or by its zxid. */
-export function namedBy({ from, to, fields }: ShownLetter, logs: readonly NodeLog[]): Named | null {
+export function namedBy({ from, to, fields }: LetterView, logs: readonly NodeLog[]): Named | null {
   const ends = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
-  const lineOf = ([name, value]: ShownLetter['fields'][number]): string => `${name} ${value}`;
+  const lineOf = ([name, value]: LetterView['fields'][number]): string => `${name} ${value}`;
   const index = fields.find(([name]) => name.endsWith('Index'));
   if (index && ends.at(0)?.id === from) {
     const lines = fields.filter(([name]) => name === index[0] || name === index[0].replace('Index', 'Term'));

@@ -1,5 +1,5 @@
 import { useState, type CSSProperties, type ReactNode } from 'react';
-import type { ShownEntry, ShownLog } from '../../../nodes/serving/shown';
+import type { EntryView, LogView } from '../../../nodes/serving/view';
 import { epochColour } from '../../../ui/epochs';
 import { isFold, SHORT_TEXT, type Column } from '../../diagram/widgets/log/columns';
 import styles from './rows.module.css';
@@ -7,7 +7,7 @@ import styles from './rows.module.css';
 export interface LogRow {
   name: string;
   /** Its entries in the columns. */
-  log: ShownLog;
+  log: LogView;
   /** The position of its last entry. */
   last: number;
   /** What stands left and right of the entries. */
@@ -107,7 +107,7 @@ export function Logs({ label, rows, columns, sizes, lit, onUnfold }: LogsProps) 
   );
 }
 
-function entryAt({ log }: LogRow, at: number): ShownEntry | undefined {
+function entryAt({ log }: LogRow, at: number): EntryView | undefined {
   return log.entries.find((entry) => entry.at === at);
 }
 
@@ -115,7 +115,7 @@ function foldedOf({ from, to }: Column, last: number): number {
   return Math.max(0, Math.min(last, to) - from + 1);
 }
 
-function Cell({ entry, isMarked, isLarge }: { entry?: ShownEntry; isMarked: boolean; isLarge: boolean }) {
+function Cell({ entry, isMarked, isLarge }: { entry?: EntryView; isMarked: boolean; isLarge: boolean }) {
   if (!entry) return null;
   const { state, term, text = '', says } = entry;
   return (
@@ -145,7 +145,7 @@ function colourOf(term: number | undefined): CSSProperties & Record<'--term', st
 }
 
 /** A small entry, for a key. */
-export function Swatch({ state, term }: Pick<ShownEntry, 'state' | 'term'>) {
+export function Swatch({ state, term }: Pick<EntryView, 'state' | 'term'>) {
   return (
     <span
       className={`${styles.entry} ${styles.swatch}`}

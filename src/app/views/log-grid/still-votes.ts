@@ -1,5 +1,5 @@
 /** The votes below the logs of a still picture: a circle for each voter, and a line behind the quorum. Pure. */
-import type { ElectionPicture } from '../../../nodes/serving/shown';
+import type { ElectionPicture } from '../../../nodes/serving/view';
 import { disc, text, type Mark } from '../../diagram/widgets/marks';
 import { fitted } from '../../diagram/widgets/type';
 import { sentenceMarks, through, type Part } from '../../diagram/still/part';

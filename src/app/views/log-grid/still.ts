@@ -1,5 +1,5 @@
 /** The logs in a still picture, with numbered places, and below them the votes. Pure. */
-import type { Clash, Election, ReplicatedLog, ShownEntry } from '../../../nodes/serving/shown';
+import type { Clash, Election, ReplicatedLog, EntryView } from '../../../nodes/serving/view';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf } from '../../diagram/widgets/log/cell';
@@ -75,7 +75,7 @@ function columnsOf({ rows, clashes, kept, last }: Gathered, count: number): Colu
 
 /** Every entry has the colour of its term, unless it is a gap or still to come. */
 function bodyOf(
-  { state, term = 0 }: Pick<ShownEntry, 'state' | 'term'>,
+  { state, term = 0 }: Pick<EntryView, 'state' | 'term'>,
   place: Box,
 ): { marks: Mark[]; ink: Ink } {
   if (state === 'gap' || state === 'due') return cellOf({ state }, place);
@@ -95,7 +95,7 @@ function linesIn({ x, y, width, height }: Box, lines: readonly string[], ink: In
 
 function cellMarks(
   log: NodeLog,
-  entries: readonly ShownEntry[],
+  entries: readonly EntryView[],
   column: Column,
   place: Box,
   word: string,
@@ -112,7 +112,7 @@ function cellMarks(
 }
 
 /** The colours and outlines of the entries in sight. */
-function keysOf(entries: readonly ShownEntry[], word: string): Key[] {
+function keysOf(entries: readonly EntryView[], word: string): Key[] {
   const swatch = { x: -6.5, y: -6.5, width: 13, height: 13 };
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
   const states = (['tentative', 'gap', 'rival', 'due'] as const).flatMap(

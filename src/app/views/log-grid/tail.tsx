@@ -1,4 +1,4 @@
-import type { ElectionPicture } from '../../../nodes/serving/shown';
+import type { ElectionPicture } from '../../../nodes/serving/view';
 import { downWord } from '../../state/down-words';
 import { useLab } from '../../state/run/store';
 import { useWords } from '../cluster/use-words';

@@ -1,11 +1,11 @@
-import type { ReplicatedLog } from '../../../nodes/serving/shown';
+import type { ReplicatedLog } from '../../../nodes/serving/view';
 import { AROUND, MOST_COLUMNS, type Window } from '../../diagram/widgets/log/columns';
 import { NONE, useLab } from '../../state/run/store';
 import { useClashes, type NodeClash } from '../cluster/use-clashes';
 import { usePictures } from '../cluster/use-pictures';
 import { logsOf, namedBy, type Named, type NodeLog } from './logs';
 
-export interface ShownLogs {
+export interface LogsView {
   logs: NodeLog[];
   window: Window;
   /** The entry that the next message names. */
@@ -21,7 +21,7 @@ const AFTER_CLASH = 2;
  * The logs with the entries that can be in sight: their ends, the end of the shortest, and what the next message names.
  * @param scrolledTo the index at which the user has ended the columns; null to follow a clash, or else the newest entries
  */
-export function useLogs(scrolledTo: number | null): ShownLogs | null {
+export function useLogs(scrolledTo: number | null): LogsView | null {
   const letter = useLab(({ step }) => step?.next?.letter ?? null);
   const glances = usePictures<ReplicatedLog>('replicated-log', { from: null, count: COUNT });
   const tails = logsOf(glances ?? NONE);

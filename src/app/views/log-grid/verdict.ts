@@ -1,6 +1,6 @@
 /** What matters most about the logs of a cluster, in one sentence. Pure. */
 import { counted } from '../../../scenario/wording';
-import type { ElectionPicture } from '../../../nodes/serving/shown';
+import type { ElectionPicture } from '../../../nodes/serving/view';
 import type { NodeClash } from '../cluster/use-clashes';
 import { entryOf, leaderOf, rivalOf, type NodeLog } from './logs';
 

@@ -1,5 +1,5 @@
 import { Check, X } from 'lucide-react';
-import type { ElectionPicture, ShownVoter } from '../../../nodes/serving/shown';
+import type { ElectionPicture, VoterView } from '../../../nodes/serving/view';
 import { VoteRow } from '../../diagram/widgets/votes/index';
 import { useLab } from '../../state/run/store';
 import { epochColour } from '../../../ui/epochs';
@@ -9,7 +9,7 @@ import styles from './log-grid.module.css';
 import type { Measures } from './measure';
 
 interface VoteProps {
-  voter: ShownVoter;
+  voter: VoterView;
   election: ElectionPicture;
   sizes: Measures;
 }

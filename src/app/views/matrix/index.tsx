@@ -1,4 +1,4 @@
-import type { Matrix } from '../../../nodes/serving/shown';
+import type { Matrix } from '../../../nodes/serving/view';
 import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { useInvariantView } from '../cluster/use-invariant-view';

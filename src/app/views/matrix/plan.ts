@@ -1,5 +1,5 @@
 /** The runs that fill the matrix of a lab, and the table that comes of their numbers. Pure. */
-import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/shown';
+import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { RunSpec, SweepPlan } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
 import type { ChartSpec, Lab, LabMatrix } from '../../../scenario/types';

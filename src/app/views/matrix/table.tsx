@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/shown';
+import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import { classes } from '../../../ui/classes';
 import styles from './matrix.module.css';
 

@@ -1,5 +1,5 @@
 import { widthOf } from '../../../ui/text-width';
-import type { ShownOperation } from '../../../protocol/messages';
+import type { OperationView } from '../../../protocol/messages';
 import type { Window } from '../role-timeline/window';
 import { shareOf } from './placing';
 import styles from './operation-timeline.module.css';
@@ -19,7 +19,7 @@ export function Bar({
   says,
   onChoose,
 }: {
-  one: ShownOperation;
+  one: OperationView;
   window: Window;
   width: number;
   nowUs: number;
@@ -28,7 +28,7 @@ export function Bar({
   reached: boolean;
   /** The description of the operation in one sentence. */
   says: string;
-  onChoose: (one: ShownOperation, go: boolean) => void;
+  onChoose: (one: OperationView, go: boolean) => void;
 }) {
   const pixels = (us: number): number => shareOf(us, window) * width;
   const { invokedUs, endedUs, outcome, effectUs, kind } = one;

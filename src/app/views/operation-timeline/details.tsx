@@ -1,4 +1,4 @@
-import type { ShownOperation } from '../../../protocol/messages';
+import type { OperationView } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { formatMoment, formatSpan } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
@@ -7,7 +7,7 @@ import styles from './operation-timeline.module.css';
 import { sayEnd, sayWhat } from './words';
 
 /** The selected operation, with links to its causes. */
-export function Details({ one }: { one: ShownOperation }) {
+export function Details({ one }: { one: OperationView }) {
   const { invokedUs, endedUs, place, request, misfit, failing } = one;
   return (
     <div className={styles.details} role="region" aria-label="The chosen operation">

@@ -1,6 +1,6 @@
 import { Minus, Plus } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
-import type { ShownHistory, ShownOperation } from '../../../protocol/messages';
+import type { HistoryView, OperationView } from '../../../protocol/messages';
 import { Button, IconButton } from '../../../ui/button';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
@@ -42,7 +42,7 @@ export function View() {
   if (answer.keys.length === 0 && answer.sessions.length === 0) return <Nothing />;
   const shown = key === null ? operations : operations.filter((one) => one.key === key);
   const found = shown.find((one) => one.request === request) ?? null;
-  const onChoose = (one: ShownOperation, go: boolean): void => {
+  const onChoose = (one: OperationView, go: boolean): void => {
     setRequest(one.request);
     const isInSight = one.invokedUs >= window.fromUs && one.invokedUs <= window.toUs;
     if (go || !isInSight) choose({ ...chosen, fromUs: Math.max(0, one.invokedUs - chosen.widthUs / 2) });
@@ -162,7 +162,7 @@ function VerdictLine({
   broken,
   onGo,
 }: {
-  answer: ShownHistory;
+  answer: HistoryView;
   broken: Memory['broken'];
   onGo: (() => void) | null;
 }) {

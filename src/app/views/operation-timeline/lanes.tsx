@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
-import type { ShownOperation } from '../../../protocol/messages';
+import type { OperationView } from '../../../protocol/messages';
 import { useSize } from '../../../ui/use-size';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
@@ -35,15 +35,15 @@ export function Lanes({
   says = sayWhole,
 }: {
   lanes: readonly LaneHead[];
-  operations: readonly ShownOperation[];
+  operations: readonly OperationView[];
   window: Window;
-  chosen: ShownOperation | null;
-  onChoose: (one: ShownOperation, go: boolean) => void;
+  chosen: OperationView | null;
+  onChoose: (one: OperationView, go: boolean) => void;
   /** Only one key is shown, and a line shows the order of its operations. */
   ordered: boolean;
   broken: boolean;
   /** Describes an operation in one sentence, for screen readers. */
-  says?: (one: ShownOperation) => string;
+  says?: (one: OperationView) => string;
 }) {
   const box = useRef<HTMLDivElement>(null);
   const width = Math.max(1, (useSize(box)?.width ?? 1) - NAME_W);
@@ -160,7 +160,7 @@ function OrderLine({
   window,
   width,
 }: {
-  operations: readonly ShownOperation[];
+  operations: readonly OperationView[];
   lanes: readonly string[];
   window: Window;
   width: number;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { ShownHistory, ShownOperation } from '../../../protocol/messages';
+import type { HistoryView, OperationView } from '../../../protocol/messages';
 import { NOTHING, remember } from './memory';
 
 const one = (
   request: number,
   invokedUs: number,
   endedUs: number | null,
-  more: Partial<ShownOperation> = {},
-): ShownOperation => ({
+  more: Partial<OperationView> = {},
+): OperationView => ({
   client: 'c1/1',
   node: 'c1',
   kind: 'read',
@@ -24,7 +24,7 @@ const one = (
   ...more,
 });
 
-const answer = (atUs: number, operations: ShownOperation[], says = 'fine'): ShownHistory => ({
+const answer = (atUs: number, operations: OperationView[], says = 'fine'): HistoryView => ({
   operations,
   sessions: [],
   keys: [0],

@@ -1,12 +1,12 @@
 /** The operations that the view keeps when the user goes back in time, so that later ones stay visible. Pure. */
-import type { ShownHistory, ShownOperation } from '../../../protocol/messages';
+import type { HistoryView, OperationView } from '../../../protocol/messages';
 
 export interface Memory {
   /** The answer that was processed last. */
-  answer: ShownHistory | null;
+  answer: HistoryView | null;
   /** The run and inputs to which the memory belongs. When they change, the memory is cleared. */
   of: unknown;
-  operations: readonly ShownOperation[];
+  operations: readonly OperationView[];
   /** The violation that was found, and its time; null while there is none. */
   broken: { says: string; atUs: number } | null;
 }
@@ -14,7 +14,7 @@ export interface Memory {
 export const NOTHING: Memory = { answer: null, of: null, operations: [], broken: null };
 
 /** Adds an answer to the memory. It replaces the known operations up to its time, and later operations stay. */
-export function remember(memory: Memory, answer: ShownHistory, of: unknown): Memory {
+export function remember(memory: Memory, answer: HistoryView, of: unknown): Memory {
   const known = memory.of === of ? memory : NOTHING;
   const before = new Map(known.operations.map((one) => [one.request, one]));
   const now = answer.operations.map((one) => laterOf(one, before.get(one.request)));
@@ -29,7 +29,7 @@ export function remember(memory: Memory, answer: ShownHistory, of: unknown): Mem
 }
 
 /** An operation that is in progress at the current time, but whose end is known from a later time. */
-function laterOf(now: ShownOperation, before: ShownOperation | undefined): ShownOperation {
+function laterOf(now: OperationView, before: OperationView | undefined): OperationView {
   if (before?.invokedUs !== now.invokedUs) return now;
   if (now.outcome === 'open' && before.outcome !== 'open') return before;
   return before.failing && !now.failing ? { ...now, failing: true, misfit: before.misfit } : now;
@@ -37,8 +37,8 @@ function laterOf(now: ShownOperation, before: ShownOperation | undefined): Shown
 
 /** The present sessions, and later sessions that are already known. */
 export function lanesOf(
-  { sessions }: ShownHistory,
-  shown: readonly ShownOperation[],
+  { sessions }: HistoryView,
+  shown: readonly OperationView[],
 ): { id: string; node: string }[] {
   const lanes = [...sessions];
   for (const { client, node } of shown)

@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import type { ShownHistory } from '../../../protocol/messages';
+import type { HistoryView } from '../../../protocol/messages';
 import { useLab } from '../../state/run/store';
 import { NOTHING, remember, type Memory } from './memory';
 
 /** The operations seen so far. They are kept when the user goes back in time. */
-export function useMemory(answer: ShownHistory | null): Memory {
+export function useMemory(answer: HistoryView | null): Memory {
   const log = useLab((state) => state.log);
   const [memory, setMemory] = useState(NOTHING);
   if (answer === null || memory.answer === answer) return memory;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ShownOperation } from '../../../protocol/messages';
+import type { OperationView } from '../../../protocol/messages';
 import { beside, sayWhole, shortOf } from './words';
 
-const read: ShownOperation = {
+const read: OperationView = {
   client: 'c1/2',
   node: 'c1',
   kind: 'read',
@@ -33,7 +33,7 @@ describe('an operation in words', () => {
       'c1/2 read 7 under key 3, 1.000 s to 1.200 s, answered, number 4 in the order of its key',
     );
     expect(sayWhole({ ...read, kind: 'delete', values: null })).toMatch(/^c1\/2 deleted key 3, 1\.000 s/);
-    const unknown: ShownOperation = {
+    const unknown: OperationView = {
       ...read,
       kind: 'write',
       outcome: 'unknown',
@@ -47,7 +47,7 @@ describe('an operation in words', () => {
 });
 
 describe('the operation beside one', () => {
-  const at = (client: string, request: number, invokedUs: number): ShownOperation => ({
+  const at = (client: string, request: number, invokedUs: number): OperationView => ({
     ...read,
     client,
     request,
@@ -57,7 +57,7 @@ describe('the operation beside one', () => {
     (x, y) => x.invokedUs - y.invokedUs,
   );
   const lanes = ['a', 'b', 'c'];
-  const from = (request: number): ShownOperation => all.find((one) => one.request === request) ?? read;
+  const from = (request: number): OperationView => all.find((one) => one.request === request) ?? read;
 
   it('is before or after it in its lane', () => {
     expect(beside(all, lanes, from(3), 'ArrowLeft')?.request).toBe(1);

@@ -1,9 +1,9 @@
 /** Describes operations in words. Pure. */
-import type { ShownOperation } from '../../../protocol/messages';
+import type { OperationView } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 
 /** The short text of an operation, for a bar: `w 12`, `r 12`, `del`. */
-export function shortOf({ kind, values, outcome }: ShownOperation): string {
+export function shortOf({ kind, values, outcome }: OperationView): string {
   const letter = { read: 'r', write: 'w', cas: 'cas', delete: 'del' }[kind];
   const short = values === null ? '' : values.join('|') || '–';
   return short !== '' && (outcome === 'ok' || kind !== 'read') ? `${letter} ${short}` : letter;
@@ -18,7 +18,7 @@ const ASKED = {
 };
 
 /** An operation in words: `c1/2 read 12 under key 0`. */
-export function sayWhat({ client, kind, values, key, outcome }: ShownOperation): string {
+export function sayWhat({ client, kind, values, key, outcome }: OperationView): string {
   const verb = outcome === 'ok' ? DID[kind] : ASKED[kind];
   if (kind === 'delete') return `${client} ${verb} key ${key}`;
   const isUnknown = values === null || (kind === 'read' && outcome !== 'ok');
@@ -26,19 +26,19 @@ export function sayWhat({ client, kind, values, key, outcome }: ShownOperation):
   return `${client} ${verb}${what} under key ${key}`;
 }
 
-const ENDS: Readonly<Record<ShownOperation['outcome'], string>> = {
+const ENDS: Readonly<Record<OperationView['outcome'], string>> = {
   ok: 'answered',
   failed: 'failed: no effect',
   unknown: 'no answer: it may take effect now, later or never',
   open: 'under way',
 };
 
-export function sayEnd({ outcome }: ShownOperation): string {
+export function sayEnd({ outcome }: OperationView): string {
   return ENDS[outcome];
 }
 
 /** The complete description of an operation in one sentence, for screen readers. */
-export function sayWhole(one: ShownOperation): string {
+export function sayWhole(one: OperationView): string {
   const { invokedUs, endedUs, place, failing, misfit } = one;
   const until = endedUs === null ? '' : ` to ${formatMoment(endedUs)}`;
   return [
@@ -60,12 +60,12 @@ export function isStep(key: string): key is Step {
  * lane with operations.
  */
 export function beside(
-  operations: readonly ShownOperation[],
+  operations: readonly OperationView[],
   lanes: readonly string[],
-  from: ShownOperation,
+  from: OperationView,
   step: Step,
-): ShownOperation | null {
-  const inLane = (lane: string | undefined): ShownOperation[] =>
+): OperationView | null {
+  const inLane = (lane: string | undefined): OperationView[] =>
     operations.filter(({ client }) => client === lane);
   if (step === 'ArrowLeft')
     return inLane(from.client).findLast((one) => one.invokedUs < from.invokedUs) ?? null;
@@ -73,7 +73,7 @@ export function beside(
   const way = step === 'ArrowUp' ? -1 : 1;
   for (let lane = lanes.indexOf(from.client) + way; lane >= 0 && lane < lanes.length; lane += way) {
     const there = inLane(lanes[lane]);
-    const away = (one: ShownOperation): number => Math.abs(one.invokedUs - from.invokedUs);
+    const away = (one: OperationView): number => Math.abs(one.invokedUs - from.invokedUs);
     const [first, ...others] = there;
     if (first) return others.reduce((best, one) => (away(one) < away(best) ? one : best), first);
   }

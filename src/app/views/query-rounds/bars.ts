@@ -1,5 +1,5 @@
 /** The places of SQL queries on the time axis of their request. Pure. */
-import type { QueryLog, RoundLog } from '../../../nodes/graphql/shown';
+import type { QueryLog, RoundLog } from '../../../nodes/graphql/view';
 
 export interface Bar {
   fromUs: number;

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { QueryLog, QueryRounds } from '../../../nodes/graphql/shown';
+import type { QueryLog, QueryRounds } from '../../../nodes/graphql/view';
 import { Button } from '../../../ui/button';
 import { formatSpan } from '../../../ui/format';
 import { usePictures } from '../cluster/use-pictures';

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { QueryLog, RoundLog } from '../../../nodes/graphql/shown';
+import type { QueryLog, RoundLog } from '../../../nodes/graphql/view';
 import { KeyList } from '../frame';
 import { barsOf, endOf, sizeOf } from './bars';
 import styles from './query-rounds.module.css';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Race } from '../../../nodes/caching/shown';
+import type { Race } from '../../../nodes/caching/view';
 import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';

@@ -11,7 +11,7 @@ import type {
   RacePicture,
   RaceResult,
   RaceWish,
-} from '../../../nodes/caching/shown';
+} from '../../../nodes/caching/view';
 import type { SentFile } from '../../../protocol/messages';
 import { RequestProblem, type WorkerClient } from '../../state/run/client';
 import { WorkerPool } from '../../state/run/worker-pool';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { RaceRow } from '../../../nodes/caching/shown';
+import type { RaceRow } from '../../../nodes/caching/view';
 import { pathOf } from '../../charts/path';
 import { useSize } from '../../../ui/use-size';
 import styles from './race.module.css';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { RaceRow, RacePicture } from '../../../nodes/caching/shown';
+import type { RaceRow, RacePicture } from '../../../nodes/caching/view';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../../ui/format';
 import { ColumnChoice } from './column-choice';

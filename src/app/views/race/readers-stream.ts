@@ -1,5 +1,5 @@
 /** Describes the reads of the current run as a stream from which any number of keys can be generated. */
-import type { DrawnStream } from '../../../nodes/caching/shown';
+import type { DrawnStream } from '../../../nodes/caching/view';
 import type { ParamValue } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { knobsNow, useLab } from '../../state/run/store';

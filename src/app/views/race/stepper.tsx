@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
-import type { RacePicture } from '../../../nodes/caching/shown';
+import type { RacePicture } from '../../../nodes/caching/view';
 import { IconButton } from '../../../ui/button';
 import { Loading } from '../frame';
 import { lookAt, type Raced } from './key-race';

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { RaceRow, RaceSlot, RacePicture } from '../../../nodes/caching/shown';
+import type { RaceRow, RaceSlot, RacePicture } from '../../../nodes/caching/view';
 import styles from './race.module.css';
 import { isGood, keyWidth, lookOf, percent, shortKey } from './words';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Race, RacePicture, RaceRow } from '../../../nodes/caching/shown';
+import type { Race, RacePicture, RaceRow } from '../../../nodes/caching/view';
 import { glance } from '../cluster/testing/glance';
 import { keyWidth, lookOf, percent, raceOf, sayNewest, shortKey, spread } from './words';
 

@@ -1,5 +1,5 @@
 /** The words of the race view, and the data that it takes from its source. Pure. */
-import type { KeyColumns, Race, RaceRow, RacePicture } from '../../../nodes/caching/shown';
+import type { KeyColumns, Race, RaceRow, RacePicture } from '../../../nodes/caching/view';
 import type { Glance } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';

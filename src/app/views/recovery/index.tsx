@@ -1,4 +1,4 @@
-import type { Recovery, RecoveryPicture, RegionLoss, WriteOrder } from '../../../nodes/replication/shown';
+import type { Recovery, RecoveryPicture, RegionLoss, WriteOrder } from '../../../nodes/replication/view';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
 import styles from './recovery.module.css';

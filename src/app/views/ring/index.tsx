@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState, type CSSProperties, type MouseEvent, type RefObject } from 'react';
-import type { Membership, OwnServer } from '../../../nodes/serving/shown';
+import type { Membership, OwnServer } from '../../../nodes/serving/view';
 import type { Glance, OpenedNode } from '../../../protocol/messages';
 import { nearestMessage, placeOfMenu, pointIn } from '../../diagram/canvas/hit';
 import { NextLetter } from '../../diagram/canvas/letter';

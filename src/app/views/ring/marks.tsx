@@ -1,5 +1,5 @@
 import { Check, X } from 'lucide-react';
-import type { ReplicatedLog } from '../../../nodes/serving/shown';
+import type { ReplicatedLog } from '../../../nodes/serving/view';
 import { touch, type Box, type Point } from '../../diagram/canvas/geometry';
 import { Drawing } from '../../diagram/detail/drawing';
 import { arrowMarks } from '../../diagram/widgets/arrows';

@@ -1,5 +1,5 @@
 /** The ring in a still picture: each server with its role and term, and the links that still work. Pure. */
-import type { Clash, Membership } from '../../../nodes/serving/shown';
+import type { Clash, Membership } from '../../../nodes/serving/view';
 import type { Glance, SummaryView } from '../../../protocol/messages';
 import type { Point } from '../../diagram/canvas/geometry';
 import { around, disc, text, type Mark } from '../../diagram/widgets/marks';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
-import type { ShownStep } from '../../../nodes/saga/shown';
+import type { StepView } from '../../../nodes/saga/view';
 import { useSize } from '../../../ui/use-size';
 import { controller } from '../../state/run/controller';
 import { useFollowedInSight, type Followed } from '../rows/use-followed';
@@ -32,7 +32,7 @@ export function Grid({
   onHold,
 }: {
   label: string;
-  plan: readonly ShownStep[];
+  plan: readonly StepView[];
   rows: readonly SagaRow[];
   followed: Followed;
   /** No rows may be added while the user aims at one, has the focus in them, or has scrolled down. */

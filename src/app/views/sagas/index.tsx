@@ -1,5 +1,5 @@
 import { useMemo, useState, type CSSProperties } from 'react';
-import type { Sagas as Shown } from '../../../nodes/saga/shown';
+import type { Sagas as Shown } from '../../../nodes/saga/view';
 import { useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';

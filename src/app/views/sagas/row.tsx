@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { ShownStep } from '../../../nodes/saga/shown';
+import type { StepView } from '../../../nodes/saga/view';
 import { formatMoment } from '../../../ui/format';
 import type { Followed } from '../rows/use-followed';
 import { Waited } from '../rows/waited';
@@ -18,7 +18,7 @@ export const Row = memo(
     followed,
   }: {
     row: SagaRow;
-    plan: readonly ShownStep[];
+    plan: readonly StepView[];
     /** The place of the row in the grid, from 1. */
     index: number;
     top: number;

@@ -1,16 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type {
-  ParticipantPicture,
-  Sagas,
-  ShownHolding,
-  ShownSaga,
-  ShownStep,
-} from '../../../nodes/saga/shown';
+import type { ParticipantPicture, Sagas, HoldingView, SagaView, StepView } from '../../../nodes/saga/view';
 import type { Glance } from '../../../protocol/messages';
 import { glance } from '../cluster/testing/glance';
 import { momentOf, nextColumn, sagasOf, sayRow, shownRows, type SagaRow } from './rows';
 
-const plan: readonly ShownStep[] = [
+const plan: readonly StepView[] = [
   { id: 'open', at: 'orders', nature: 'compensable', does: 'reserve' },
   { id: 'hold', at: 'payments', nature: 'compensable', does: 'reserve' },
   { id: 'book', at: 'shipping', nature: 'pivot', does: 'take' },
@@ -19,16 +13,16 @@ const plan: readonly ShownStep[] = [
 
 function holding(
   saga: number,
-  state: ShownHolding['state'],
+  state: HoldingView['state'],
   times: readonly [number, number, number],
-): ShownHolding {
+): HoldingView {
   const [reservedAtUs, settledAtUs, undoneAtUs] = times;
   return { saga, state, reservedAtUs, settledAtUs, undoneAtUs };
 }
 
 function part(
   service: string,
-  holdings: readonly ShownHolding[],
+  holdings: readonly HoldingView[],
   more: Partial<ParticipantPicture> = {},
 ): Glance<Sagas> {
   const picture = {
@@ -48,7 +42,7 @@ const states = (row: SagaRow | undefined) => row?.cells.map(({ state }) => state
 
 describe('orchestrated sagas', () => {
   it('are told as they are', () => {
-    const saga: ShownSaga = {
+    const saga: SagaView = {
       id: 3,
       mode: 'needsPerson',
       steps: ['done', 'stuck', 'refused', 'waiting'],
@@ -66,7 +60,7 @@ describe('orchestrated sagas', () => {
 });
 
 it('finds the step that a node works on next', () => {
-  const columns = (state: SagaRow['state'], ...steps: ShownSaga['steps']): number[] => {
+  const columns = (state: SagaRow['state'], ...steps: SagaView['steps']): number[] => {
     const cells = steps.map((step) => ({ state: step, atUs: 0 }));
     const row = { id: 1, choreographed: false, state, beganAtUs: 0, endedAtUs: -1, cells, left: [] };
     return ['orders', 'lead'].map((node) => nextColumn(row, plan, node));
@@ -155,7 +149,7 @@ it('rows can be filtered and held still', () => {
 });
 
 it('sagas stand still on top, at once without their orchestrator and else after a second', () => {
-  const saga: ShownSaga = {
+  const saga: SagaView = {
     id: 3,
     mode: 'forward',
     steps: ['done', 'done', 'waiting', 'waiting'],

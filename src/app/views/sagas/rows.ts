@@ -3,13 +3,13 @@ import type {
   OrchestratorPicture,
   ParticipantPicture,
   Sagas as Shown,
-  ShownHolding,
-  ShownSaga,
-  ShownStep,
-} from '../../../nodes/saga/shown';
+  HoldingView,
+  SagaView,
+  StepView,
+} from '../../../nodes/saga/view';
 import type { Glance } from '../../../protocol/messages';
 
-export type CellState = ShownSaga['steps'][number] | 'still';
+export type CellState = SagaView['steps'][number] | 'still';
 export type RowState = 'running' | 'compensating' | 'done' | 'compensated' | 'person';
 
 /** One step of a saga, and the time at which it reached its state; −1 when unknown. */
@@ -32,7 +32,7 @@ export interface SagaRow {
   still?: { sinceUs: number; holds: string };
 }
 
-const MODES: Readonly<Partial<Record<ShownSaga['mode'], RowState>>> = {
+const MODES: Readonly<Partial<Record<SagaView['mode'], RowState>>> = {
   compensating: 'compensating',
   needsPerson: 'person',
   done: 'done',
@@ -40,7 +40,7 @@ const MODES: Readonly<Partial<Record<ShownSaga['mode'], RowState>>> = {
 };
 
 export interface Sagas {
-  plan: readonly ShownStep[];
+  plan: readonly StepView[];
   /** The sagas that stand still, the oldest first; then the others, the newest first. */
   rows: readonly SagaRow[];
 }
@@ -108,11 +108,11 @@ function orchestratedRows({ sagas }: OrchestratorPicture): SagaRow[] {
  * The rows of choreographed sagas. No node knows such a saga completely, so its row combines the data of all
  * participants.
  */
-function choreographedRows(plan: readonly ShownStep[], parts: readonly ParticipantPicture[]): SagaRow[] {
+function choreographedRows(plan: readonly StepView[], parts: readonly ParticipantPicture[]): SagaRow[] {
   const books = new Map(
     parts.map(({ service, holdings }) => [service, new Map(holdings.map((one) => [one.saga, one]))]),
   );
-  const first = books.get(plan[0]?.at ?? '') ?? new Map<number, ShownHolding>();
+  const first = books.get(plan[0]?.at ?? '') ?? new Map<number, HoldingView>();
   const under = bySaga(parts.flatMap(({ outbox }) => outbox));
   const parked = bySaga(parts.flatMap((part) => part.parked));
   return [...first.values()].map((begun) => {
@@ -154,7 +154,7 @@ function markOpen(cells: Cell[], step: number, state: CellState): void {
   cells[step] = { state, atUs: before.atUs };
 }
 
-function cellOf({ does }: ShownStep, holding: ShownHolding | undefined): Cell {
+function cellOf({ does }: StepView, holding: HoldingView | undefined): Cell {
   if (holding === undefined) return { state: 'waiting', atUs: -1 };
   const { state, reservedAtUs, settledAtUs, undoneAtUs } = holding;
   if (does === 'settle') {
@@ -164,7 +164,7 @@ function cellOf({ does }: ShownStep, holding: ShownHolding | undefined): Cell {
   return { state: state === 'refused' ? 'refused' : 'done', atUs: reservedAtUs };
 }
 
-function stateOf(first: ShownHolding, cells: readonly Cell[]): RowState {
+function stateOf(first: HoldingView, cells: readonly Cell[]): RowState {
   if (first.state === 'taken') return 'done';
   if (first.state !== 'held') return 'compensated';
   return cells.some(({ state }) => ['refused', 'undoing', 'undone'].includes(state))
@@ -184,7 +184,7 @@ const FILTERS: Readonly<Record<Filter, (state: RowState) => boolean>> = {
 /** The step of a saga that a node will work on next; −1 for none. An orchestrator waits for the step under way. */
 export function nextColumn(
   { cells, state, still }: SagaRow,
-  plan: readonly ShownStep[],
+  plan: readonly StepView[],
   node: string,
 ): number {
   const own = plan.flatMap(({ at }, step) => (at === node ? [step] : []));

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
+import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
 import { counted } from '../../../scenario/wording';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';

@@ -1,5 +1,5 @@
 /** The schedule in a still picture, with the cells of the widget *log*. Pure. */
-import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
+import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
 import { widthOf } from '../../../ui/text-width';
 import type { Box } from '../../diagram/canvas/geometry';
 import { cellOf, type Entry } from '../../diagram/widgets/log/cell';

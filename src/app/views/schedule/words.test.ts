@@ -1,7 +1,7 @@
 /** Where a step pauses, the bracket of the schedule board has the number of the line. */
 import { expect, it } from 'vitest';
 import { openLab } from '../../../labs/testing/open-lab';
-import type { Schedule } from '../../../nodes/scheduling/shown';
+import type { Schedule } from '../../../nodes/scheduling/view';
 import { viewOf } from '../../../run/metrics/view';
 import { pausedStep, pressesOf } from '../../diagram/widgets/testing/steps';
 import { bracketsOf } from './words';

@@ -1,5 +1,5 @@
 /** The words of the schedule board. Pure. */
-import type { Fate, Schedule } from '../../../nodes/scheduling/shown';
+import type { Fate, Schedule } from '../../../nodes/scheduling/view';
 import { counted } from '../../../scenario/wording';
 
 /** `word` stands in the cell, and `sign` in one that is too narrow for it. */

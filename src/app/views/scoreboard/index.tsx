@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
-import type { Scoreboard, StoreScore } from '../../../nodes/quorum/shown';
+import type { Scoreboard, StoreScore } from '../../../nodes/quorum/view';
 import { useLessonStepAbout } from '../../state/lesson/about';
 import { NONE, useLab } from '../../state/run/store';
 import { useInvariantView } from '../cluster/use-invariant-view';

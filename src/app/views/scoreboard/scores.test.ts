@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SideScore, StoreScore } from '../../../nodes/quorum/shown';
+import type { SideScore, StoreScore } from '../../../nodes/quorum/view';
 import { sayAvailable, sayConsistent, saySide, wasSplit } from './scores';
 
 function side(name: string, askedSplit: number, answeredSplit: number): SideScore {

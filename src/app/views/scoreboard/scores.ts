@@ -1,5 +1,5 @@
 /** The texts in the table of stores. Pure. */
-import type { SideScore, StoreScore } from '../../../nodes/quorum/shown';
+import type { SideScore, StoreScore } from '../../../nodes/quorum/view';
 
 /** The text of a cell, and whether the result is good. */
 export interface ScoreCell {

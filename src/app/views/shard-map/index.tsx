@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ShardMap } from '../../../nodes/sharding/shown';
+import type { ShardMap } from '../../../nodes/sharding/view';
 import { NONE, useLab } from '../../state/run/store';
 import { useOutOfReach } from '../cluster/use-out-of-reach';
 import { useGivers, usePictures } from '../cluster/use-pictures';

@@ -1,4 +1,4 @@
-import type { ShownMove } from '../../../nodes/sharding/shown';
+import type { MoveView } from '../../../nodes/sharding/view';
 import { phasesOf } from './picture';
 import styles from './shard-map.module.css';
 
@@ -8,7 +8,7 @@ export function MoveSteps({
   note,
   colours,
 }: {
-  move: ShownMove | null;
+  move: MoveView | null;
   note: string;
   colours: ReadonlyMap<string, string>;
 }) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ShardMap, ShardMapPicture, ShardPicture, ShownMove } from '../../../nodes/sharding/shown';
+import type { ShardMap, ShardMapPicture, ShardPicture, MoveView } from '../../../nodes/sharding/view';
 import { glance } from '../cluster/testing/glance';
 import { phasesOf, recentOf, rowsOf, sayBusiest, sayMap, stretchesOf } from './picture';
 
@@ -69,7 +69,7 @@ describe('the table', () => {
 });
 
 describe('a move', () => {
-  const move: ShownMove = {
+  const move: MoveView = {
     from: 's1',
     to: 's3',
     mode: 'copying',

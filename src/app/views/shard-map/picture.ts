@@ -1,5 +1,5 @@
 /** Combines the data of a planner and its shards about the owners of keys, and describes them in words. Pure. */
-import type { ShardMap, ShardMapPicture, ShardPicture, ShownMove } from '../../../nodes/sharding/shown';
+import type { ShardMap, ShardMapPicture, ShardPicture, MoveView } from '../../../nodes/sharding/view';
 import type { Glance } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';
@@ -123,7 +123,7 @@ const PHASES = [
 ] as const;
 
 /** The phases of a move, with details about the current phase. */
-export function phasesOf({ mode, total, copied, behind }: ShownMove): Phase[] {
+export function phasesOf({ mode, total, copied, behind }: MoveView): Phase[] {
   const now = PHASES.findIndex((phase) => phase.mode === mode);
   const says: Readonly<Record<string, string>> = {
     copying: `${formatNumber(Math.min(copied, total))} of ${formatNumber(total)} rows`,

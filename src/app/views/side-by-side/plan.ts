@@ -1,5 +1,5 @@
 /** The runs of a comparison of systems, and the table that comes of their counts. Pure. */
-import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/shown';
+import type { MatrixCell, MatrixPicture } from '../../../nodes/serving/view';
 import type { SweptRun } from '../../../protocol/messages';
 import { experimentSetup } from '../../../scenario/experiment';
 import type { SideBySide, Trial } from '../../../scenario/types';

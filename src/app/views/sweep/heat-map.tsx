@@ -3,11 +3,11 @@ import { formatReading } from '../../charts/ticks';
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';
 import { useLab } from '../../state/run/store';
-import { pointWords, type Shown } from './shown';
+import { pointWords, type SweepView } from './shown';
 import styles from './sweep.module.css';
 
 /** The result for two knobs, one per axis. A stronger colour means a higher mean. */
-export function HeatMap({ shown }: { shown: Shown }) {
+export function HeatMap({ shown }: { shown: SweepView }) {
   const { points, factor, unit, title, sweep } = shown;
   const [down, across] = sweep.plan.axes;
   if (!down || !across) return null;

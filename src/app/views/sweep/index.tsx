@@ -12,7 +12,7 @@ import { HeatMap } from './heat-map';
 import { LinePlot } from './line-plot';
 import { PointTable } from './point-table';
 import { RowPlot } from './row-plot';
-import type { Shown } from './shown';
+import type { SweepView } from './shown';
 import styles from './sweep.module.css';
 
 /** Varies one or two knobs over their ranges, and shows the effect on any figure, with its spread over the seeds. */
@@ -33,7 +33,7 @@ function Result({ sweep }: { sweep: Sweep }) {
   const charts = useLab((state) => state.lab?.charts);
   const one = sweep.figures[figure] ?? sweep.figures[0];
   if (!one) return <p className={styles.note}>This lab has no figures to sweep.</p>;
-  const shown: Shown = {
+  const shown: SweepView = {
     sweep,
     points: pointsOf(sweep, figure),
     title: `${one.chart}: ${one.label}`,
@@ -90,7 +90,7 @@ function Result({ sweep }: { sweep: Sweep }) {
   );
 }
 
-function Picture({ shown, asTable }: { shown: Shown; asTable: boolean }) {
+function Picture({ shown, asTable }: { shown: SweepView; asTable: boolean }) {
   if (asTable) return <PointTable shown={shown} />;
   if (shown.sweep.plan.axes.length === 2) return <HeatMap shown={shown} />;
   const numbers = shown.points.every(({ values }) => typeof values[0] === 'number');

@@ -5,7 +5,7 @@ import { useSize } from '../../../ui/use-size';
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';
 import { PointMark } from './point-mark';
-import { extentOf, type Shown } from './shown';
+import { extentOf, type SweepView } from './shown';
 import styles from './sweep.module.css';
 
 const HEIGHT = 240;
@@ -17,7 +17,7 @@ const FOOT = 40;
 const LABEL_WIDTH = 84;
 
 /** The result for one numeric knob: the mean for each value, and the range that contains nine of ten seeds. */
-export function LinePlot({ shown }: { shown: Shown }) {
+export function LinePlot({ shown }: { shown: SweepView }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const { points, factor, unit, title, sweep } = shown;

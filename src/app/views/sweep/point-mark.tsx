@@ -1,11 +1,11 @@
 import { counted } from '../../../scenario/wording';
 import { formatReading } from '../../charts/ticks';
 import { openPoint, type Point } from './sweeps';
-import { pointWords, type Shown } from './shown';
+import { pointWords, type SweepView } from './shown';
 import styles from './sweep.module.css';
 
 interface PointMarkProps {
-  shown: Shown;
+  shown: SweepView;
   point: Point;
   x: number;
   y: number;

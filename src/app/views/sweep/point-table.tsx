@@ -3,11 +3,11 @@ import { formatReading } from '../../charts/ticks';
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import { openPoint } from './sweeps';
 import { useLab } from '../../state/run/store';
-import { pointWords, type Shown } from './shown';
+import { pointWords, type SweepView } from './shown';
 import styles from './sweep.module.css';
 
 /** A table of all points. */
-export function PointTable({ shown }: { shown: Shown }) {
+export function PointTable({ shown }: { shown: SweepView }) {
   const { points, factor, unit, title, sweep } = shown;
   const state = useLab.getState();
   const read = (value: number): string => formatReading(value * factor, unit);

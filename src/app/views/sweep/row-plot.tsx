@@ -4,7 +4,7 @@ import { useSize } from '../../../ui/use-size';
 import { titleOf, valueWords } from '../comparison/knob-differences';
 import { useLab } from '../../state/run/store';
 import { PointMark } from './point-mark';
-import { extentOf, type Shown } from './shown';
+import { extentOf, type SweepView } from './shown';
 import styles from './sweep.module.css';
 
 const ROW = 28;
@@ -13,7 +13,7 @@ const LABEL = 176;
 const VALUE = 64;
 
 /** The result for one knob with choices, in one row each: the mean, and the range that contains nine of ten seeds. */
-export function RowPlot({ shown }: { shown: Shown }) {
+export function RowPlot({ shown }: { shown: SweepView }) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const { points, factor, unit, title, sweep } = shown;

@@ -4,7 +4,7 @@ import type { Point, Sweep } from './sweeps';
 import { useLab } from '../../state/run/store';
 
 /** A sweep with the figure to show, and the format of this figure. */
-export interface Shown {
+export interface SweepView {
   sweep: Sweep;
   points: readonly Point[];
   /** The name and unit of the figure. */
@@ -23,7 +23,7 @@ export function pointWords({ plan }: Sweep, { values }: Point): string {
 }
 
 /** The range of the axis. It contains the ranges of all points, each with nine of ten seeds. */
-export function extentOf({ points, factor }: Shown) {
+export function extentOf({ points, factor }: SweepView) {
   const made = points.map(({ spread }) => spread).filter(({ count }) => count > 0);
   const reach = made.length > 0 ? made.flatMap(({ p5, p95 }) => [p5 * factor, p95 * factor]) : [0, 1];
   return { min: Math.min(...reach), max: Math.max(...reach), top: 0, log: false };

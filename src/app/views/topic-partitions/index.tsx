@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { TopicPartitions } from '../../../nodes/partitioned-log/shown';
+import type { TopicPartitions } from '../../../nodes/partitioned-log/view';
 import { NONE, useLab } from '../../state/run/store';
 import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/shown';
+import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
 import type { Glance } from '../../../protocol/messages';
 import { glance } from '../cluster/testing/glance';
 import {

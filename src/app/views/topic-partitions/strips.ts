@@ -1,5 +1,5 @@
 /** The data of a partitioned log's nodes, combined by topic partition, and its position on a strip. Pure. */
-import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/shown';
+import type { GroupPicture, TopicPartitions } from '../../../nodes/partitioned-log/view';
 import type { Glance } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import { formatNumber } from '../../../ui/format';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { OpenTransaction, Transactions } from '../../../nodes/commit/shown';
+import type { OpenTransaction, Transactions } from '../../../nodes/commit/view';
 import { glance } from '../cluster/testing/glance';
 import { boardOf, endOf } from './board';
 

@@ -5,7 +5,7 @@ import type {
   OpenTransaction,
   ParticipantPicture,
   Transactions,
-} from '../../../nodes/commit/shown';
+} from '../../../nodes/commit/view';
 import type { Glance } from '../../../protocol/messages';
 
 /** The state of a transaction at a node, as the view shows it by colour and mark. */

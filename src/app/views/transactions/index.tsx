@@ -1,6 +1,6 @@
 import { Lock } from 'lucide-react';
 import { useMemo, useRef, type CSSProperties } from 'react';
-import type { Transactions as Shown } from '../../../nodes/commit/shown';
+import type { Transactions as Shown } from '../../../nodes/commit/view';
 import { formatMoment } from '../../../ui/format';
 import { useSize } from '../../../ui/use-size';
 import { Drawing } from '../../diagram/detail/drawing';

@@ -1,5 +1,5 @@
 /** One trip as a sequence diagram: a lifeline for each node, and an arrow for each message. Pure. */
-import type { Hop } from '../../../nodes/commit/shown';
+import type { Hop } from '../../../nodes/commit/view';
 import type { Arrow } from '../../../protocol/messages';
 import { counted } from '../../../scenario/wording';
 import type { Size } from '../../../ui/use-size';

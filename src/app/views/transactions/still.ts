@@ -1,5 +1,5 @@
 /** One trip in a still picture: its lifelines, its state at each node, and the locks. Pure. */
-import type { Transactions } from '../../../nodes/commit/shown';
+import type { Transactions } from '../../../nodes/commit/view';
 import { cellOf, type Entry } from '../../diagram/widgets/log/cell';
 import { around, box, ORIGIN, type Mark } from '../../diagram/widgets/marks';
 import { broken, fitted } from '../../diagram/widgets/type';

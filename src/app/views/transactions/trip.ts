@@ -1,5 +1,5 @@
 /** The trip that the view follows, and its messages in rounds. Pure. */
-import type { Hop } from '../../../nodes/commit/shown';
+import type { Hop } from '../../../nodes/commit/view';
 import { endOf, type Board, type TransactionRow } from './board';
 
 /** `ask`: a participant without a decision turns to the others. */

@@ -1,5 +1,5 @@
 /** Chooses the journey to show while the run plays or goes back. Pure. */
-import type { Journey, ShownJourneys } from '../../../protocol/messages';
+import type { Journey, JourneysView } from '../../../protocol/messages';
 
 export interface Held {
   journey: Journey | null;
@@ -7,7 +7,7 @@ export interface Held {
   choice: string;
   log: unknown;
   /** The answer that was processed last, and the number of answers since the journey is shown. */
-  answer: ShownJourneys | null;
+  answer: JourneysView | null;
   looks: number;
 }
 
@@ -23,7 +23,7 @@ const LOOKS = 12;
  * Processes an answer. If the end of a journey is known, the journey stays complete when the user goes back to an
  * earlier time.
  */
-export function hold(held: Held, answer: ShownJourneys, choice: string, log: unknown, runs: boolean): Held {
+export function hold(held: Held, answer: JourneysView, choice: string, log: unknown, runs: boolean): Held {
   const { journey } = answer;
   const known = held.journey;
   const next: Held = { journey, choice, log, answer, looks: 0 };

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Traces as Kept } from '../../../nodes/telemetry/shown';
-import type { Hop, Journey, JourneyAsk, ShownJourneys } from '../../../protocol/messages';
+import type { Traces as Kept } from '../../../nodes/telemetry/view';
+import type { Hop, Journey, JourneyAsk, JourneysView } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../state/run/store';
 import { useLook } from '../../state/run/use-look';
@@ -60,7 +60,7 @@ function Nothing() {
  * The journey to show. It changes slowly enough to be read, and stays complete when the user goes back to an earlier
  * time.
  */
-function useHeld(answer: ShownJourneys | null, of: JourneyAsk): Journey | null {
+function useHeld(answer: JourneysView | null, of: JourneyAsk): Journey | null {
   const log = useLab((state) => state.log);
   const runs = useLab((state) => state.life === 'running');
   const [held, setHeld] = useState(NOTHING_HELD);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Trace, Traces } from '../../../nodes/telemetry/shown';
+import type { Trace, Traces } from '../../../nodes/telemetry/view';
 import { lab } from '../../../labs/observability/lab';
 import { runFor } from '../../../labs/testing/runs';
 import { glanceAt } from '../../../run/cards/summaries';

@@ -1,5 +1,5 @@
 /** Chooses a trace, gives it the shape of a journey, and describes it. Pure. */
-import type { Trace, TraceHead, TraceRow } from '../../../nodes/telemetry/shown';
+import type { Trace, TraceHead, TraceRow } from '../../../nodes/telemetry/view';
 import type { Hop, HopEnd, Journey } from '../../../protocol/messages';
 import { lengthOf, sayEnd, saySpan, SPAN } from './words';
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '../../../nodes/telemetry/shown';
+import type { Monitoring, Trace, TraceHead, TraceRow, Traces as Heads } from '../../../nodes/telemetry/view';
 import type { Glance } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';

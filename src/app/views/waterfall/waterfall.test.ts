@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Hop, Journey, ShownJourneys } from '../../../protocol/messages';
+import type { Hop, Journey, JourneysView } from '../../../protocol/messages';
 import { hold, NOTHING_HELD } from './held';
 import { drawnHops, sayAttempt, sayHop, sayJourney, slowestOf } from './words';
 
@@ -89,7 +89,7 @@ describe('a journey in words', () => {
 
 describe('what is shown', () => {
   const log = {};
-  const answer = (part: Partial<Journey> | null, atMs = 500): ShownJourneys => ({
+  const answer = (part: Partial<Journey> | null, atMs = 500): JourneysView => ({
     atUs: atMs * MS,
     recent: [],
     journey: part && { ...journey, ...part },

@@ -6,7 +6,7 @@ import { usableCount, type BalancerContext, type Fleet } from './fleet';
 import { balancerParams } from './params';
 import { lineLength, type WaitingLine } from './waiting';
 
-type Shown = {
+type BalancerView = {
   fleet: Fleet;
   line: WaitingLine;
 };
@@ -16,7 +16,7 @@ function titleOf(strategy: string): string {
 }
 
 export function summary(
-  { fleet, line }: Shown,
+  { fleet, line }: BalancerView,
   params: BalancerContext['params'],
   _policies: unknown,
   nodes: readonly SeenNode[] = [],
@@ -41,7 +41,7 @@ function waitingMeter(line: WaitingLine): NodeSummary['meters'][number] {
   return { label: 'waiting', text: String(waiting), tone: waiting > 0 ? 'warn' : 'calm' };
 }
 
-export function machinesOf({ fleet: { candidates, health, servers } }: Shown): MachineView[] {
+export function machinesOf({ fleet: { candidates, health, servers } }: BalancerView): MachineView[] {
   return candidates.map(({ id }, i) => ({
     id,
     title: `Health of ${id}`,
@@ -52,7 +52,7 @@ export function machinesOf({ fleet: { candidates, health, servers } }: Shown): M
   }));
 }
 
-export function inspect({ fleet, line }: Shown): Plain {
+export function inspect({ fleet, line }: BalancerView): Plain {
   const { candidates, health, servers, panic, departed } = fleet;
   return {
     waiting: lineLength(line),

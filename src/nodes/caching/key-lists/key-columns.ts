@@ -2,7 +2,7 @@
  * Finds the column of a list that holds the keys, by its title or its content. When the result is not clear, the user
  * chooses.
  */
-import type { KeyColumns } from '../shown';
+import type { KeyColumns } from '../view';
 import type { Form, Row } from './form';
 import { firstOf, isMark, usual } from './key-rows';
 import { isShort } from './key-sequence';

@@ -2,7 +2,7 @@
 import { createStreams, sampleZipf, streamOffset, zipfTable } from '../../../kernel/index';
 import { createKeyReader, nextKey } from '../../../patterns/key-order/index';
 import { readText } from '../../../patterns/reading/text';
-import type { DrawnStream, KeyColumns } from '../shown';
+import type { DrawnStream, KeyColumns } from '../view';
 import type { Form, Row } from './form';
 import { EVERY_CELL, findKeys, WHOLE_LINE, type Found } from './key-columns';
 import { formOf, isMark } from './key-rows';

@@ -1,6 +1,6 @@
 /** A race on a list of keys, as a task of the view of races. */
 import type { Task } from '../../../kernel/index';
-import type { KeyRace as KeyRaceSteps } from '../shown';
+import type { KeyRace as KeyRaceSteps } from '../view';
 import { drawKeyList, readKeyFile, readKeyList } from './key-list';
 import { KeyRace } from './key-race';
 

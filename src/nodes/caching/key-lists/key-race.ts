@@ -12,7 +12,7 @@ import {
   type Race,
   type Runner,
 } from '../../../patterns/cache/index';
-import type { RacedRow, RacePicture, RaceResult, RaceRules } from '../shown';
+import type { RacedRow, RacePicture, RaceResult, RaceRules } from '../view';
 import { drawRace, RUNNERS } from '../shadow-caches/view';
 import type { KeyList } from './key-list';
 

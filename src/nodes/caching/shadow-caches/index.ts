@@ -15,7 +15,7 @@ import { counted } from '../../serving/phrases';
 import { SHADOW_CACHES } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CacheMessages } from '../messages';
-import type { Race as RaceShown } from '../shown';
+import type { Race as RaceShown } from '../view';
 import { readWrongly } from './mistakes';
 import { shadowParams } from './params';
 import { drawRace, RUNNERS } from './view';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../../kernel/testing/tiny';
 import { runPlan, type Ask, type Nodes } from '../../testing/plan';
-import type { RacePicture } from '../shown';
+import type { RacePicture } from '../view';
 import { picture } from './index';
 import type { ShadowState } from './state';
 

@@ -7,7 +7,7 @@ import {
   type Runner,
 } from '../../../patterns/cache/index';
 import { evictionOptions } from '../cache/eviction-options';
-import type { RacePicture, RaceRow, RaceSlot, RaceWords } from '../shown';
+import type { RacePicture, RaceRow, RaceSlot, RaceWords } from '../view';
 
 /** The nouns of a race on reads. */
 const READING: RaceWords = { item: 'Read', of: 'key', good: ['hit', 'hits'], bad: ['miss', 'misses'] };

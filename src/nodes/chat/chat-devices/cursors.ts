@@ -1,7 +1,7 @@
 /** The board of the first room: a row for each device, a column for each of the newest numbers. */
 import { diskOf, type Picture } from '../../../kernel/index';
 import type { Line, Timeline } from '../../../patterns/chat/index';
-import type { Board, BoardLook, BoardRow } from '../../serving/shown';
+import type { Board, BoardLook, BoardRow } from '../../serving/view';
 import { CHAT_HISTORY } from '../kinds';
 import { PEOPLE, type DevicesState, type Session } from './state';
 

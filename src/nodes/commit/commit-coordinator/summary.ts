@@ -10,7 +10,7 @@ import {
 import { optionsOn } from '../../../patterns/machine/index';
 import { lastEntries, machineOf, type CommitDisk } from '../committing';
 import { hopsIn } from '../hops';
-import type { CoordinatorPicture, Transactions } from '../shown';
+import type { CoordinatorPicture, Transactions } from '../view';
 import type { CoordinatorContext, CoordinatorState } from './state';
 
 export const coordinatorMetrics = {

@@ -5,7 +5,7 @@ import { compiledParticipant, isInDoubt } from '../../../patterns/two-phase-comm
 import { optionsOn } from '../../../patterns/machine/index';
 import { counted } from '../../serving/phrases';
 import { lastEntries, machineOf, type CommitDisk } from '../committing';
-import type { ParticipantPicture, Transactions } from '../shown';
+import type { ParticipantPicture, Transactions } from '../view';
 import type { ParticipantContext, ParticipantState } from './state';
 
 export const participantMetrics = {

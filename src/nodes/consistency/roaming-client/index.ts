@@ -28,7 +28,7 @@ import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { askable } from '../../serving/routing';
 import { timeout } from '../../serving/traits/timeout';
 import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
-import type { Anomalies } from '../shown';
+import type { Anomalies } from '../view';
 import { ROAMING_CLIENT } from '../kinds';
 import { roamingClientParams } from './params';
 import { createFindings, noteTold, shownGuarantees } from './told';

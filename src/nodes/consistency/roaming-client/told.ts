@@ -14,7 +14,7 @@ import {
   type Model,
   type Operation,
 } from '../../../patterns/consistency/index';
-import type { ShownAnomaly, ShownGuarantee } from '../shown';
+import type { AnomalyView, GuaranteeView } from '../view';
 
 /** An operation with the number of its logical request and the answering replica. */
 export type LoggedOperation = Shared &
@@ -88,8 +88,8 @@ const TITLES: Readonly<Record<Guarantee, readonly [title: string, help: string]>
 const SHOWN = 20;
 
 /** The data for the view of anomalies. */
-export function shownGuarantees({ anomalies, counts }: Findings, model: Model): ShownGuarantee[] {
-  const shown = new Map<Guarantee, ShownAnomaly[]>(GUARANTEES.map((one) => [one, []]));
+export function shownGuarantees({ anomalies, counts }: Findings, model: Model): GuaranteeView[] {
+  const shown = new Map<Guarantee, AnomalyView[]>(GUARANTEES.map((one) => [one, []]));
   for (let i = anomalies.length - 1; i >= 0; i--) {
     const anomaly = logItem(anomalies, i);
     const list = anomaly && shown.get(anomaly.guarantee);
@@ -108,7 +108,7 @@ export function shownGuarantees({ anomalies, counts }: Findings, model: Model): 
   });
 }
 
-function drawn({ atUs, says, events }: Anomaly): ShownAnomaly {
+function drawn({ atUs, says, events }: Anomaly): AnomalyView {
   return {
     atUs,
     says,

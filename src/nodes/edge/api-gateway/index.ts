@@ -16,7 +16,7 @@ import { policyUse } from '../../serving/policies/flatten';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { routedBy, routedWay } from '../../serving/routes';
 import { probeForwarder } from '../../serving/routing';
-import type { Beliefs, Matrix } from '../../serving/shown';
+import type { Beliefs, Matrix } from '../../serving/view';
 import { skippingDead } from '../../serving/traits/skipping-dead';
 import { within } from '../../serving/traits/timeout';
 import { API_GATEWAY } from '../kinds';

@@ -3,7 +3,7 @@ import { counter, gauge } from '../../../kernel/index';
 import type { NodeSummary, MetricSpec, KindNarration, Tone, Trouble } from '../../../kernel/index';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
 import { counted, listed } from '../../serving/phrases';
-import type { MatrixCell, MatrixPicture } from '../../serving/shown';
+import type { MatrixCell, MatrixPicture } from '../../serving/view';
 import { LOGIN } from '../site';
 import { namesOf, type Ending, type GatewayParams, type GatewayState } from './state';
 

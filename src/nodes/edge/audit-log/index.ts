@@ -1,7 +1,7 @@
 /** An audit log: it writes what gateways have decided. Of its records it keeps the newest, and the sums of all. */
 import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary, Picture } from '../../../kernel/index';
-import type { Matrix } from '../../serving/shown';
+import type { Matrix } from '../../serving/view';
 import { busyMeter, createStation } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { workerPool } from '../../serving/traits/worker-pool';

@@ -8,7 +8,7 @@ import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '
 import { ALL_CHECKS, encodeBytes, signToken, verifyToken } from '../../../patterns/tokens/index';
 import { endOf } from '../../serving/http';
 import { listed } from '../../serving/phrases';
-import type { Beliefs } from '../../serving/shown';
+import type { Beliefs } from '../../serving/view';
 import { createStation, QUEUED, queueSlots, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { serviceUs, workerPool } from '../../serving/traits/worker-pool';

@@ -7,7 +7,7 @@ import type { NodeSummary, NodeAction, Picture, Timer } from '../../../kernel/in
 import { signToken } from '../../../patterns/tokens/index';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';
-import type { Exchanges } from '../../serving/shown';
+import type { Exchanges } from '../../serving/view';
 import { timeout } from '../../serving/traits/timeout';
 import { arrivals, noArrivals } from '../../serving/traits/arrivals';
 import { TOKEN_CLIENT } from '../kinds';

@@ -30,7 +30,7 @@ import {
 import { timeout } from '../../serving/traits/timeout';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CommandAnswer, CommandBody, EventMessages, PastAnswer, SnapshotNote } from '../messages';
-import type { EventStream } from '../shown';
+import type { EventStream } from '../view';
 import { AGGREGATE_SERVICE } from '../kinds';
 import { serviceIsBack, withoutService } from '../absence';
 import { aggregateServiceMetrics } from './metrics';

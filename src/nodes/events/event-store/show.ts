@@ -19,7 +19,7 @@ import { counted } from '../../serving/phrases';
 import { busyMeter, queueSlots, type Station } from '../../serving/station';
 import { stretchOf } from '../../serving/stretch';
 import type { StoreMessages } from '../messages';
-import type { EventStream as StreamShown, FoldedState, ShownEvent, StreamAsk, StreamPicture } from '../shown';
+import type { EventStream as StreamShown, FoldedState, EventView, StreamAsk, StreamPicture } from '../view';
 
 /** An event store: its disk and its workers. */
 export type EventStoreState = {
@@ -109,7 +109,7 @@ function versionAsked(stream: EventStream, at: StreamAsk['at']): number {
   return Math.min(stream.events.length, Math.max(0, at.version));
 }
 
-function shown(event: StoredEvent, after: Account): ShownEvent {
+function shown(event: StoredEvent, after: Account): EventView {
   const { version, position, atUs, type, schema, data, command } = event;
   const read = upcast(event);
   const [text, written] = [dataText(read.data), dataText(data)];

@@ -18,7 +18,7 @@ import { createBalances, follow, type StoredEvent } from '../../../patterns/even
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import type { BalanceAnswer, EventMessages } from '../messages';
-import type { EventStream } from '../shown';
+import type { EventStream } from '../view';
 import { PROJECTION } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import { behindSummary, sampleLag, storedIn } from '../behind';

@@ -12,7 +12,7 @@ import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import { sampleLag } from '../behind';
 import type { Ack, Delivery, EventMessages, QueryAnswer, Subscribe } from '../messages';
-import type { EventStream } from '../shown';
+import type { EventStream } from '../view';
 import { READ_MODEL } from '../kinds';
 import { readModelMetrics } from './metrics';
 import { readModelParams } from './params';

@@ -1,7 +1,7 @@
 /** What a member shows: its card, its row of the matrix, and its statechart. */
 import type { NodeSummary, MachineView, Picture, Plain, SeenWorld } from '../../../kernel/index';
 import { knowsRumour, listedAs, standingChart, type Belief } from '../../../patterns/gossip/index';
-import type { Board, BoardFrame, BoardRow } from '../../serving/shown';
+import type { Board, BoardFrame, BoardRow } from '../../serving/view';
 import { waitingCount } from '../../serving/station';
 import { membersWith } from '../group';
 import type { MemberParams, MemberState } from './state';

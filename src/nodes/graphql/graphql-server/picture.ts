@@ -1,7 +1,7 @@
 /** A run as the view `query-rounds` shows it. */
 import type { Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import type { AnswerLine, QueryLog, QueryRounds, RoundLog } from '../shown';
+import type { AnswerLine, QueryLog, QueryRounds, RoundLog } from '../view';
 import { nameOf } from './blog';
 import type { Plan, Statement } from './plan';
 import type { Run, ServerState } from './state';

@@ -7,7 +7,7 @@ import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as retryPolicy } from '../../serving/policies/retry/index';
 import { retryParams } from '../../serving/policies/retry/params';
-import type { Exchanges } from '../../serving/shown';
+import type { Exchanges } from '../../serving/view';
 import { beginAsking, noUsers, users } from '../../serving/traits/users';
 import { timeout, within } from '../../serving/traits/timeout';
 import { API_CLIENT } from '../kinds';

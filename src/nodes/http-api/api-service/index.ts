@@ -9,7 +9,7 @@ import { contentResponse, errorResponse } from '../../../patterns/http-api/index
 import { ask, createKeyStore, keepAnswer } from '../../../patterns/idempotency/index';
 import { httpRequestIn, type HttpMessages } from '../../serving/http';
 import { counted } from '../../serving/phrases';
-import type { Matrix } from '../../serving/shown';
+import type { Matrix } from '../../serving/view';
 import { timeout } from '../../serving/traits/timeout';
 import { API_SERVICE } from '../kinds';
 import type { AccessMessages, ApiMessages } from '../messages';

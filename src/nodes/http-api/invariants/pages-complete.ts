@@ -3,7 +3,7 @@ import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
 import { API_CLIENT } from '../kinds';
 import { faultsOf } from '../observer';
-import type { Walks } from '../shown';
+import type { Walks } from '../view';
 
 type Memo = Walks['picture'] & {
   /** The end of the newest judged walk of each client. */

@@ -4,7 +4,7 @@ import { isFlooded } from '../flood';
 import { OWN_CLIENTS } from '../own-clients/state';
 import { OWN_NODE } from '../own-node/state';
 import { ASK_UNTIL_US } from '../rules';
-import type { CodeVerdict } from '../shown';
+import type { CodeVerdict } from '../view';
 import { blames, finding } from './support/case';
 import { explained } from './support/cause';
 import { secondCharge } from './support/charges';

@@ -7,7 +7,7 @@ import {
   type Picture,
   type Plain,
 } from '../../../kernel/index';
-import type { TopicPartitions } from '../shown';
+import type { TopicPartitions } from '../view';
 import type { CoordinatorContext, CoordinatorState } from './state';
 
 export const metrics: Readonly<Record<string, MetricSpec>> = {

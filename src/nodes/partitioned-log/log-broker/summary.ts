@@ -8,7 +8,7 @@ import {
   type Plain,
 } from '../../../kernel/index';
 import { recordsIn } from '../../../patterns/partitioned-log/index';
-import type { TopicPartitions } from '../shown';
+import type { TopicPartitions } from '../view';
 import type { BrokerContext, BrokerState } from './state';
 
 export const metrics: Readonly<Record<string, MetricSpec>> = {

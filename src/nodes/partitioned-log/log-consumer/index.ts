@@ -7,7 +7,7 @@ import type { Ended, NodeSummary, Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { every } from '../../serving/traits/every';
 import { finding, noteFound } from '../log-broker/finding';
-import type { TopicPartitions } from '../shown';
+import type { TopicPartitions } from '../view';
 import { LOG_CONSUMER } from '../kinds';
 import type { LogMessages } from '../messages';
 import { withoutConsumer } from '../absence';

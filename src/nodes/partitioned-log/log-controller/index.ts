@@ -24,7 +24,7 @@ import {
 import { LOG_CONTROLLER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { LogMessages } from '../messages';
-import type { TopicPartitions } from '../shown';
+import type { TopicPartitions } from '../view';
 import type { ControllerDisk, ControllerState } from './state';
 
 const controllerParams = {

@@ -15,7 +15,7 @@ import {
 import { RESULTS } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { EffectBody, LogMessages } from '../messages';
-import type { TopicPartitions } from '../shown';
+import type { TopicPartitions } from '../view';
 import type { Effects, ResultsState } from './state';
 
 const resultsParams = {

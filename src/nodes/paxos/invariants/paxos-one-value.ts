@@ -1,7 +1,7 @@
 import { defineInvariant, type Picture, type SeenWorld } from '../../../kernel/index';
 import type { Vote } from '../../../patterns/paxos/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
-import type { Board } from '../../serving/shown';
+import type { Board } from '../../serving/view';
 import { ballotText, valueText } from '../words';
 import { createBallots, note, pinnedSlot, type Ballots } from './support/ballots';
 import { drawBoard } from './support/board';

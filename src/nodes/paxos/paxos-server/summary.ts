@@ -2,7 +2,7 @@
 import { logItem } from '../../../kernel/index';
 import type { ClusterWords, NodeSummary, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
 import { quorumOf, roleMachine, type Role } from '../../../patterns/paxos/index';
-import type { Answers, LogEntry, Membership, ReplicatedLog } from '../../serving/shown';
+import type { Answers, LogEntry, Membership, ReplicatedLog } from '../../serving/view';
 import { stretchOf } from '../../serving/stretch';
 import { ballotText, slotsText, valueText } from '../words';
 import type { PaxosNodeState } from './state';

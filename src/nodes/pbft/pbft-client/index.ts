@@ -3,7 +3,7 @@ import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kern
 import type { Context, NodeSummary, Picture, Received, Status, Timer } from '../../../kernel/index';
 import { countReply, primaryOf, repliesNeeded, type Reply, type Request } from '../../../patterns/pbft/index';
 import { counted } from '../../serving/phrases';
-import type { Answers } from '../../serving/shown';
+import type { Answers } from '../../serving/view';
 import { beginAsking, endAsking, goOn, noUsers, users } from '../../serving/traits/users';
 import { timeout } from '../../serving/traits/timeout';
 import { PBFT_CLIENT } from '../kinds';

@@ -10,7 +10,7 @@ import {
   roleMachine,
 } from '../../../patterns/pbft/index';
 import type { Behaviour, Phase, Role } from '../../../patterns/pbft/index';
-import type { Answers, Membership } from '../../serving/shown';
+import type { Answers, Membership } from '../../serving/view';
 import { PBFT_REPLICA } from '../kinds';
 import { caseOf, requestText } from '../words';
 import type { ReplicaState } from './state';

@@ -16,7 +16,7 @@ import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/read-input';
 import { defaultParams } from '../../../kernel/params';
-import type { HashRing, RingPicture } from '../shown';
+import type { HashRing, RingPicture } from '../view';
 import type { HashRouterState } from './index';
 import { hashRouterParams } from './params';
 

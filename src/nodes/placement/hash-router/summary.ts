@@ -1,7 +1,7 @@
 /** The card of a hash router, its data in the inspector, and the picture of its ring. */
 import type { NodeSummary, ParamsOf, Picture, Plain } from '../../../kernel/index';
 import { hashOf } from '../../../patterns/consistent-hashing/index';
-import type { HashRing, RingPicture } from '../shown';
+import type { HashRing, RingPicture } from '../view';
 import { keyName, sharesOf } from './layout';
 import { hashRouterParams } from './params';
 import type { HashRouterState } from './state';

@@ -10,7 +10,7 @@ import { commandLetter, type CommandAnswer } from '../../serving/commands';
 import { beginOperation, byHand, clientSessions, openSession, think } from '../../serving/client-sessions';
 import { timeUs } from '../../serving/distribution-params';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
-import type { OwnServer } from '../../serving/shown';
+import type { OwnServer } from '../../serving/view';
 import { timeout } from '../../serving/traits/timeout';
 import type { RaftMessages } from '../messages';
 import { RAFT_CLIENT } from '../kinds';

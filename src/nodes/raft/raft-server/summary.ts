@@ -11,7 +11,7 @@ import {
 import { optionsOn } from '../../../patterns/machine/index';
 import { keyName } from '../../serving/commands';
 import { counted } from '../../serving/phrases';
-import type { LogEntry, LogPicture, Membership, ReplicatedLog } from '../../serving/shown';
+import type { LogEntry, LogPicture, Membership, ReplicatedLog } from '../../serving/view';
 import { stretchOf } from '../../serving/stretch';
 import { shortEntry } from './entries';
 import type { raftServerParams } from './params';

@@ -20,7 +20,7 @@ import {
   votesText,
   type Reign,
 } from '../../serving/elections';
-import type { Election, ElectionPicture, ShownVoter, VoteAnswer, VoteCount } from '../../serving/shown';
+import type { Election, ElectionPicture, VoterView, VoteAnswer, VoteCount } from '../../serving/view';
 import { RAFT_SERVER } from '../kinds';
 import type { RaftNodeState } from './state';
 
@@ -139,7 +139,7 @@ function compared(own: LogEnd, theirs: LogEnd): string {
   return own.index === 0 ? 'both logs empty' : 'same last entry';
 }
 
-function shownVoter(voter: Voter, round: Round, isHeld: boolean): ShownVoter {
+function shownVoter(voter: Voter, round: Round, isHeld: boolean): VoterView {
   const { id, state, disk, reign, answers, asked } = voter;
   if (!state) {
     const vote = answers.at(0)?.to[0];

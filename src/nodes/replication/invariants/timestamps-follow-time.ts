@@ -9,7 +9,7 @@ import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
 import { REGION_USERS } from '../kinds';
 import { stampOf, type ReplicationMessages } from '../messages';
-import type { WriteOrder } from '../shown';
+import type { WriteOrder } from '../view';
 
 /** The latest timestamp that a user has been told, and when. */
 type Latest = { stamp: number; toldAtUs: number };

@@ -4,7 +4,7 @@ import { NAME_SERVICE, REGION } from '../kinds';
 import { isOffered } from '../name-service/record';
 import { usersAt } from '../region-users/addresses';
 import { hasPrimary } from '../region/params';
-import type { Recovery } from '../shown';
+import type { Recovery } from '../view';
 import { lossOf, watchRecovery, type Watch } from './support/recovery';
 import { droppedWrites } from './support/replicas';
 

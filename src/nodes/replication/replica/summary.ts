@@ -2,7 +2,7 @@
 import { counter, gauge, histogram } from '../../../kernel/index';
 import type { NodeSummary, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
 import { entryAt, lastIndex, roles, type Entry, type Role } from '../../../patterns/replication/index';
-import type { LogEntry, Membership, ReplicatedLog } from '../../serving/shown';
+import type { LogEntry, Membership, ReplicatedLog } from '../../serving/view';
 import { busyMeter, stationMetrics, waitingCount } from '../../serving/station';
 import { stretchOf } from '../../serving/stretch';
 import type { ReplicaContext, ReplicaDisk, ReplicaState } from './state';

@@ -8,7 +8,7 @@ import { problemsOf, runFor, type RunParts } from '../../../labs/testing/runs';
 import { glanceAt } from '../../../run/cards/summaries';
 import type { Session } from '../../../run/session';
 import type { ParticipantState } from '../saga-participant/state';
-import type { Sagas } from '../shown';
+import type { Sagas } from '../view';
 import type { OrchestratorState } from './state';
 
 /** A few orders of one kind, and then time until they end. */

@@ -2,7 +2,7 @@
 import { counter, gauge, histogram } from '../../../kernel/index';
 import type { NodeSummary, MachineView, Picture, Plain } from '../../../kernel/index';
 import { leftOf, ORDER_SAGA, sagaChart, type Saga } from '../../../patterns/saga/index';
-import type { OrchestratorPicture, Sagas } from '../shown';
+import type { OrchestratorPicture, Sagas } from '../view';
 import { createState, needingPerson, type OrchestratorContext, type OrchestratorState } from './state';
 
 export const orchestratorMetrics = {

@@ -3,7 +3,7 @@ import { counter, gauge, histogram, type NodeSummary, type Picture, type Plain }
 import { ORDER_SAGA, worthOf, type Holding } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
 import { busyMeter, queueSlots, stationMetrics, waitingCount } from '../../serving/station';
-import type { ParticipantPicture, Sagas } from '../shown';
+import type { ParticipantPicture, Sagas } from '../view';
 import { sayLeft, sayNews } from './events';
 import type { ParticipantContext, ParticipantState } from './state';
 

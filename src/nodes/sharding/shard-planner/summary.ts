@@ -2,7 +2,7 @@
 import { counter, gauge, histogram } from '../../../kernel/index';
 import type { NodeSummary, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
 import { moveChart, sayPart, shardsOfKeys, type Move, type MoveMode } from '../../../patterns/sharding/index';
-import type { ShardMap, ShardMapPicture } from '../shown';
+import type { ShardMap, ShardMapPicture } from '../view';
 import type { PlannerState } from './state';
 
 const TONES: Readonly<Record<MoveMode, Tone>> = {

@@ -2,7 +2,7 @@
 import type { NodeSummary, Picture, Plain } from '../../../kernel/index';
 import type { ShardStore } from '../../../patterns/sharding/index';
 import { busyMeter, queueSlots, waitingCount } from '../../serving/station';
-import type { ShardMap } from '../shown';
+import type { ShardMap } from '../view';
 import type { ShardContext, ShardState } from './state';
 
 function chipOf({ durable, received, rows }: ShardState): NodeSummary['chip'] {

@@ -2,9 +2,9 @@
 import { pow, type Picture } from '../../../kernel/index';
 import { audienceOf, CELEBRITY, followedBy } from '../../../patterns/feed/follows';
 import { asksFor, WAYS, writesFor, type Way } from '../../../patterns/feed/ways';
-import type { Matrix, MatrixCell } from '../../serving/shown';
+import type { Matrix, MatrixCell } from '../../serving/view';
 import { grouped } from '../../serving/phrases';
-import type { FollowPlane } from '../shown';
+import type { FollowPlane } from '../view';
 import { rulesOf, type PostContext, type PostStoreState } from './state';
 
 export const WAY_WORDS: Readonly<Record<Way, { title: string; help: string }>> = {

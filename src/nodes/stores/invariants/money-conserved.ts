@@ -2,7 +2,7 @@ import { changedNodes, defineRawInvariant, diskOf, stateOf } from '../../../kern
 import type { LostMessage, Message, Picture, SeenWorld } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
-import type { Matrix } from '../../serving/shown';
+import type { Matrix } from '../../serving/view';
 import { STORE_FRONT, STORE_SHARD, TASK_CLIENT } from '../kinds';
 import type { Measures } from '../measures';
 import { tableOf } from './support/table';

@@ -22,7 +22,7 @@ import { timeout } from '../../serving/traits/timeout';
 import { TASK_CLIENT } from '../kinds';
 import { candidatesOf, withTask } from '../measures';
 import type { FrontMessages } from '../messages';
-import type { Adviser } from '../shown';
+import type { Adviser } from '../view';
 import { noteTransfer, TRANSFERS, type Transfers } from '../transfers';
 import type { Job, TaskClientState } from './state';
 

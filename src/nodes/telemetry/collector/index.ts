@@ -4,7 +4,7 @@ import type { Context, Picture, Received, Timer } from '../../../kernel/index';
 import { isWorthKeeping, rowsOf, type Span } from '../../../patterns/telemetry/index';
 import type { TelemetryMessages } from '../../serving/messages';
 import { COLLECTOR } from '../kinds';
-import type { Trace, Traces } from '../shown';
+import type { Trace, Traces } from '../view';
 import { collectorParams } from './params';
 import type { Kept, CollectorState } from './state';
 

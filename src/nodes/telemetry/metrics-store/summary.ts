@@ -2,8 +2,8 @@
 import { US_PER_S, type NodeSummary, type Picture } from '../../../kernel/index';
 import { bucketQuantile } from '../../../patterns/telemetry/index';
 import { listed } from '../../serving/phrases';
-import type { Matrix, MatrixCell } from '../../serving/shown';
-import type { Monitoring } from '../shown';
+import type { Matrix, MatrixCell } from '../../serving/view';
+import type { Monitoring } from '../view';
 import {
   isAlerting,
   isBlind,

@@ -10,7 +10,7 @@ import { addRecord, createLane, noteAnswer, writerTimers } from '../../partition
 import type { Writer } from '../../partitioned-log/log-producer/lanes';
 import { writerParams } from '../../partitioned-log/log-producer/params';
 import type { LogMessages } from '../../partitioned-log/messages';
-import type { TopicPartitions } from '../../partitioned-log/shown';
+import type { TopicPartitions } from '../../partitioned-log/view';
 import { clientFields } from '../../serving/client-fields';
 import { VOTE_INTAKE } from '../kinds';
 import type { VoterMessages, Ballot, IntakeState } from './state';

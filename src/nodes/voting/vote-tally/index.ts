@@ -3,7 +3,7 @@ import { counter, defineNode, US_PER_MS } from '../../../kernel/index';
 import type { NodeSummary, Picture, Timer, Unaffected } from '../../../kernel/index';
 import { save } from '../../../patterns/tally/index';
 import { askForMap, createFinder, finding, noteFound } from '../../partitioned-log/log-broker/finding';
-import type { TopicPartitions } from '../../partitioned-log/shown';
+import type { TopicPartitions } from '../../partitioned-log/view';
 import { counted } from '../../serving/phrases';
 import { VOTE_TALLY } from '../kinds';
 import type { Report } from '../messages';

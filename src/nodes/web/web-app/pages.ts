@@ -4,7 +4,7 @@ import { charge, limiterOf, waitUs } from '../../../patterns/rate-limiting/index
 import { htmlOf, isValid, ORDERS, searchOrders } from '../../../patterns/web-defences/index';
 import { ACCOUNTS } from '../accounts';
 import { countStopped, noteDamage, type Attack, type Layer } from '../attacks';
-import { formOf, userOf, type ShownComment, type WebQuestion } from '../messages';
+import { formOf, userOf, type CommentView, type WebQuestion } from '../messages';
 import type { WebAppContext, WebAppState } from './state';
 
 const COMMENTS_KEPT = 100;
@@ -74,7 +74,7 @@ export function responseOf(ctx: WebAppContext, state: WebAppState, request: WebQ
 function frontPage(ctx: WebAppContext, { durable }: WebAppState, request: WebQuestion): HttpResponse {
   if (userOf(request) === null) return OK;
   const { output } = ctx.params;
-  const comments = durable.newComments.splice(0).map(({ text, postedAtUs, isAttack }): ShownComment => {
+  const comments = durable.newComments.splice(0).map(({ text, postedAtUs, isAttack }): CommentView => {
     if (isAttack && output !== 'raw') countStopped(ctx, 'script', 'output');
     return { html: htmlOf(text, output), postedAtUs };
   });

@@ -12,7 +12,7 @@ import { ACCOUNTS } from '../accounts';
 import { attackMetrics, countStopped, noteDamage } from '../attacks';
 import { CALL, timeoutParam } from '../calling';
 import { WEB_USERS } from '../kinds';
-import { formRequest, type ShownComment, type WebMessages } from '../messages';
+import { formRequest, type CommentView, type WebMessages } from '../messages';
 import { honestRequest } from './habits';
 import type { WebUsersState } from './state';
 
@@ -63,7 +63,7 @@ function openShopPage(ctx: UsersContext, state: WebUsersState, response: HttpRes
   state.sameSite = /SameSite=(\w+)/.exec(headerOf(response, 'Set-Cookie') ?? '')?.[1] ?? state.sameSite;
   const comments = jsonObjectOf(response.body)?.comments;
   if (!Array.isArray(comments)) return;
-  for (const { html, postedAtUs } of comments as ShownComment[]) {
+  for (const { html, postedAtUs } of comments as CommentView[]) {
     const fate = fateOf(html, headerOf(response, 'Content-Security-Policy'));
     if (fate === 'blocked') countStopped(ctx, 'script', 'csp');
     if (fate !== 'runs') continue;

@@ -2,7 +2,7 @@ import { defineInvariant, findCall, type Picture, type SeenWorld, type Sent } fr
 import { zxidText } from '../../../patterns/zab/index';
 import type { CommandBody } from '../../serving/commands';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
-import type { Matrix, MatrixCell } from '../../serving/shown';
+import type { Matrix, MatrixCell } from '../../serving/view';
 import type { ZabMessages } from '../messages';
 
 interface Memo {

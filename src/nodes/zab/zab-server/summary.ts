@@ -13,7 +13,7 @@ import {
   type Change,
 } from '../../../patterns/zab/index';
 import { counted } from '../../serving/phrases';
-import type { Clash, LogEntry, MemberVote, Membership, ReplicatedLog } from '../../serving/shown';
+import type { Clash, LogEntry, MemberVote, Membership, ReplicatedLog } from '../../serving/view';
 import { stretchOf } from '../../serving/stretch';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabNodeState } from './state';

@@ -1,7 +1,7 @@
 /** The newest round of Zab's election, as an observer sees it: each server's vote with its reason, and the counts. */
 import { diskOf, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
 import { inThePast, lackingText, majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
-import type { Election, ElectionPicture, ShownVoter, VoteCount } from '../../serving/shown';
+import type { Election, ElectionPicture, VoterView, VoteCount } from '../../serving/view';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabNodeState } from './state';
 
@@ -31,7 +31,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
     title: round === 0 ? 'Vote' : `Vote in round ${round}`,
     epoch: Math.max(0, ...voting.map(({ memory }) => memory.currentEpoch)),
     candidates: ids.filter((id) => voting.some(({ vote }) => vote.leader === id)),
-    voters: nodes.map((node): ShownVoter => {
+    voters: nodes.map((node): VoterView => {
       const { id } = node;
       const server = stateOf(node, ZAB_SERVER);
       if (server) return voterOf(server, round);
@@ -44,7 +44,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
   };
 }
 
-function voterOf(server: Server, round: number): ShownVoter {
+function voterOf(server: Server, round: number): VoterView {
   const { id, role, vote } = server;
   if (role === 'outside') return { id, answers: [], instead: { says: 'no member', why: '' } };
   if (server.round === round) {

@@ -1,5 +1,5 @@
 import { Fragment, type CSSProperties } from 'react';
-import type { VoteSeats } from '../../../../nodes/serving/shown';
+import type { VoteSeats } from '../../../../nodes/serving/view';
 import styles from './votes.module.css';
 
 interface VoteRowProps extends VoteSeats {

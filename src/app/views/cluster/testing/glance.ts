@@ -1,7 +1,7 @@
-import type { Glance, Shown } from '../../../../protocol/messages';
+import type { Glance, NodeView } from '../../../../protocol/messages';
 
 /** The data of a node that is up and has no modes, unless the test says otherwise. */
-export function glance<V extends Shown>(
+export function glance<V extends NodeView>(
   id: string,
   picture: Glance<V>['picture'],
   more: Partial<Glance<V>> = {},

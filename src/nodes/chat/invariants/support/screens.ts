@@ -1,15 +1,15 @@
 /** Invariants about what devices show. Each message is judged once, when a device takes it. */
 import { changedNodes, defineInvariant, diskOf } from '../../../../kernel/index';
 import type { AnyInvariant, Blamed } from '../../../../kernel/index';
-import type { ShownLine } from '../../../../patterns/chat/index';
+import type { LineView } from '../../../../patterns/chat/index';
 import type { Device } from '../../chat-devices/state';
 import { CHAT_DEVICES } from '../../kinds';
 
 /** What is wrong, after the name of the device, and the earlier message that takes part. */
-type Finding = { says: string; earlier: ShownLine | undefined };
+type Finding = { says: string; earlier: LineView | undefined };
 
 /** @param room all devices of the room, with this one */
-type Judge = (taken: ShownLine, device: Device, room: readonly Device[]) => Finding | null;
+type Judge = (taken: LineView, device: Device, room: readonly Device[]) => Finding | null;
 
 type Memo = { judged: Map<string, number[]>; broken: string; blamed: Blamed[] };
 

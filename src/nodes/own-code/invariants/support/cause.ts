@@ -2,7 +2,7 @@
 import type { SeenWorld } from '../../../../kernel/index';
 import { sentBy } from '../../flood';
 import { CLIENTS } from '../../messages';
-import type { Arrow, Sketch } from '../../shown';
+import type { Arrow, Sketch } from '../../view';
 import { brief, labelOf, parsed } from '../../words';
 import { shown } from '../../workloads/answers';
 import {

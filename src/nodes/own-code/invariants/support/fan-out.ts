@@ -1,6 +1,6 @@
 /** Where too many messages come from: the line that sent most, and the one event that led to most of them. */
 import { itemsOf } from '../../own-clients/state';
-import type { Arrow, Sketch } from '../../shown';
+import type { Arrow, Sketch } from '../../view';
 import { grouped } from '../../words';
 import { causeAt, type Cause } from '../../workloads/operation';
 import type { Memo, Sending } from './memo';

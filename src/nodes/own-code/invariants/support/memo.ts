@@ -1,6 +1,6 @@
 /** What the invariant `own-verdict` remembers. */
 import type { AppendLog, LostMessage, Message, Shared } from '../../../../kernel/index';
-import type { Sketch } from '../../shown';
+import type { Sketch } from '../../view';
 import type { Cause, Finding } from '../../workloads/operation';
 
 /** A message, and the event that sent it. */

@@ -1,7 +1,7 @@
 /** The parts of a reason for a failure. Each sentence says only what happened in the run. */
 import { listed } from '../../../serving/phrases';
 import { CLIENTS, envelopeIn } from '../../messages';
-import type { Arrow, Sketch } from '../../shown';
+import type { Arrow, Sketch } from '../../view';
 import { jsonOf, labelOf } from '../../words';
 import { bodyOf } from '../../workloads/answers';
 import { causeAt, seconds, type Cause, type Op } from '../../workloads/operation';

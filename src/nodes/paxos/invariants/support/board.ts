@@ -2,7 +2,7 @@
 import { isHigher, isSame, type Ballot, type Value } from '../../../../patterns/paxos/index';
 import { shortCommand } from '../../../serving/commands';
 import { counted } from '../../../serving/phrases';
-import type { BoardFrame, BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
+import type { BoardFrame, BoardLook, BoardPicture, BoardRow } from '../../../serving/view';
 import { slotsText, valueText } from '../../words';
 import { askingOf, pinnedSlot, type Asking, type Ballots } from './ballots';
 import { chosenIn, type Poll } from './tally';

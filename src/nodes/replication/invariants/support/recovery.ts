@@ -7,7 +7,7 @@ import { REGION } from '../../kinds';
 import { failedChecks, isHealthy, isOffered, type NameServiceState } from '../../name-service/record';
 import { usersAt } from '../../region-users/addresses';
 import { asksWitness, hasPrimary } from '../../region/params';
-import type { RegionLoss } from '../../shown';
+import type { RegionLoss } from '../../view';
 
 export type Watch = {
   region: string;

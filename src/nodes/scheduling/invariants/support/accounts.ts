@@ -12,7 +12,7 @@ import { tally } from '../../../../patterns/work-queue/index';
 import { blame, mark, type Trail } from '../../../serving/invariants/support/trail';
 import { booksOf } from '../../../work-queue/invariants/support/queue';
 import { JOB_STORE, RESULT_STORAGE, SCHEDULER } from '../../kinds';
-import type { Fate, Totals } from '../../shown';
+import type { Fate, Totals } from '../../view';
 
 export interface Account {
   job: Job;

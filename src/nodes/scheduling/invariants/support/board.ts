@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../../../kernel/index';
 import { clockText, dueTimes, localAt, timeText, type Job } from '../../../../patterns/scheduling/index';
 import { counted } from '../../../serving/phrases';
-import type { Fate, Schedule, ScheduleRow } from '../../shown';
+import type { Fate, Schedule, ScheduleRow } from '../../view';
 import { totalsOf, type Account, type Accounts } from './accounts';
 
 const MINUTES = 14;

@@ -20,10 +20,10 @@ export type ShardMapPicture = {
   parts: Readonly<Record<string, string>>;
   perSec: Readonly<Record<string, number>>;
   note: string;
-  move: ShownMove | null;
+  move: MoveView | null;
 };
 
-export type ShownMove = {
+export type MoveView = {
   from: string;
   to: string;
   mode: MoveMode;

@@ -20,13 +20,13 @@ export type StreamPicture = {
   stream: string;
   lastVersion: number;
   newestSchema: number;
-  events: readonly ShownEvent[];
+  events: readonly EventView[];
   /** Versions with a snapshot. */
   snapshots: readonly number[];
   state: FoldedState;
 };
 
-export type ShownEvent = {
+export type EventView = {
   version: number;
   position: number;
   atUs: number;

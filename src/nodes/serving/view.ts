@@ -1,9 +1,9 @@
 /** The data of nodes of several systems that views may read. This file has only types. */
 
 /** The data of the widget *log*: numbered entries. Logs that stand under each other share their columns by `at`. */
-export type ShownLog = { form: 'row'; entries: readonly ShownEntry[]; headline?: string };
+export type LogView = { form: 'row'; entries: readonly EntryView[]; headline?: string };
 
-export type ShownEntry = {
+export type EntryView = {
   at: number;
   text?: string;
   /** It gives the entry its colour. */
@@ -81,14 +81,14 @@ export type ElectionPicture = {
   epoch: number;
   /** All that a vote or a refusal names. */
   candidates: readonly string[];
-  voters: readonly ShownVoter[];
+  voters: readonly VoterView[];
   /** Of the winner, or else of those that still stand. */
   counts: readonly VoteCount[];
   /** A few words beside the counts, or a sentence in their place. */
   note: { says: string; isAlarm: boolean };
 };
 
-export type ShownVoter = {
+export type VoterView = {
   id: string;
   /** The vote first, then the refusals. */
   answers: readonly VoteAnswer[];
@@ -156,15 +156,15 @@ export type ExchangePicture = {
   /** Requests to begin with, as text with line breaks. */
   examples: readonly { title: string; text: string }[];
   /** The newest request that the user has sent. */
-  typed: ShownExchange | null;
+  typed: ExchangeView | null;
   /** The node's own exchanges: the newest under each label. */
-  recent: readonly ShownExchange[];
+  recent: readonly ExchangeView[];
   /** A sentence under the editor; may be empty. */
   note: string;
 };
 
 /** A request and its response, as on the wire. */
-export type ShownExchange = {
+export type ExchangeView = {
   label: string;
   atUs: number;
   request: string;

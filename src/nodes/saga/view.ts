@@ -6,17 +6,17 @@ import type { HoldingState, SagaMode, SagaStep, StepState } from '../../patterns
 
 export type Sagas = { name: 'sagas'; ask: null; picture: OrchestratorPicture | ParticipantPicture };
 
-export type ShownStep = Pick<SagaStep, 'id' | 'at' | 'nature' | 'does'>;
+export type StepView = Pick<SagaStep, 'id' | 'at' | 'nature' | 'does'>;
 
 export type OrchestratorPicture = {
   role: 'orchestrator';
   /** It lets no step be undone. */
   abandons?: true;
-  plan: readonly ShownStep[];
-  sagas: readonly ShownSaga[];
+  plan: readonly StepView[];
+  sagas: readonly SagaView[];
 };
 
-export type ShownSaga = {
+export type SagaView = {
   id: number;
   mode: SagaMode;
   steps: readonly StepState[];
@@ -34,10 +34,10 @@ export type ParticipantPicture = {
   role: 'participant';
   /** It lets no step be undone. */
   abandons?: true;
-  plan: readonly ShownStep[];
+  plan: readonly StepView[];
   /** The service whose steps the participant does. */
   service: string;
-  holdings: readonly ShownHolding[];
+  holdings: readonly HoldingView[];
   /** All sagas for which it holds something now, orchestrated ones too. */
   held: readonly number[];
   /** Events that are not acknowledged yet. */
@@ -47,7 +47,7 @@ export type ParticipantPicture = {
 };
 
 /** The amount that a participant holds or held for a saga. A time is −1 if its event has not happened. */
-export type ShownHolding = {
+export type HoldingView = {
   saga: number;
   state: HoldingState;
   reservedAtUs: number;

@@ -5,10 +5,10 @@ export type Anomalies = { name: 'anomalies'; ask: null; picture: AnomaliesPictur
 export type AnomaliesPicture = {
   /** The model in words. */
   model: string;
-  guarantees: readonly ShownGuarantee[];
+  guarantees: readonly GuaranteeView[];
 };
 
-export type ShownGuarantee = {
+export type GuaranteeView = {
   id: string;
   title: string;
   help: string;
@@ -16,10 +16,10 @@ export type ShownGuarantee = {
   promised: boolean;
   count: number;
   /** The newest anomalies, in order. */
-  anomalies: readonly ShownAnomaly[];
+  anomalies: readonly AnomalyView[];
 };
 
-export type ShownAnomaly = {
+export type AnomalyView = {
   atUs: number;
   says: string;
   /** The operations of the anomaly, in the order of their answers. */
