@@ -22,11 +22,11 @@ function readsByPopularity(): Int32Array {
 /** Million reads a second of our cache under LRU; what is missed is stored. */
 export function lruOurs(): number {
   const keys = readsByPopularity();
-  const chance = (): number => 0;
+  const random = (): number => 0;
   const { length } = keys;
   return rateOf(() => {
     const cache = createCache<number>({ policy: 'lru', capacity: CAPACITY });
-    for (let i = 0; i < length; i++) readOrStore(cache, keys[i], i, i, chance);
+    for (let i = 0; i < length; i++) readOrStore(cache, keys[i], i, i, random);
     return length;
   });
 }

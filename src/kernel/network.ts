@@ -130,16 +130,16 @@ function verdictOf(sim: Simulation, link: SimLink, rule: LinkRule): 'drop' | 'tw
     case 'latency':
       return rule.value;
     case 'loss':
-      return chance(sim, link, 'loss') < rule.value ? 'drop' : 0;
+      return random(sim, link, 'loss') < rule.value ? 'drop' : 0;
     case 'duplicate':
-      return chance(sim, link, 'duplicate') < rule.value ? 'twice' : 0;
+      return random(sim, link, 'duplicate') < rule.value ? 'twice' : 0;
     case 'reorder':
-      if (chance(sim, link, 'reorder') >= rule.value) return 0;
-      return 1 + Math.floor(chance(sim, link, 'reorder') * rule.windowUs);
+      if (random(sim, link, 'reorder') >= rule.value) return 0;
+      return 1 + Math.floor(random(sim, link, 'reorder') * rule.windowUs);
   }
 }
 
-function chance(sim: Simulation, link: SimLink, purpose: string): number {
+function random(sim: Simulation, link: SimLink, purpose: string): number {
   const { nodes } = sim.model;
   const offset = sim.stream(`${nodes[link.from].id}->${nodes[link.to].id}/${purpose}`);
   return nextUniform(sim.world.random.words, offset);

@@ -35,7 +35,7 @@ const BANNED_MATHS = [
 ];
 
 describe('determinism', () => {
-  it('no ambient time or chance and no approximate arithmetic below the worker', () => {
+  it('no ambient time or randomness and no approximate arithmetic below the worker', () => {
     const wrong: string[] = [];
     for (const source of sources) {
       if (source.isTest || !PURE.includes(source.layer)) continue;

@@ -282,7 +282,10 @@ describe('slow start', BUSY, () => {
     // During the warm-up, s2 is a candidate with a probability that grows from 0.1 to 1. The other three servers are
     // always candidates.
     const middles = [0.2125, 0.4375, 0.6625, 0.8875];
-    for (const [index, share] of [...middles.map((chance) => chance / (3 + chance)), 0.25].entries()) {
+    for (const [index, share] of [
+      ...middles.map((probability) => probability / (3 + probability)),
+      0.25,
+    ].entries()) {
       expect(Math.abs(shares[index] - share)).toBeLessThan(0.04);
     }
   });

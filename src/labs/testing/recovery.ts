@@ -160,8 +160,8 @@ function watch(model: Model, faults: readonly string[]): (untilSec: number) => D
 
 /** After a spike the requests come at other times. Where there are few, their number differs by over 5 % by chance. */
 function isAskedLessByChance(baseline: Done, healed: Done): boolean {
-  const isChance = baseline.asked - healed.asked <= 3 * Math.sqrt(2 * baseline.asked);
-  return isChance && healed.answers / healed.asked >= (LEAST_ANSWERS * baseline.answers) / baseline.asked;
+  const isNoise = baseline.asked - healed.asked <= 3 * Math.sqrt(2 * baseline.asked);
+  return isNoise && healed.answers / healed.asked >= (LEAST_ANSWERS * baseline.answers) / baseline.asked;
 }
 
 function compare({ groups }: Model, baseline: Done, healed: Done, isLongest: boolean): Shortfall[] {

@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import { stateOf } from '../../kernel/kinds';
 import { Simulation } from '../../kernel/simulation';
 import { at, during, MS } from '../../kernel/testing/tiny';
-import { chanceOf, scheduleOf } from '../../nodes/raft/raft-server/testing/schedules';
+import { randomOf, scheduleOf } from '../../nodes/raft/raft-server/testing/schedules';
 import { ZAB_SERVER } from '../../nodes/zab/kinds';
 import { electionOf } from '../../nodes/zab/zab-server/votes';
 import { isServing, lastZxid } from '../../patterns/zab/index';
@@ -23,8 +23,8 @@ const GOAL_BY_MS = FAULTS_END_MS + 2000;
 function simulationOf(seed: number, broken: KnobValues, fault = 'crash'): Simulation {
   const { parts, inputs } = scheduleOf(seed, FAULTS_END_MS);
   const { servers = 3 } = parts;
-  const chance = chanceOf(~seed);
-  const below = (n: number): number => Math.floor(chance() * n);
+  const random = randomOf(~seed);
+  const below = (n: number): number => Math.floor(random() * n);
   const knobs = {
     'servers.present': servers,
     'links.latencyMs': 3,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { copyPlain, findImpurities } from '../../kernel/plain';
 import { createBalancer, observe, pick, STRATEGIES, type Candidate } from './index';
-import { chanceOf, idleServers, noChance, pickId, server } from './testing/servers';
+import { randomOf, idleServers, noRandom, pickId, server } from './testing/servers';
 
 const strategies = fc.constantFrom(...STRATEGIES);
 const candidates = fc
@@ -23,9 +23,9 @@ describe('every strategy', () => {
     fc.assert(
       fc.property(strategies, fc.array(candidates, { minLength: 1 }), clients, (strategy, lists, client) => {
         const state = createBalancer(strategy);
-        const chance = chanceOf(client);
+        const random = randomOf(client);
         lists.forEach((list, nowUs) => {
-          const place = pick(state, list, { client, nowUs }, chance);
+          const place = pick(state, list, { client, nowUs }, random);
           if (list.some(({ usable }) => usable)) expect(list[place].usable).toBe(true);
           else expect(place).toBe(-1);
         });
@@ -38,7 +38,7 @@ describe('every strategy', () => {
       const list = idleServers(5).map((one) => ({ ...one, usable: one.id === 's3' }));
       const state = createBalancer(strategy);
       for (let client = 0; client < 20; client++) {
-        expect(pickId(state, list, { client, chance: chanceOf(client) })).toBe('s3');
+        expect(pickId(state, list, { client, random: randomOf(client) })).toBe('s3');
       }
     }
   });
@@ -47,16 +47,16 @@ describe('every strategy', () => {
     fc.assert(
       fc.property(strategies, fc.array(candidates, { minLength: 2 }), clients, (strategy, lists, client) => {
         const one = createBalancer(strategy);
-        const chance = chanceOf(1);
+        const random = randomOf(1);
         for (const list of lists) {
-          pick(one, list, { client, nowUs: 5 }, chance);
+          pick(one, list, { client, nowUs: 5 }, random);
           if (list.length > 0) observe(one, list[0].id, 7, 9);
         }
         const other = copyPlain(one);
         const list = lists[0];
         const before = copyPlain(list);
-        expect(pick(other, list, { client, nowUs: 9 }, chanceOf(2))).toBe(
-          pick(one, list, { client, nowUs: 9 }, chanceOf(2)),
+        expect(pick(other, list, { client, nowUs: 9 }, randomOf(2))).toBe(
+          pick(one, list, { client, nowUs: 9 }, randomOf(2)),
         );
         expect(other).toEqual(one);
         expect(list).toEqual(before);
@@ -68,10 +68,10 @@ describe('every strategy', () => {
   it('[LB3] notices servers that joined, left or moved', () => {
     for (const strategy of STRATEGIES) {
       const state = createBalancer(strategy);
-      const chance = chanceOf(3);
+      const random = randomOf(3);
       const seen = (list: readonly Candidate[]): string[] => {
         const ids = new Set<string>();
-        for (let client = 0; client < 200; client++) ids.add(pickId(state, list, { client, chance }));
+        for (let client = 0; client < 200; client++) ids.add(pickId(state, list, { client, random }));
         return [...ids].sort();
       };
       expect(seen([server('a'), server('b')])).toEqual(['a', 'b']);
@@ -92,14 +92,14 @@ describe('every strategy', () => {
 
   it.each([0, -1, 1.5, NaN, Infinity])('[LB3] refuses a weight of %s and names the server', (weight) => {
     const list = [server('a'), server('b', { weight })];
-    expect(() => pick(createBalancer('random'), list, { client: 0, nowUs: 0 }, noChance)).toThrow(
+    expect(() => pick(createBalancer('random'), list, { client: 0, nowUs: 0 }, noRandom)).toThrow(
       `The weight of b must be a whole number from 1, not ${weight}.`,
     );
   });
 
   it('[LB3] refuses the weight again when asked again', () => {
     const state = createBalancer('weightedInterleaved');
-    const ask = (): number => pick(state, [server('a', { weight: 0 })], { client: 0, nowUs: 0 }, noChance);
+    const ask = (): number => pick(state, [server('a', { weight: 0 })], { client: 0, nowUs: 0 }, noRandom);
     expect(ask).toThrow('weight of a');
     expect(ask).toThrow('weight of a');
   });
@@ -138,10 +138,10 @@ describe('slow start', () => {
     const list = idleServers(4);
     list[3].share = share;
     const state = createBalancer(strategy);
-    const chance = chanceOf(11);
+    const random = randomOf(11);
     const counts = [0, 0, 0, 0];
     for (let client = 0; client < picks; client++) {
-      counts[pick(state, list, { client, nowUs: client }, chance)]++;
+      counts[pick(state, list, { client, nowUs: client }, random)]++;
     }
     return counts;
   }
@@ -162,17 +162,17 @@ describe('slow start', () => {
 
   it('[LB4] a share of 0 is never picked while others are usable, a share of 1 costs no chance', () => {
     for (const strategy of STRATEGIES) expect(picksWithShare(strategy, 0)[3]).toBe(0);
-    expect(pickId(createBalancer('roundRobin'), idleServers(3), { chance: noChance })).toBe('s0');
+    expect(pickId(createBalancer('roundRobin'), idleServers(3), { random: noRandom })).toBe('s0');
     const list = [server('a', { share: 0 }), server('b')];
-    expect(pickId(createBalancer('roundRobin'), list, { chance: () => 0 })).toBe('b');
+    expect(pickId(createBalancer('roundRobin'), list, { random: () => 0 })).toBe('b');
   });
 
   it('[LB4] an idle warming server is not flooded by least connections', () => {
     const list = [server('a', { load: 9 }), server('b', { load: 9 }), server('new', { share: 0.1 })];
     const state = createBalancer('leastConnections');
-    const chance = chanceOf(5);
+    const random = randomOf(5);
     let toNew = 0;
-    for (let i = 0; i < picks; i++) if (pickId(state, list, { chance }) === 'new') toNew++;
+    for (let i = 0; i < picks; i++) if (pickId(state, list, { random }) === 'new') toNew++;
     // Binomial with mean 2000 and standard deviation 42.
     expect(Math.abs(toNew - 2000)).toBeLessThan(4 * 42);
   });
@@ -201,9 +201,9 @@ describe('slow start', () => {
     for (const strategy of STRATEGIES) {
       const list = [server('a', { share: 0 }), server('b', { usable: false }), server('c', { share: 0 })];
       const state = createBalancer(strategy);
-      const chance = chanceOf(8);
+      const random = randomOf(8);
       const seen = new Set<string>();
-      for (let client = 0; client < 100; client++) seen.add(pickId(state, list, { client, chance }));
+      for (let client = 0; client < 100; client++) seen.add(pickId(state, list, { client, random }));
       expect([...seen].sort()).toEqual(['a', 'c']);
     }
   });

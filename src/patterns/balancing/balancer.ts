@@ -1,6 +1,6 @@
 /** A balancer: keeps the list of servers, decides which of them are candidates for a pick, and asks its strategy. */
 import { createBoundedRing, pickOnRing, rebuildRing, type BoundedRing } from './bounded-ring';
-import type { Candidate, Chance, ClientRequest } from './candidate';
+import type { Candidate, Random, ClientRequest } from './candidate';
 import { pickIpHash, pickModuloHash, type IpHash, type ModuloHash } from './client-hash';
 import { pickLeastConnections, type LeastConnections } from './least-connections';
 import { carryEstimates, createPeakEwma, observeLatency, pickPeakEwma, type PeakEwma } from './peak-ewma';
@@ -100,13 +100,13 @@ export function pick(
   state: BalancerState,
   candidates: readonly Candidate[],
   request: ClientRequest,
-  chance: Chance,
+  random: Random,
 ): number {
   const { roster, memory } = state;
   if (!isRosterOf(roster, candidates)) changeMembers(state, candidates);
   if (tiesClients(memory)) callUpFor(roster, candidates, request.client);
-  else callUp(roster, candidates, chance);
-  return roster.count === 0 ? -1 : choose(memory, roster, candidates, request, chance);
+  else callUp(roster, candidates, random);
+  return roster.count === 0 ? -1 : choose(memory, roster, candidates, request, random);
 }
 
 /** Tells whether the strategy sends a client to the same server each time. */
@@ -119,7 +119,7 @@ function choose(
   roster: Roster,
   candidates: readonly Candidate[],
   request: ClientRequest,
-  chance: Chance,
+  random: Random,
 ): number {
   switch (memory.strategy) {
     case 'roundRobin':
@@ -129,11 +129,11 @@ function choose(
     case 'weightedSmooth':
       return pickSmooth(memory, roster);
     case 'random':
-      return pickRandom(roster, chance);
+      return pickRandom(roster, random);
     case 'leastConnections':
-      return pickLeastConnections(roster, candidates, chance);
+      return pickLeastConnections(roster, candidates, random);
     case 'powerOfTwo':
-      return pickOfTwo(memory, roster, candidates, chance);
+      return pickOfTwo(memory, roster, candidates, random);
     case 'ipHash':
       return pickIpHash(roster, request.client);
     case 'moduloHash':
@@ -141,7 +141,7 @@ function choose(
     case 'consistentHashBounded':
       return pickOnRing(memory, roster, candidates, request.client);
     case 'peakEwma':
-      return pickPeakEwma(memory, roster, candidates, request.nowUs, chance);
+      return pickPeakEwma(memory, roster, candidates, request.nowUs, random);
   }
 }
 

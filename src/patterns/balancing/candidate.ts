@@ -23,4 +23,4 @@ export type ClientRequest = {
 };
 
 /** A random number, uniform on [0, 1). */
-export type Chance = () => number;
+export type Random = () => number;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { mix32, murmur3 } from '../../kernel/hash';
 import { createBalancer, pick, type BalancerState, type Candidate, type Strategy } from './index';
-import { idleServers, noChance, pickId, server, serversWithLoads } from './testing/servers';
+import { idleServers, noRandom, pickId, server, serversWithLoads } from './testing/servers';
 
 const clients = fc.integer({ min: 0, max: 0xffffffff });
 const COUNT = 10_000;
@@ -34,7 +34,7 @@ function naiveOwner(client: number, virtualNodes: number, ids: readonly string[]
 
 /** A balancer that has assigned its first request. */
 function placed(state: BalancerState, list: readonly Candidate[]): BalancerState {
-  pick(state, list, { client: 0, nowUs: 0 }, noChance);
+  pick(state, list, { client: 0, nowUs: 0 }, noRandom);
   return state;
 }
 
@@ -126,7 +126,7 @@ describe('consistent hashing with bounded load', () => {
       fc.property(lists, factors, clients, (list, loadFactor, client) => {
         const state = createBalancer('consistentHashBounded', { loadFactor, virtualNodes: 5 });
         const inFlight = list.reduce((sum, { load }) => sum + load, 0);
-        const place = pick(state, list, { client, nowUs: 0 }, noChance);
+        const place = pick(state, list, { client, nowUs: 0 }, noRandom);
         const capacity = Math.ceil((loadFactor * (inFlight + 1)) / list.length);
         expect(list[place].load + 1).toBeLessThanOrEqual(capacity);
       }),
@@ -137,7 +137,7 @@ describe('consistent hashing with bounded load', () => {
     const list = idleServers(4);
     const state = createBalancer('consistentHashBounded', { loadFactor: 1.25 });
     for (let sent = 1; sent <= 400; sent++) {
-      list[pick(state, list, { client: 42, nowUs: 0 }, noChance)].load++;
+      list[pick(state, list, { client: 42, nowUs: 0 }, noRandom)].load++;
       const highest = Math.max(...list.map(({ load }) => load));
       expect(highest).toBeLessThanOrEqual(Math.ceil((1.25 * sent) / 4));
     }

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createBalancer, observe, pick, type BalancerState } from './index';
-import { chanceOf, idleServers, noChance, pickId, server, serversWithLoads } from './testing/servers';
+import { randomOf, idleServers, noRandom, pickId, server, serversWithLoads } from './testing/servers';
 
 const SECOND = 1_000_000;
 
 /** A balancer with the servers a, b and c and a time constant of one second. */
 function threeServers(): BalancerState {
   const state = createBalancer('peakEwma', { decayMs: 1000 });
-  pick(state, [server('a'), server('b'), server('c')], { client: 0, nowUs: 0 }, chanceOf(1));
+  pick(state, [server('a'), server('b'), server('c')], { client: 0, nowUs: 0 }, randomOf(1));
   return state;
 }
 
@@ -58,11 +58,11 @@ describe('peak EWMA', () => {
   it('[LB21] tries a slow server again once its estimate has fallen below the others', () => {
     const list = [server('slow'), server('fast')];
     const state = createBalancer('peakEwma', { decayMs: 1000 });
-    pick(state, list, { client: 0, nowUs: 0 }, chanceOf(1));
+    pick(state, list, { client: 0, nowUs: 0 }, randomOf(1));
     observe(state, 'slow', 50, 0);
     const pickAt = (nowUs: number): string => {
       observe(state, 'fast', 10, nowUs);
-      return pickId(state, list, { nowUs, chance: noChance });
+      return pickId(state, list, { nowUs, random: noRandom });
     };
     // 50 e^(−t) falls below 10 at t = ln 5 = 1.6094 s.
     expect(pickAt(1.609 * SECOND)).toBe('fast');
@@ -72,7 +72,7 @@ describe('peak EWMA', () => {
   it('[LB22] weighs the estimate with the requests there and the new one', () => {
     const list = serversWithLoads([0, 2, 5]);
     const state = createBalancer('peakEwma');
-    pick(state, list, { client: 0, nowUs: 0 }, chanceOf(1));
+    pick(state, list, { client: 0, nowUs: 0 }, randomOf(1));
     observe(state, 's0', 31, 0);
     observe(state, 's1', 10, 0);
     observe(state, 's2', 6, 0);
@@ -83,7 +83,7 @@ describe('peak EWMA', () => {
   it('[LB22] gives a server of unknown latency one request, then waits for its answer', () => {
     const list = [server('known', { load: 3 }), server('new')];
     const state = createBalancer('peakEwma');
-    pick(state, list, { client: 0, nowUs: 0 }, chanceOf(1));
+    pick(state, list, { client: 0, nowUs: 0 }, randomOf(1));
     observe(state, 'known', 20, 0);
     expect(pickId(state, list)).toBe('new');
     list[1].load = 1;
@@ -100,7 +100,7 @@ describe('peak EWMA', () => {
   it('[LB22] an estimate that has faded away altogether is unknown again', () => {
     const list = [server('a', { load: 1 }), server('b', { load: 9 })];
     const state = createBalancer('peakEwma', { decayMs: 1 });
-    pick(state, list, { client: 0, nowUs: 0 }, chanceOf(1));
+    pick(state, list, { client: 0, nowUs: 0 }, randomOf(1));
     observe(state, 'a', 20, 0);
     observe(state, 'b', 20, 10 * SECOND);
     expect(pickId(state, list, { nowUs: 10 * SECOND })).toBe('b');
@@ -109,10 +109,10 @@ describe('peak EWMA', () => {
   it('[LB22] lets unknown idle servers share alike', () => {
     const list = idleServers(4);
     const state = createBalancer('peakEwma');
-    const chance = chanceOf(4);
+    const random = randomOf(4);
     const counts = new Map<string, number>();
     for (let i = 0; i < 4000; i++) {
-      const id = pickId(state, list, { chance });
+      const id = pickId(state, list, { random });
       counts.set(id, (counts.get(id) ?? 0) + 1);
     }
     // Binomial with mean 1000 and standard deviation 27.
@@ -124,7 +124,7 @@ describe('peak EWMA', () => {
     observe(state, 'a', 1, 5);
     observe(state, 'b', 2, 6);
     observe(state, 'c', 3, 7);
-    pick(state, [server('c'), server('d'), server('a')], { client: 0, nowUs: 9 }, chanceOf(1));
+    pick(state, [server('c'), server('d'), server('a')], { client: 0, nowUs: 9 }, randomOf(1));
     expect(estimatesMs(state)).toEqual([3, 0, 1]);
     observe(state, 'b', 50, 10);
     expect(estimatesMs(state)).toEqual([3, 0, 1]);
@@ -134,7 +134,7 @@ describe('peak EWMA', () => {
 
   it('other strategies have nothing to learn from a latency', () => {
     const state = createBalancer('roundRobin');
-    pick(state, idleServers(2), { client: 0, nowUs: 0 }, noChance);
+    pick(state, idleServers(2), { client: 0, nowUs: 0 }, noRandom);
     observe(state, 's0', 500, 10);
     expect(pickId(state, idleServers(2))).toBe('s1');
   });

@@ -1,4 +1,4 @@
-import type { Candidate, Chance } from './candidate';
+import type { Candidate, Random } from './candidate';
 import type { Roster } from './roster';
 
 /** The server with the fewest requests in flight that the balancer knows of: join the shortest queue. */
@@ -13,7 +13,7 @@ export type LeastConnections = {
 export function pickLeastConnections(
   roster: Roster,
   candidates: readonly Candidate[],
-  chance: Chance,
+  random: Random,
 ): number {
   const { places, count } = roster;
   let best = -1;
@@ -25,7 +25,7 @@ export function pickLeastConnections(
       best = places[index];
       least = load;
       equals = 1;
-    } else if (load === least && chance() * ++equals < 1) best = places[index];
+    } else if (load === least && random() * ++equals < 1) best = places[index];
   }
   return best;
 }

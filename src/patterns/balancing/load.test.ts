@@ -5,10 +5,10 @@ import {
   pick,
   type BalancerOptions,
   type Candidate,
-  type Chance,
+  type Random,
   type Strategy,
 } from './index';
-import { chanceOf, idleServers, pickId, serversWithLoads } from './testing/servers';
+import { randomOf, idleServers, pickId, serversWithLoads } from './testing/servers';
 
 /** The number of times that each candidate is picked, with constant loads. */
 function countPicks(
@@ -18,9 +18,9 @@ function countPicks(
   options: BalancerOptions = {},
 ): number[] {
   const state = createBalancer(strategy, options);
-  const chance = chanceOf(7);
+  const random = randomOf(7);
   const counts = list.map(() => 0);
-  for (let i = 0; i < picks; i++) counts[pick(state, list, { client: i, nowUs: 0 }, chance)]++;
+  for (let i = 0; i < picks; i++) counts[pick(state, list, { client: i, nowUs: 0 }, random)]++;
   return counts;
 }
 
@@ -41,8 +41,8 @@ describe('random', () => {
   it('[LB12] reaches the first and the last server at the ends of chance', () => {
     const list = idleServers(4);
     const highest = 1 - 2 ** -53;
-    expect(pickId(createBalancer('random'), list, { chance: () => 0 })).toBe('s0');
-    expect(pickId(createBalancer('random'), list, { chance: () => highest })).toBe('s3');
+    expect(pickId(createBalancer('random'), list, { random: () => 0 })).toBe('s0');
+    expect(pickId(createBalancer('random'), list, { random: () => highest })).toBe('s3');
   });
 });
 
@@ -54,7 +54,7 @@ describe('least connections', () => {
       fc.property(loads, fc.integer(), (all, seed) => {
         const list = serversWithLoads(all);
         list[0].usable = false;
-        const place = pick(createBalancer('leastConnections'), list, { client: 0, nowUs: 0 }, chanceOf(seed));
+        const place = pick(createBalancer('leastConnections'), list, { client: 0, nowUs: 0 }, randomOf(seed));
         expect(list[place].load).toBe(Math.min(...all.slice(1)));
       }),
     );
@@ -91,12 +91,12 @@ describe('power of two choices', () => {
         const [first, second] = drawn([one, other], all.length);
         expect(first).not.toBe(second);
         const values = [one, other];
-        const chance: Chance = () => values.shift() ?? NaN;
+        const random: Random = () => values.shift() ?? NaN;
         const place = pick(
           createBalancer('powerOfTwo'),
           serversWithLoads(all),
           { client: 0, nowUs: 0 },
-          chance,
+          random,
         );
         expect(place).toBe(all[second] < all[first] ? second : first);
       }),
@@ -104,8 +104,8 @@ describe('power of two choices', () => {
   });
 
   it('[LB14] the first drawn of equals serves', () => {
-    expect(pickId(createBalancer('powerOfTwo'), idleServers(2), { chance: () => 0 })).toBe('s0');
-    expect(pickId(createBalancer('powerOfTwo'), idleServers(2), { chance: () => 0.5 })).toBe('s1');
+    expect(pickId(createBalancer('powerOfTwo'), idleServers(2), { random: () => 0 })).toBe('s0');
+    expect(pickId(createBalancer('powerOfTwo'), idleServers(2), { random: () => 0.5 })).toBe('s1');
   });
 
   it('[LB14] draws every pair of different servers alike, in both orders', () => {
@@ -125,7 +125,7 @@ describe('power of two choices', () => {
     const list = idleServers(3);
     list[0].usable = false;
     list[2].usable = false;
-    expect(pickId(createBalancer('powerOfTwo'), list, { chance: chanceOf(1) })).toBe('s1');
+    expect(pickId(createBalancer('powerOfTwo'), list, { random: randomOf(1) })).toBe('s1');
   });
 
   it('[LB15] with replacement picks the most loaded server once in n² times', () => {
@@ -141,12 +141,12 @@ describe('power of two choices', () => {
 describe('balls into bins', () => {
   /** Mean of the highest load after n servers got n requests that never end. */
   function meanMaximum(strategy: Strategy, n: number, runs: number, options: BalancerOptions): number {
-    const chance = chanceOf(n);
+    const random = randomOf(n);
     let sum = 0;
     for (let run = 0; run < runs; run++) {
       const list = idleServers(n);
       const state = createBalancer(strategy, options);
-      for (let i = 0; i < n; i++) list[pick(state, list, { client: i, nowUs: 0 }, chance)].load++;
+      for (let i = 0; i < n; i++) list[pick(state, list, { client: i, nowUs: 0 }, random)].load++;
       sum += Math.max(...list.map(({ load }) => load));
     }
     return sum / runs;

@@ -1,5 +1,5 @@
 import { exp } from '../../kernel/maths';
-import type { Candidate, Chance } from './candidate';
+import type { Candidate, Random } from './candidate';
 import type { Roster } from './roster';
 
 /**
@@ -54,7 +54,7 @@ export function pickPeakEwma(
   roster: Roster,
   candidates: readonly Candidate[],
   nowUs: number,
-  chance: Chance,
+  random: Random,
 ): number {
   const { places, count } = roster;
   let best = -1;
@@ -67,7 +67,7 @@ export function pickPeakEwma(
       best = place;
       least = cost;
       equals = 1;
-    } else if (cost === least && chance() * ++equals < 1) best = place;
+    } else if (cost === least && random() * ++equals < 1) best = place;
   }
   return best;
 }

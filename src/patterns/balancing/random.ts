@@ -1,4 +1,4 @@
-import type { Candidate, Chance } from './candidate';
+import type { Candidate, Random } from './candidate';
 import type { Roster } from './roster';
 
 /** Any server, all with the same probability. */
@@ -7,8 +7,8 @@ export type RandomChoice = {
 };
 
 /** Draws one server. */
-export function pickRandom(roster: Roster, chance: Chance): number {
-  return roster.places[Math.floor(chance() * roster.count)];
+export function pickRandom(roster: Roster, random: Random): number {
+  return roster.places[Math.floor(random() * roster.count)];
 }
 
 /** The less loaded of two random servers: Mitzenmacher, *The power of two choices in randomized load balancing*. */
@@ -23,16 +23,16 @@ export function pickOfTwo(
   memory: PowerOfTwo,
   roster: Roster,
   candidates: readonly Candidate[],
-  chance: Chance,
+  random: Random,
 ): number {
   const { places, count } = roster;
-  const firstIndex = Math.floor(chance() * count);
+  const firstIndex = Math.floor(random() * count);
   let secondIndex: number;
-  if (memory.withReplacement || count === 1) secondIndex = Math.floor(chance() * count);
+  if (memory.withReplacement || count === 1) secondIndex = Math.floor(random() * count);
   else {
     // Draws from one server fewer. Indices from the first server on move up by one, so the draw is uniform over all
     // others.
-    secondIndex = Math.floor(chance() * (count - 1));
+    secondIndex = Math.floor(random() * (count - 1));
     if (secondIndex >= firstIndex) secondIndex++;
   }
   const first = places[firstIndex];

@@ -3,7 +3,7 @@
  * chooses among these candidates, so it can never pick a server that is not usable.
  */
 import { mix32, murmur3 } from '../../kernel/hash';
-import type { Candidate, Chance } from './candidate';
+import type { Candidate, Random } from './candidate';
 
 /** The servers by *place*, their position in the list of candidates. */
 export type Roster = {
@@ -60,11 +60,11 @@ export function enrol(roster: Roster, candidates: readonly Candidate[]): void {
 }
 
 /** Selects the candidates for a pick: every usable server, and a warming one with the probability of its share. */
-export function callUp(roster: Roster, candidates: readonly Candidate[], chance: Chance): void {
+export function callUp(roster: Roster, candidates: readonly Candidate[], random: Random): void {
   roster.count = 0;
   for (let place = 0; place < candidates.length; place++) {
     const { usable, share } = candidates[place];
-    note(roster, place, usable && (share >= 1 || chance() < share));
+    note(roster, place, usable && (share >= 1 || random() < share));
   }
   if (roster.count === 0) callUpAll(roster, candidates);
 }

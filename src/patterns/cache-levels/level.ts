@@ -59,7 +59,7 @@ export function handOver(level: Level, key: CacheKey, nowUs: number): Copy | nul
 
 /**
  * Stores a copy, unless it is too old or the level knows a newer version [ML2] [ML3].
- * @param chance uniform on [0, 1), for random eviction
+ * @param random uniform on [0, 1), for random eviction
  * @returns the evicted copy, or null
  */
 export function keep(
@@ -67,12 +67,12 @@ export function keep(
   key: CacheKey,
   copy: Copy,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
 ): Leaver | null {
   if (copy.bornAtUs + directory.ttlUs <= nowUs) return null;
   if ((copies.get(key)?.version ?? heard.get(key) ?? 0) > copy.version) return null;
   heard.delete(key);
-  const evicted = store(directory, key, 0, copy.bornAtUs, chance);
+  const evicted = store(directory, key, 0, copy.bornAtUs, random);
   copies.set(key, copy);
   if (evicted === null) return null;
   const left = copies.get(evicted);
@@ -105,6 +105,6 @@ export function forgetAll({ directory, copies, heard }: Level): void {
 }
 
 /** Changes the capacity. Copies may have to be evicted. */
-export function resizeLevel({ directory, copies }: Level, capacity: number, chance: () => number): void {
-  for (const key of resize(directory, capacity, chance)) copies.delete(key);
+export function resizeLevel({ directory, copies }: Level, capacity: number, random: () => number): void {
+  for (const key of resize(directory, capacity, random)) copies.delete(key);
 }

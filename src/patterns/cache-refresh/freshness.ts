@@ -54,13 +54,13 @@ export type Life = {
 };
 
 /**
- * [RF1] [RF2] [RF7] The lifetime of a copy that is stored now. @param chance uniform on [0, 1), called when copies
+ * [RF1] [RF2] [RF7] The lifetime of a copy that is stored now. @param random uniform on [0, 1), called when copies
  * must expire at different times
  */
-export function lifeOf(rules: RefreshRules, missing: boolean, chance: () => number): Life {
+export function lifeOf(rules: RefreshRules, missing: boolean, random: () => number): Life {
   if (missing) return { freshUs: rules.missingTtlUs, keptUs: rules.missingTtlUs };
   const { ttlUs, jitterRatio, graceUs } = rules;
-  const shorter = jitterRatio > 0 && ttlUs < Infinity ? jitterRatio * chance() : 0;
+  const shorter = jitterRatio > 0 && ttlUs < Infinity ? jitterRatio * random() : 0;
   const freshUs = shorter > 0 ? Math.round(ttlUs * (1 - shorter)) : ttlUs;
   return { freshUs, keptUs: freshUs + graceUs };
 }
@@ -80,11 +80,11 @@ export function refreshesEarly(
   { freshUntilUs, loadUs, missing }: CopyFacts,
   earliness: number,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
 ): boolean {
   if (earliness === 0 || loadUs === 0 || missing || freshUntilUs === Infinity) return false;
   // 1 − u, because the logarithm of 0 does not exist.
-  return nowUs - loadUs * earliness * ln(1 - chance()) >= freshUntilUs;
+  return nowUs - loadUs * earliness * ln(1 - random()) >= freshUntilUs;
 }
 
 /** The reader that must load a key: none, the one that asks, or another one that is already loading. */
@@ -108,13 +108,13 @@ export function loaderOf(
   rules: RefreshRules,
   lockUs: number,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
 ): Loader {
   if (found.copy) {
     const { facts } = found;
     if (facts === null) return 'nobody';
     const isStale = nowUs >= facts.freshUntilUs;
-    if (!isStale && !refreshesEarly(facts, rules.earliness, nowUs, chance)) return 'nobody';
+    if (!isStale && !refreshesEarly(facts, rules.earliness, nowUs, random)) return 'nobody';
   }
   if (lockUs === 0) return 'asker';
   if (isLocked(state.locks, key, nowUs)) return 'another';

@@ -69,8 +69,8 @@ describe('how long a copy lives', () => {
 describe('who loads', () => {
   const ask = (
     found: Parameters<typeof loaderOf>[2],
-    { nowUs = 500, lockUs = 0, rules = PLAIN, refresh = createRefresh(), chance = never } = {},
-  ) => loaderOf(refresh, 'a', found, rules, lockUs, nowUs, chance);
+    { nowUs = 500, lockUs = 0, rules = PLAIN, refresh = createRefresh(), random = never } = {},
+  ) => loaderOf(refresh, 'a', found, rules, lockUs, nowUs, random);
 
   it('[RF3] nobody while the copy is fresh; the asker when it is stale or not there', () => {
     expect(ask(copy())).toBe('nobody');
@@ -92,7 +92,7 @@ describe('who loads', () => {
       const rules = { ...PLAIN, earliness: beta };
       const options = { rules, nowUs: 1000 - leftUs };
       const renewed = [...spread(10_000)].filter(
-        (u) => ask(copy({ loadUs }), { ...options, chance: () => u }) === 'asker',
+        (u) => ask(copy({ loadUs }), { ...options, random: () => u }) === 'asker',
       );
       expect(renewed.length / 10_000).toBeCloseTo(Math.exp(-leftUs / (loadUs * beta)), 3);
     },

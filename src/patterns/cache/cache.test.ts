@@ -17,13 +17,13 @@ import {
 } from '.';
 
 /** Random numbers for rules that must not use them. */
-const noChance = (): number => {
+const noRandom = (): number => {
   throw new Error('This rule must not draw.');
 };
 
 function cacheWith(options: Partial<CacheOptions>, keys: readonly CacheKey[] = []): CacheState<string> {
   const state = createCache<string>({ policy: 'lru', capacity: 3, ...options });
-  for (const key of keys) store(state, key, `value of ${key}`, 0, noChance);
+  for (const key of keys) store(state, key, `value of ${key}`, 0, noRandom);
   return state;
 }
 
@@ -36,7 +36,7 @@ function read(state: CacheState<string>, keys: string): string {
   let evicted = '';
   for (const key of keys) {
     if (lookup(state, key, 0).outcome === 'hit') continue;
-    evicted += String(store(state, key, key, 0, noChance) ?? '');
+    evicted += String(store(state, key, key, 0, noRandom) ?? '');
   }
   return evicted;
 }
@@ -45,8 +45,8 @@ describe('looking up and storing', () => {
   it('[CA2] finds what was stored last, and misses what was never stored or has left', () => {
     const state = cacheWith({});
     expect(lookup(state, 'a', 0)).toEqual({ outcome: 'miss' });
-    store(state, 'a', 'one', 5, noChance);
-    store(state, 'a', 'two', 7, noChance, 4);
+    store(state, 'a', 'one', 5, noRandom);
+    store(state, 'a', 'two', 7, noRandom, 4);
     expect(lookup(state, 'a', 9)).toEqual({
       outcome: 'hit',
       entry: { key: 'a', value: 'two', version: 4, storedAtUs: 7, expiresAtUs: Infinity },
@@ -59,18 +59,18 @@ describe('looking up and storing', () => {
   it('[CA2] keeps numbers and texts apart, and takes 0 and the empty text for keys', () => {
     const state = cacheWith({ capacity: 4 }, [1, '1', 0, '']);
     expect(keysOf(state)).toEqual([1, '1', 0, '']);
-    expect(store(state, 'next', '', 0, noChance)).toBe(1);
-    resize(state, 2, noChance);
-    expect(store(state, 'last', '', 0, noChance)).toBe('');
+    expect(store(state, 'next', '', 0, noRandom)).toBe(1);
+    resize(state, 2, noRandom);
+    expect(store(state, 'last', '', 0, noRandom)).toBe('');
   });
 
   it('[CA3] evicts one entry for a new key in a full cache, and nothing otherwise', () => {
     const state = cacheWith({}, ['a', 'b', 'c']);
-    expect(store(state, 'b', 'again', 0, noChance)).toBeNull();
-    expect(store(state, 'd', 'new', 0, noChance)).toBe('a');
+    expect(store(state, 'b', 'again', 0, noRandom)).toBeNull();
+    expect(store(state, 'd', 'new', 0, noRandom)).toBe('a');
     expect(sizeOf(state)).toBe(3);
     remove(state, 'c');
-    expect(store(state, 'e', 'new', 0, noChance)).toBeNull();
+    expect(store(state, 'e', 'new', 0, noRandom)).toBeNull();
   });
 
   it('[CA4] peeking is no use and does not remove what has expired', () => {
@@ -86,12 +86,12 @@ describe('looking up and storing', () => {
     expect(() => cacheWith({ capacity: NaN })).toThrow('not NaN');
     expect(() => cacheWith({ ttlUs: 0 })).toThrow('must be more than 0 µs, not 0.');
     expect(() => cacheWith({ ttlUs: NaN })).toThrow('not NaN');
-    expect(() => resize(cacheWith({}), -1, noChance)).toThrow('not -1');
+    expect(() => resize(cacheWith({}), -1, noRandom)).toThrow('not -1');
   });
 
   it('holds any number of entries when the capacity is infinite', () => {
     const state = cacheWith({ capacity: Infinity });
-    for (let key = 0; key < 1000; key++) expect(store(state, key, '', 0, noChance)).toBeNull();
+    for (let key = 0; key < 1000; key++) expect(store(state, key, '', 0, noRandom)).toBeNull();
     expect(sizeOf(state)).toBe(1000);
   });
 });
@@ -181,26 +181,26 @@ describe('expiry', () => {
 
   it('[CA11] a store starts the TTL anew', () => {
     const state = cacheWith({ ttlUs: 100 }, ['a']);
-    store(state, 'a', 'new', 60, noChance);
+    store(state, 'a', 'new', 60, noRandom);
     expect(lookup(state, 'a', 159).outcome).toBe('hit');
     expect(lookup(state, 'a', 160).outcome).toBe('expired');
   });
 
   it('[CA13] an expired entry keeps its slot, and is evicted in its turn only', () => {
     const state = cacheWith({ ttlUs: 100, capacity: 2 });
-    store(state, 'a', '', 0, noChance);
-    store(state, 'b', '', 50, noChance);
+    store(state, 'a', '', 0, noRandom);
+    store(state, 'b', '', 50, noRandom);
     lookup(state, 'a', 60);
-    expect(store(state, 'c', '', 120, noChance)).toBe('b');
+    expect(store(state, 'c', '', 120, noRandom)).toBe('b');
     expect(keysOf(state)).toEqual(['a', 'c']);
   });
 
   it('[CA13] a store over an expired entry makes a new entry', () => {
     const state = cacheWith({ policy: 'lfu', ttlUs: 100, capacity: 2 });
     read(state, 'aaa');
-    store(state, 'b', '', 90, noChance);
+    store(state, 'b', '', 90, noRandom);
     lookup(state, 'b', 95);
-    expect(store(state, 'a', 'new', 150, noChance)).toBeNull();
+    expect(store(state, 'a', 'new', 150, noRandom)).toBeNull();
     expect(keysOf(state)).toEqual(['a', 'b']);
   });
 
@@ -219,35 +219,35 @@ describe('expiry', () => {
 describe('versions', () => {
   it('[CA15] a value is stored only when it is newer than what lives there', () => {
     const state = cacheWith({ ttlUs: 100, capacity: 1 });
-    expect(storeIfNewer(state, 'a', 'v2', 0, noChance, 2)).toEqual({ stored: true, evicted: null });
-    expect(storeIfNewer(state, 'a', 'v1', 1, noChance, 1)).toEqual({ stored: false, evicted: null });
-    expect(storeIfNewer(state, 'a', 'v2 again', 1, noChance, 2)).toEqual({ stored: false, evicted: null });
+    expect(storeIfNewer(state, 'a', 'v2', 0, noRandom, 2)).toEqual({ stored: true, evicted: null });
+    expect(storeIfNewer(state, 'a', 'v1', 1, noRandom, 1)).toEqual({ stored: false, evicted: null });
+    expect(storeIfNewer(state, 'a', 'v2 again', 1, noRandom, 2)).toEqual({ stored: false, evicted: null });
     expect(peek(state, 'a')).toMatchObject({ value: 'v2', version: 2, storedAtUs: 0 });
-    expect(storeIfNewer(state, 'a', 'v3', 2, noChance, 3).stored).toBe(true);
-    expect(storeIfNewer(state, 'b', 'v1', 2, noChance, 1)).toEqual({ stored: true, evicted: 'a' });
+    expect(storeIfNewer(state, 'a', 'v3', 2, noRandom, 3).stored).toBe(true);
+    expect(storeIfNewer(state, 'b', 'v1', 2, noRandom, 1)).toEqual({ stored: true, evicted: 'a' });
   });
 
   it('[CA15] a refused value is no use of the entry', () => {
     const state = cacheWith({ capacity: 2 }, ['a', 'b']);
-    storeIfNewer(state, 'a', 'same', 0, noChance, 0);
+    storeIfNewer(state, 'a', 'same', 0, noRandom, 0);
     expect(keysOf(state)).toEqual(['a', 'b']);
   });
 
   it('[CA15] [CA16] an expired or removed entry stands in nobody’s way', () => {
     const state = cacheWith({ ttlUs: 100 });
-    storeIfNewer(state, 'a', 'v9', 0, noChance, 9);
-    expect(storeIfNewer(state, 'a', 'v1', 100, noChance, 1).stored).toBe(true);
-    storeIfNewer(state, 'b', 'v9', 0, noChance, 9);
+    storeIfNewer(state, 'a', 'v9', 0, noRandom, 9);
+    expect(storeIfNewer(state, 'a', 'v1', 100, noRandom, 1).stored).toBe(true);
+    storeIfNewer(state, 'b', 'v9', 0, noRandom, 9);
     remove(state, 'b');
-    expect(storeIfNewer(state, 'b', 'v1', 1, noChance, 1).stored).toBe(true);
+    expect(storeIfNewer(state, 'b', 'v1', 1, noRandom, 1).stored).toBe(true);
   });
 
   it('[CA16] GT C-4d: a reader’s late fill is refused when the writer stores the new version', () => {
     const state = cacheWith({});
     expect(lookup(state, 'x', 0).outcome).toBe('miss');
     // The reader now reads v1. The writer writes v2 to the database and to the cache. Then the reader stores its v1.
-    storeIfNewer(state, 'x', 'v2', 10, noChance, 2);
-    expect(storeIfNewer(state, 'x', 'v1', 20, noChance, 1).stored).toBe(false);
+    storeIfNewer(state, 'x', 'v2', 10, noRandom, 2);
+    expect(storeIfNewer(state, 'x', 'v1', 20, noRandom, 1).stored).toBe(false);
     expect(peek(state, 'x')?.value).toBe('v2');
   });
 });
@@ -256,9 +256,9 @@ describe('size', () => {
   it('[CA19] shrinking evicts by the rule and keeps what it knows', () => {
     const state = cacheWith({ policy: 'lfu', capacity: 4 });
     read(state, 'abcdabba');
-    expect(resize(state, 2, noChance)).toEqual(['c', 'd']);
+    expect(resize(state, 2, noRandom)).toEqual(['c', 'd']);
     expect(keysOf(state)).toEqual(['b', 'a']);
-    expect(resize(state, 3, noChance)).toEqual([]);
+    expect(resize(state, 3, noRandom)).toEqual([]);
     expect(read(state, 'efaf')).toBe('e');
     expect(keysOf(state)).toEqual(['f', 'b', 'a']);
   });
@@ -285,7 +285,7 @@ describe('sampled LRU', () => {
     const state = cacheWith({ policy: 'sampledLru', capacity: 10 }, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
     const ranks = Array.from({ length: 4000 }, (_, i) => {
       const oldestFirst = keysOf(state);
-      return oldestFirst.indexOf(store(state, 10 + i, '', 0, noChance) ?? '');
+      return oldestFirst.indexOf(store(state, 10 + i, '', 0, noRandom) ?? '');
     });
     // Three standard errors.
     expect(Math.abs(ranks.filter((rank) => rank === 0).length / ranks.length - 0.5)).toBeLessThan(0.024);

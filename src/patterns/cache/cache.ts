@@ -142,7 +142,7 @@ export function peek<V extends Plain>(state: CacheState<V>, key: CacheKey): Cach
  * Stores a value. Replacing a value that has not expired counts as a use of its entry. Otherwise the entry is new,
  * and another one is evicted when the cache is full. Open leases of the key are cancelled.
  * @param value stored without a copy, so it must not be changed afterwards
- * @param chance uniform on [0, 1); only the rule `random` calls it
+ * @param random uniform on [0, 1); only the rule `random` calls it
  * @param version of the value, for `storeIfNewer`
  * @returns the evicted key, or null
  */
@@ -151,7 +151,7 @@ export function store<V extends Plain>(
   key: CacheKey,
   value: V,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
   version = 0,
 ): CacheKey | null {
   state.leases.delete(key);
@@ -162,7 +162,7 @@ export function store<V extends Plain>(
     return null;
   }
   if (present !== undefined) drop(state, key, present);
-  return bringIn(state, key, value, nowUs, chance, version, RULES[state.policy]);
+  return bringIn(state, key, value, nowUs, random, version, RULES[state.policy]);
 }
 
 /**
@@ -175,7 +175,7 @@ export function readOrStore<V extends Plain>(
   key: CacheKey,
   value: V,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
   rule: Rule = RULES[state.policy],
 ): CacheKey | null | undefined {
   const slot = state.slotOf.get(key);
@@ -187,7 +187,7 @@ export function readOrStore<V extends Plain>(
     drop(state, key, slot);
   }
   if (state.leases.size > 0) state.leases.delete(key);
-  return bringIn(state, key, value, nowUs, chance, 0, rule);
+  return bringIn(state, key, value, nowUs, random, 0, rule);
 }
 
 /** Adds a new entry. Another one is evicted when there is no room. @returns the evicted key, or null */
@@ -196,7 +196,7 @@ function bringIn<V extends Plain>(
   key: CacheKey,
   value: V,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
   version: number,
   rule: Rule,
 ): CacheKey | null {
@@ -204,7 +204,7 @@ function bringIn<V extends Plain>(
   let evicted: CacheKey | null = null;
   let slot: number;
   if (slotOf.size >= state.capacity) {
-    slot = rule.victim(order, chance, key);
+    slot = rule.victim(order, random, key);
     evicted = keys[slot];
     rule.leave(order, slot);
     slotOf.delete(evicted);
@@ -222,13 +222,13 @@ export function storeIfNewer<V extends Plain>(
   key: CacheKey,
   value: V,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
   version: number,
 ): StoreResult {
   const slot = state.slotOf.get(key);
   const live = slot !== undefined && nowUs < state.expiresAtUs[slot];
   if (live && state.versions[slot] >= version) return REFUSED;
-  return { stored: true, evicted: store(state, key, value, nowUs, chance, version) };
+  return { stored: true, evicted: store(state, key, value, nowUs, random, version) };
 }
 
 /** Deletes a key and cancels its leases. @returns whether there was an entry, expired or not */
@@ -257,13 +257,13 @@ export function clear(state: CacheState): void {
  * @returns the evicted keys, in order
  * @throws Error when the capacity is out of range
  */
-export function resize(state: CacheState, capacity: number, chance: () => number): CacheKey[] {
+export function resize(state: CacheState, capacity: number, random: () => number): CacheKey[] {
   checkCapacity(capacity);
   state.capacity = capacity;
   RULES[state.policy].resize?.(state.order, capacity);
   const evicted: CacheKey[] = [];
   while (state.slotOf.size > capacity) {
-    const slot = RULES[state.policy].victim(state.order, chance, null);
+    const slot = RULES[state.policy].victim(state.order, random, null);
     evicted.push(state.keys[slot]);
     drop(state, state.keys[slot], slot);
   }

@@ -53,10 +53,10 @@ function countHits(
   useTables(runner, MOST_KEYS);
   told(runner);
   const { words, offset } = streamOf('chance');
-  const chance = (): number => nextUniform(words, offset);
+  const random = (): number => nextUniform(words, offset);
   const next = policy === 'optimum' ? nextReads(keys, MOST_KEYS) : [];
-  runThrough(runner, keys, next, [0, from], chance);
-  return runThrough(runner, keys, next, [from, keys.length], chance);
+  runThrough(runner, keys, next, [0, from], random);
+  return runThrough(runner, keys, next, [from, keys.length], random);
 }
 
 /** All keys of the traces are below this number. */

@@ -25,9 +25,9 @@ export function fill<V extends Plain>(
   value: V,
   token: number,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
   version = 0,
 ): StoreResult {
   if (state.leases.get(key) !== token) return REFUSED;
-  return { stored: true, evicted: store(state, key, value, nowUs, chance, version) };
+  return { stored: true, evicted: store(state, key, value, nowUs, random, version) };
 }

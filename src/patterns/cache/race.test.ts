@@ -21,15 +21,15 @@ const keysOf = fc.array(fc.nat(KEYS - 1), { minLength: 1, maxLength: 150, size: 
 const capacityOf = fc.integer({ min: 1, max: 8 });
 
 /** Random numbers that are the same in every run. */
-function chanceOf(): () => number {
+function randomOf(): () => number {
   let draws = 0;
   return () => (draws++ * 0.618) % 1;
 }
 
 function raceAll(keys: readonly number[], capacity: number, race = createRace(capacity, 20)): Race {
-  const chance = chanceOf();
+  const random = randomOf();
   const next = nextReads(keys, KEYS);
-  for (const [i, key] of keys.entries()) raceOn(race, key, i + 1, chance, next[i] + 1);
+  for (const [i, key] of keys.entries()) raceOn(race, key, i + 1, random, next[i] + 1);
   return race;
 }
 
@@ -63,10 +63,10 @@ describe('the optimum', () => {
       fc.property(keysOf, capacityOf, (keys, capacity) => {
         const race = createRace(capacity, 20);
         const possible = createHindsight(capacity);
-        const chance = chanceOf();
+        const random = randomOf();
         const next = nextReads(keys, KEYS);
         for (const [i, key] of keys.entries()) {
-          raceOn(race, key, i + 1, chance, next[i] + 1);
+          raceOn(race, key, i + 1, random, next[i] + 1);
           lookBack(possible, key);
           expect(Math.max(...race.runners.map(({ hits }) => hits))).toBeLessThanOrEqual(possible.hits);
         }
@@ -85,12 +85,12 @@ describe('the optimum', () => {
         const next = nextReads(keys, KEYS);
         const race = createRace(stretches[0].capacity, 20);
         const possible = createHindsight(stretches[0].capacity);
-        const chance = chanceOf();
+        const random = randomOf();
         for (const { capacity, keys: own } of stretches) {
-          resizeRace(race, capacity, chance);
+          resizeRace(race, capacity, random);
           resizeHindsight(possible, capacity);
           for (const key of own) {
-            raceOn(race, key, race.reads + 1, chance, next[race.reads] + 1);
+            raceOn(race, key, race.reads + 1, random, next[race.reads] + 1);
             lookBack(possible, key);
           }
           for (const { hits, cache } of race.runners) {
@@ -107,7 +107,7 @@ describe('the optimum', () => {
     const race = createRace(2, 20);
     const read = (key: number, next: number): void => {
       doubtProphecies(race);
-      raceOn(race, key, race.reads + 1, chanceOf(), next);
+      raceOn(race, key, race.reads + 1, randomOf(), next);
     };
     // Key 0 is expected again at read 3, but does not come.
     read(0, 3);

@@ -65,9 +65,9 @@ export function useTables({ cache }: Runner, keyCount: number): void {
  * @param now the time, > 0
  * @param next number of the next read of the same key, counted from 1; Infinity for none, or when it is unknown
  */
-export function raceOn(race: Race, key: CacheKey, now: number, chance: () => number, next: number): void {
+export function raceOn(race: Race, key: CacheKey, now: number, random: () => number, next: number): void {
   race.reads++;
-  for (const runner of race.runners) runOn(runner, race.reads, key, now, chance, next);
+  for (const runner of race.runners) runOn(runner, race.reads, key, now, random, next);
 }
 
 /** Lets one runner read a key. @param read its number, from 1 */
@@ -76,12 +76,12 @@ function runOn(
   read: number,
   key: CacheKey,
   now: number,
-  chance: () => number,
+  random: () => number,
   next: number,
 ): void {
   const { cache } = runner;
   if (runner.policy === 'optimum') foretell(cache.order as OptimumOrder, next);
-  const evicted = readOrStore(cache, key, null, now, chance);
+  const evicted = readOrStore(cache, key, null, now, random);
   const hit = evicted === undefined;
   runner.recent = (runner.recent << 1) | (hit ? 1 : 0);
   if (hit) runner.hits++;
@@ -102,21 +102,21 @@ export function runThrough(
   keys: ArrayLike<number>,
   next: ArrayLike<number>,
   [from, until]: readonly [number, number],
-  chance: () => number,
+  random: () => number,
 ): number {
   const rule = RULES[cache.policy];
   const future = cache.policy === 'optimum' ? (cache.order as OptimumOrder) : null;
   let hits = 0;
   for (let read = from; read < until; read++) {
     if (future) foretell(future, next[read] + 1);
-    if (readOrStore(cache, keys[read], null, read + 1, chance, rule) === undefined) hits++;
+    if (readOrStore(cache, keys[read], null, read + 1, random, rule) === undefined) hits++;
   }
   return hits;
 }
 
 /** Changes the capacity of all caches. */
-export function resizeRace(race: Race, capacity: number, chance: () => number): void {
-  for (const { cache } of race.runners) resize(cache, capacity, chance);
+export function resizeRace(race: Race, capacity: number, random: () => number): void {
+  for (const { cache } of race.runners) resize(cache, capacity, random);
 }
 
 /** Must be called before each read when the future reads can change. */

@@ -25,6 +25,6 @@ export const random: EvictionRule<RandomOrder> = {
     slots.pop();
   },
 
-  victim: ({ slots }, chance) => slots[Math.floor(chance() * slots.length)],
+  victim: ({ slots }, random) => slots[Math.floor(random() * slots.length)],
   order: ({ slots }) => slots.slice(),
 };

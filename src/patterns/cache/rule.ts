@@ -15,10 +15,10 @@ export interface EvictionRule<S> {
   leave(state: S, slot: number): void;
   /**
    * The slot of the next victim. The cache removes this entry right after the call. There is at least one entry.
-   * @param chance uniform on [0, 1)
+   * @param random uniform on [0, 1)
    * @param comer the key that needs the room, or null when the capacity was reduced
    */
-  victim(state: S, chance: () => number, comer: CacheKey | null): number;
+  victim(state: S, random: () => number, comer: CacheKey | null): number;
   /** All slots, the next victim first. */
   order(state: S): number[];
   /** The capacity has changed. If there are too many entries, they are evicted one by one after this call. */

@@ -147,17 +147,17 @@ class Pair {
     this.twin = new Twin(options);
   }
 
-  chance = (): number => (this.draws++ * 0.618) % 1;
+  random = (): number => (this.draws++ * 0.618) % 1;
 
   apply(op: Op): void {
-    const { state, twin, nowUs, chance } = this;
+    const { state, twin, nowUs, random } = this;
     if (op.do === 'wait') this.nowUs += op.forUs;
     else if (op.do === 'clear') {
       clear(state);
       for (const { key } of twin.entries) twin.drop(key);
       twin.leases.clear();
     } else if (op.do === 'resize') {
-      const evicted = resize(state, op.capacity, chance);
+      const evicted = resize(state, op.capacity, random);
       twin.options.capacity = op.capacity;
       changeCapacity(twin.known, op.capacity);
       expect(evicted.map((key) => twin.evict(Number(key), null))).toEqual(evicted);
@@ -177,19 +177,19 @@ class Pair {
   }
 
   applyStore(how: 'store' | 'ifNewer' | 'fill', key: number, version: number): void {
-    const { state, twin, nowUs, chance } = this;
+    const { state, twin, nowUs, random } = this;
     const value = this.stored++;
     const token = twin.leases.get(key);
     let allowed = true;
     let result: { stored: boolean; evicted: unknown };
     if (how === 'store') {
-      result = { stored: true, evicted: store(state, key, value, nowUs, chance, version) };
+      result = { stored: true, evicted: store(state, key, value, nowUs, random, version) };
     } else if (how === 'ifNewer') {
       allowed = (twin.live(key, nowUs)?.version ?? -1) < version;
-      result = storeIfNewer(state, key, value, nowUs, chance, version);
+      result = storeIfNewer(state, key, value, nowUs, random, version);
     } else {
       allowed = token !== undefined;
-      result = fill(state, key, value, token ?? state.lastToken, nowUs, chance, version);
+      result = fill(state, key, value, token ?? state.lastToken, nowUs, random, version);
     }
     const chosen = result.evicted === null ? null : Number(result.evicted);
     const evicted = allowed ? twin.store(key, value, version, nowUs, chosen) : null;
@@ -245,7 +245,7 @@ describe.each(EVICTION_POLICIES.filter((policy) => !isByChance(policy)))('%s and
         const pair = new Pair({ policy, capacity: size, ttlUs: Infinity, ttlMode: 'absolute' });
         for (const op of ops) pair.apply(op);
         const listed = entriesOf(pair.state).map((entry) => entry.key);
-        const evicted = resize(pair.state, 1, pair.chance);
+        const evicted = resize(pair.state, 1, pair.random);
         expect([...evicted, ...entriesOf(pair.state).map((entry) => entry.key)]).toEqual(listed);
         expect(pair.draws).toBe(0);
       }),

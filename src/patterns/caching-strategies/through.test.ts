@@ -3,7 +3,7 @@ import { createCache, lease, lookup, peek, remove, store, type CacheState } from
 import { isDueForRefresh, letIn, settle, type DatabaseRequest, type StepEnd, type Versioned } from '.';
 
 const KEY = 7;
-const noChance = (): number => 0;
+const noRandom = (): number => 0;
 
 function emptyCache(capacity = 2): CacheState<number> {
   return createCache<number>({ policy: 'lru', capacity });
@@ -12,7 +12,7 @@ function emptyCache(capacity = 2): CacheState<number> {
 /** A cache that holds value 10 of version 10. */
 function filledCache(): CacheState<number> {
   const cache = emptyCache();
-  store(cache, KEY, 10, 0, noChance, 10);
+  store(cache, KEY, 10, 0, noRandom, 10);
   return cache;
 }
 
@@ -22,36 +22,36 @@ const of = (version: number): Versioned => ({ value: version, version });
 describe('[CS6] what is let in', () => {
   it('always: even an old value', () => {
     const cache = filledCache();
-    expect(letIn(cache, 'always', KEY, of(5), 0, 1, noChance).stored).toBe(true);
+    expect(letIn(cache, 'always', KEY, of(5), 0, 1, noRandom).stored).toBe(true);
     expect(held(cache)).toBe(5);
   });
 
   it('if newer: not an older or equal version of a live entry', () => {
     const cache = filledCache();
     for (const version of [5, 10]) {
-      expect(letIn(cache, 'ifNewer', KEY, of(version), 0, 1, noChance).stored).toBe(false);
+      expect(letIn(cache, 'ifNewer', KEY, of(version), 0, 1, noRandom).stored).toBe(false);
       expect(held(cache)).toBe(10);
     }
-    expect(letIn(cache, 'ifNewer', KEY, of(11), 0, 1, noChance).stored).toBe(true);
+    expect(letIn(cache, 'ifNewer', KEY, of(11), 0, 1, noRandom).stored).toBe(true);
     expect(held(cache)).toBe(11);
   });
 
   it('with a lease: only with the token of the key', () => {
     const cache = emptyCache();
     const token = lease(cache, KEY);
-    expect(letIn(cache, 'lease', KEY, of(5), 0, 1, noChance).stored).toBe(false);
-    expect(letIn(cache, 'lease', KEY, of(5), token + 1, 1, noChance).stored).toBe(false);
-    expect(letIn(cache, 'lease', KEY, of(5), token, 1, noChance).stored).toBe(true);
+    expect(letIn(cache, 'lease', KEY, of(5), 0, 1, noRandom).stored).toBe(false);
+    expect(letIn(cache, 'lease', KEY, of(5), token + 1, 1, noRandom).stored).toBe(false);
+    expect(letIn(cache, 'lease', KEY, of(5), token, 1, noRandom).stored).toBe(true);
     expect(held(cache)).toBe(5);
   });
 
   it('says who had to leave', () => {
     const cache = emptyCache(1);
-    store(cache, 1, 1, 0, noChance);
-    expect(letIn(cache, 'always', KEY, of(5), 0, 1, noChance).evicted).toBe(1);
+    store(cache, 1, 1, 0, noRandom);
+    expect(letIn(cache, 'always', KEY, of(5), 0, 1, noRandom).evicted).toBe(1);
     const token = lease(cache, 2);
-    expect(settle(cache, 'load', 2, 'well', of(6), token, 1, noChance)).toBe(KEY);
-    expect(settle(cache, 'writeThrough', 3, 'well', of(8), 0, 1, noChance)).toBe(2);
+    expect(settle(cache, 'load', 2, 'well', of(6), token, 1, noRandom)).toBe(KEY);
+    expect(settle(cache, 'writeThrough', 3, 'well', of(8), 0, 1, noRandom)).toBe(2);
   });
 });
 
@@ -63,7 +63,7 @@ describe('after a request to the database', () => {
     version: number | null,
     token = 0,
   ): number | null => {
-    settle(cache, request, KEY, ended, version === null ? null : of(version), token, 1, noChance);
+    settle(cache, request, KEY, ended, version === null ? null : of(version), token, 1, noRandom);
     return held(cache);
   };
 
@@ -79,7 +79,7 @@ describe('after a request to the database', () => {
     expect(end(deleted, request, 'well', 10, early)).toBeNull();
     const written = emptyCache();
     const token = lease(written, KEY);
-    store(written, KEY, 20, 0, noChance, 20);
+    store(written, KEY, 20, 0, noRandom, 20);
     expect(end(written, request, 'well', 10, token)).toBe(20);
   });
 
@@ -117,7 +117,7 @@ describe('after a request to the database', () => {
 
   it('[CS10] both at once: a value stays though the database refused it', () => {
     const cache = filledCache();
-    store(cache, KEY, 11, 1, noChance, 11);
+    store(cache, KEY, 11, 1, noRandom, 11);
     expect(end(cache, 'writeBoth', 'badly', null)).toBe(11);
     expect(end(cache, 'writeBoth', 'unknown', null)).toBe(11);
     expect(end(cache, 'writeBoth', 'well', 15)).toBe(15);
@@ -126,7 +126,7 @@ describe('after a request to the database', () => {
 
 it('[CS11] an entry is renewed from a share of its time to live on', () => {
   const cache = emptyCache();
-  store(cache, KEY, 1, 1_000, noChance);
+  store(cache, KEY, 1, 1_000, noRandom);
   const entry = peek(cache, KEY);
   if (!entry) throw new Error('The entry is there.');
   const due = [1_000, 1_699, 1_700, 5_000].map((nowUs) => isDueForRefresh(entry, 1_000, 0.7, nowUs));

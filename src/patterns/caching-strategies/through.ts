@@ -37,15 +37,15 @@ export function letIn(
   { value, version }: Versioned,
   token: number,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
 ): StoreResult {
   switch (rule) {
     case 'always':
-      return { stored: true, evicted: store(cache, key, value, nowUs, chance, version) };
+      return { stored: true, evicted: store(cache, key, value, nowUs, random, version) };
     case 'ifNewer':
-      return storeIfNewer(cache, key, value, nowUs, chance, version);
+      return storeIfNewer(cache, key, value, nowUs, random, version);
     case 'lease':
-      return fill(cache, key, value, token, nowUs, chance, version);
+      return fill(cache, key, value, token, nowUs, random, version);
   }
 }
 
@@ -73,24 +73,24 @@ export function settle(
   answer: Versioned | null,
   token: number,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
 ): CacheKey | null {
   switch (request) {
     // [CS7] A value from a read needs its lease.
     case 'load':
     case 'refresh':
-      return answer === null ? null : letIn(cache, 'lease', key, answer, token, nowUs, chance).evicted;
+      return answer === null ? null : letIn(cache, 'lease', key, answer, token, nowUs, random).evicted;
     // [CS8] The database decides. When its decision is unknown, the copy is deleted.
     case 'writeThrough':
       if (ended === 'unknown') remove(cache, key);
-      return answer === null ? null : letIn(cache, 'ifNewer', key, answer, token, nowUs, chance).evicted;
+      return answer === null ? null : letIn(cache, 'ifNewer', key, answer, token, nowUs, random).evicted;
     // [CS9] The copy is deleted after every write that may have happened.
     case 'writeAround':
       if (ended !== 'badly') remove(cache, key);
       return null;
     // [CS10] The value was stored before the decision of the database, and stays whatever the decision is.
     case 'writeBoth':
-      return answer === null ? null : letIn(cache, 'ifNewer', key, answer, token, nowUs, chance).evicted;
+      return answer === null ? null : letIn(cache, 'ifNewer', key, answer, token, nowUs, random).evicted;
   }
 }
 

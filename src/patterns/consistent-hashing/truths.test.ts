@@ -204,12 +204,12 @@ describe('GT H-4: Maglev, mean of some tables', PATIENT, () => {
 function overflowOf(keys: number, n: number, v: number, factor: number): number {
   const bound = capacityOf(factor, keys, n);
   const others = (n - 1) * v;
-  let chance = 1;
-  for (let i = 0; i < v; i++) chance *= (others + i) / (others + keys + i);
+  let probability = 1;
+  for (let i = 0; i < v; i++) probability *= (others + i) / (others + keys + i);
   let beyond = 0;
   for (let k = 0; k < keys; k++) {
-    chance *= ((keys - k) * (k + v)) / ((k + 1) * (keys - k - 1 + others));
-    beyond += Math.max(0, k + 1 - bound) * chance;
+    probability *= ((keys - k) * (k + v)) / ((k + 1) * (keys - k - 1 + others));
+    beyond += Math.max(0, k + 1 - bound) * probability;
   }
   return (n * beyond) / keys;
 }

@@ -20,7 +20,7 @@ import {
 const SHOWS: readonly Shows[] = ['names', 'followers', 'balances'];
 
 /** A small random generator, so that the cases are the same every time. */
-function chanceOf(seed: number): () => number {
+function randomOf(seed: number): () => number {
   let state = seed;
   return () => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
@@ -33,7 +33,7 @@ function event(type: string, data: DomainEvent['data'] = {}): DomainEvent {
 }
 
 /** Events of three accounts in the order of their store. */
-function logOf(chance: () => number, length = 40): readonly StoredEvent[] {
+function logOf(random: () => number, length = 40): readonly StoredEvent[] {
   const store = createEventStore();
   for (let i = 0; i < length; i++) {
     const kinds = [
@@ -42,8 +42,8 @@ function logOf(chance: () => number, length = 40): readonly StoredEvent[] {
       event('Deposited', { cents: 100 + i }),
       event('Withdrawn', { cents: 10 + i }),
     ];
-    const stream = `account-${Math.floor(chance() * 3)}`;
-    const events = [kinds[Math.floor(chance() * kinds.length)]];
+    const stream = `account-${Math.floor(random() * 3)}`;
+    const events = [kinds[Math.floor(random() * kinds.length)]];
     append(store, { stream, expected: -1, events, command: 0, basedOn: 0 }, i);
   }
   return store.all.items;
@@ -61,10 +61,10 @@ function entriesOf(model: ReadModel): unknown {
 }
 
 /** All events in another order, some of them twice. */
-function disordered(log: readonly StoredEvent[], chance: () => number, twice: number): StoredEvent[] {
-  const all = log.flatMap((one) => (chance() < twice ? [one, one] : [one]));
+function disordered(log: readonly StoredEvent[], random: () => number, twice: number): StoredEvent[] {
+  const all = log.flatMap((one) => (random() < twice ? [one, one] : [one]));
   return all
-    .map((one) => ({ one, at: chance() }))
+    .map((one) => ({ one, at: random() }))
     .sort((a, b) => a.at - b.at)
     .map(({ one }) => one);
 }
@@ -77,7 +77,7 @@ function built(events: readonly StoredEvent[], shows: Shows, intake: Intake): Re
 
 describe('read model', () => {
   it('[CQ1] takes the next event in, and a known one changes nothing', () => {
-    const log = logOf(chanceOf(1));
+    const log = logOf(randomOf(1));
     const model = createReadModel();
     expect(log.map((one) => take(model, 'balances', one))).toEqual(log.map(() => 'taken'));
     const before = entriesOf(model);
@@ -87,7 +87,7 @@ describe('read model', () => {
   });
 
   it('[CQ2] keeps what comes too early aside, once, and takes it in when it is its turn', () => {
-    const [first, second, third] = logOf(chanceOf(2)).filter(({ stream }) => stream === 'account-0');
+    const [first, second, third] = logOf(randomOf(2)).filter(({ stream }) => stream === 'account-0');
     const model = createReadModel();
     expect([third, second, third, first].map((one) => take(model, 'followers', one))).toEqual([
       'early',
@@ -104,10 +104,10 @@ describe('read model', () => {
     (shows) => {
       const wrong: unknown[] = [];
       for (let seed = 1; seed <= 100; seed++) {
-        const chance = chanceOf(seed);
-        const log = logOf(chance);
+        const random = randomOf(seed);
+        const log = logOf(random);
         const model = createReadModel();
-        for (const one of disordered(log, chance, 0.3)) {
+        for (const one of disordered(log, random, 0.3)) {
           take(model, shows, one);
           const { version = 0, value } = model.entries.get(one.stream) ?? {};
           if (value !== truth(log, shows, one.stream, version)) wrong.push({ seed, version, value });
@@ -127,10 +127,10 @@ describe('read model', () => {
   /** The number of cases out of 100 in which a read model ends with a wrong value. */
   function wrong(shows: Shows, intake: Intake, faults: { order: boolean; twice: number }): number {
     return Array.from({ length: 100 }, (_, seed) => seed + 1).filter((seed) => {
-      const chance = chanceOf(seed);
-      const log = logOf(chance);
-      const repeated = log.flatMap((one) => (chance() < faults.twice ? [one, one] : [one]));
-      const events = faults.order ? disordered(log, chance, faults.twice) : repeated;
+      const random = randomOf(seed);
+      const log = logOf(random);
+      const repeated = log.flatMap((one) => (random() < faults.twice ? [one, one] : [one]));
+      const events = faults.order ? disordered(log, random, faults.twice) : repeated;
       return !isRight(built(events, shows, intake), log, shows);
     }).length;
   }
@@ -156,7 +156,7 @@ describe('read model', () => {
   });
 
   it('[CQ6] answers a question for a version once it has it', () => {
-    const { entries } = built(logOf(chanceOf(3), 10), 'balances', 'next');
+    const { entries } = built(logOf(randomOf(3), 10), 'balances', 'next');
     const { version = 0, value } = entries.get('account-1') ?? {};
     expect(read(entries, 'balances', 'account-1', version)).toEqual({ version, value });
     expect(read(entries, 'balances', 'account-1', version + 1)).toBeNull();
@@ -192,13 +192,13 @@ describe('subscription', () => {
   it('[CQ7] published = delivered + waiting + in flight + lost, whatever happens', () => {
     let missing = 0;
     for (let seed = 1; seed <= 300; seed++) {
-      const chance = chanceOf(seed);
+      const random = randomOf(seed);
       const one = subscribe(0, 1);
       let newest = 0;
       for (let i = 0; i < 60; i++) {
-        const first = 1 + Math.floor(chance() * newest);
-        const what = Math.floor(chance() * 4);
-        if (what === 0) newest += Math.floor(chance() * 5);
+        const first = 1 + Math.floor(random() * newest);
+        const what = Math.floor(random() * 4);
+        if (what === 0) newest += Math.floor(random() * 5);
         else if (what === 1) next(one, newest, limits);
         else if (what === 2) acknowledge(one, first);
         else giveUp(one, first);

@@ -317,14 +317,14 @@ describe('laws', () => {
 describe('a past', () => {
   it('is as long as asked for, in three schemas, before the start, and never overdrawn', () => {
     let seed = 1;
-    const chance = (): number => (seed = (seed * 16_807) % 2_147_483_647) / 2_147_483_647;
-    const store = storeWithPast(3, 50, chance);
+    const random = (): number => (seed = (seed * 16_807) % 2_147_483_647) / 2_147_483_647;
+    const store = storeWithPast(3, 50, random);
     expect(store.all.length).toBe(150);
     expect(store.all.items.every(({ atUs }) => atUs < 0)).toBe(true);
     const schemas = store.streams.get(A)?.events.items.map(({ schema }) => schema) ?? [];
     expect([1, 2, 3].map((one) => schemas.filter((schema) => schema === one).length)).toEqual([20, 20, 10]);
     for (let version = 0; version <= 50; version++)
       expect(stateOf(store, A, version).balanceCents).toBeGreaterThanOrEqual(0);
-    expect(storeWithPast(3, 0, chance).all.length).toBe(0);
+    expect(storeWithPast(3, 0, random).all.length).toBe(0);
   });
 });

@@ -17,15 +17,15 @@ const US_BETWEEN = 1_000_000;
  * overdrawn.
  * @param accounts number of accounts
  * @param events number of events per account; 0 for none
- * @param chance random numbers on [0, 1)
+ * @param random random numbers on [0, 1)
  */
-export function storeWithPast(accounts: number, events: number, chance: () => number): EventStore {
+export function storeWithPast(accounts: number, events: number, random: () => number): EventStore {
   const store = createEventStore();
   const euros = Array.from({ length: accounts }, () => 0);
   for (let version = 1; version <= events; version++) {
     const schema = version <= events * IN_SCHEMA_1 ? 1 : version <= events * IN_SCHEMA_2 ? 2 : 3;
     for (let account = 0; account < accounts; account++) {
-      const event = version === 1 ? opening(schema) : pastMovement(schema, euros, account, chance);
+      const event = version === 1 ? opening(schema) : pastMovement(schema, euros, account, random);
       const stream = accountStream(account);
       const [expected, atUs] = [version - 1, (version - 1 - events) * US_BETWEEN];
       append(store, { stream, expected, events: [event], command: 0, basedOn: expected }, atUs);
@@ -39,9 +39,9 @@ function opening(schema: number): DomainEvent {
 }
 
 /** A deposit of up to 80 €, or a withdrawal of up to 80 € within the balance. */
-function pastMovement(schema: number, euros: number[], account: number, chance: () => number): DomainEvent {
-  const amount = 1 + Math.floor(chance() * 80);
-  const goesOut = chance() < 0.4 && amount <= euros[account];
+function pastMovement(schema: number, euros: number[], account: number, random: () => number): DomainEvent {
+  const amount = 1 + Math.floor(random() * 80);
+  const goesOut = random() < 0.4 && amount <= euros[account];
   euros[account] += goesOut ? -amount : amount;
   return { type: goesOut ? 'Withdrawn' : 'Deposited', schema, data: dataIn(schema, amount) };
 }

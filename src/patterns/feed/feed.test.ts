@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { confirm, resume, takeBatch, withSpreads, writerOf, writesIn, type Waiting } from './backlog';
 import { append, feedOf, type Feeds } from './feeds';
 import { audienceOf, CELEBRITY, followedBy, placeIn } from './follows';
-import { isFollowed, writeChance } from './hot-feed';
+import { isFollowed, writeProbability } from './hot-feed';
 import { asksFor, reachOf, WAYS, writesFor, type Rules, type Way } from './ways';
 
 const SKEW = 0.7;
@@ -111,6 +111,6 @@ describe('fan-out', () => {
 it.each([3, 20, 70, 300])('[FD12] [FD13] a feed with %i follows gets the writes of at most 20', (follows) => {
   const followed = [CELEBRITY, ...USERS].filter((author) => isFollowed(author, follows, GRAPH.users));
   expect(followed).toHaveLength(follows);
-  expect(follows * writeChance(follows, 20)).toBeCloseTo(Math.min(follows, 20));
-  expect(writeChance(follows, 0)).toBe(1);
+  expect(follows * writeProbability(follows, 20)).toBeCloseTo(Math.min(follows, 20));
+  expect(writeProbability(follows, 0)).toBe(1);
 });

@@ -10,6 +10,6 @@ export function isFollowed(author: number, follows: number, users: number): bool
 }
 
 /** [FD13] The chance that a post is written into the feed. @param limit 0 for none */
-export function writeChance(follows: number, limit: number): number {
+export function writeProbability(follows: number, limit: number): number {
   return limit > 0 ? Math.min(1, limit / follows) : 1;
 }

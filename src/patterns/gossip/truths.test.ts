@@ -65,7 +65,7 @@ describe('the rounds until a member is first probed', () => {
 });
 
 /** The exact chance that a probe fails: it is run once for each way in which its messages can be lost. */
-function chanceToFail(loss: number, helpers: number, fates: readonly boolean[] = []): number {
+function probabilityToFail(loss: number, helpers: number, fates: readonly boolean[] = []): number {
   const group = new Group(5, { helpers });
   let sent = 0;
   const arrives = (): boolean => fates.at(sent++) ?? false;
@@ -73,7 +73,7 @@ function chanceToFail(loss: number, helpers: number, fates: readonly boolean[] =
   group.deliver('m1', begun, arrives);
   group.deliver('m1', group.endTimers('m1', begun), arrives);
   if (sent <= fates.length) return Number(group.step('m1', endProbe).some((one) => one.do === 'fail'));
-  const [lost, arrived] = [false, true].map((fate) => chanceToFail(loss, helpers, [...fates, fate]));
+  const [lost, arrived] = [false, true].map((fate) => probabilityToFail(loss, helpers, [...fates, fate]));
   return loss * lost + (1 - loss) * arrived;
 }
 
@@ -90,9 +90,9 @@ it.each([
 ])(
   'GT GO-3: with loss %d and %d helpers, a probe of a healthy member fails with chance %d',
   (loss, helpers, wanted) => {
-    const [chance, q] = [chanceToFail(loss, helpers), 1 - loss];
-    expect(chance).toBeCloseTo((1 - q ** 2) * (1 - q ** 4) ** helpers, 12);
-    expectWithin(0.01, chance, wanted);
+    const [probability, q] = [probabilityToFail(loss, helpers), 1 - loss];
+    expect(probability).toBeCloseTo((1 - q ** 2) * (1 - q ** 4) ** helpers, 12);
+    expectWithin(0.01, probability, wanted);
   },
 );
 

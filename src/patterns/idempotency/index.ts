@@ -11,4 +11,4 @@ export {
   type KeyStore,
 } from './keys';
 export { keyChart, type Doubt, type KeyMode } from './machine';
-export { collisionChance, drawKey, expectedPairs, keysForChance } from './random-keys';
+export { collisionProbability, drawKey, expectedPairs, keysForProbability } from './random-keys';

@@ -1,7 +1,7 @@
 /** Source of 14.3: computed; the birthday problem. */
 import { describe, expect, it } from 'vitest';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random';
-import { collisionChance, drawKey, expectedPairs, keysForChance } from './index';
+import { collisionProbability, drawKey, expectedPairs, keysForProbability } from './index';
 
 /** A stream of random numbers, from which a client makes its keys. */
 function stream(seed: number): () => number {
@@ -29,16 +29,16 @@ describe('GT 14.3', () => {
     [64, 0.5, 5.06e9, 3],
     [64, 1e-6, 6.07e6, 3],
     [32, 0.5, 77_163, 5],
-  ])('%i bits collide with chance %d after %d keys', (bits, chance, keys, digits) => {
-    expect(says(keysForChance(bits, chance), digits)).toBe(keys);
+  ])('%i bits collide with chance %d after %d keys', (bits, probability, keys, digits) => {
+    expect(says(keysForProbability(bits, probability), digits)).toBe(keys);
   });
 
   it.each([
     [10_000, 0.01164, 0.01157],
     [100_000, 1.164, 0.6878],
-  ])('%i keys of 32 bits: %d equal pairs, and one at all with chance %d', (keys, pairs, chance) => {
+  ])('%i keys of 32 bits: %d equal pairs, and one at all with chance %d', (keys, pairs, probability) => {
     expect(says(expectedPairs(32, keys), 4)).toBe(pairs);
-    expect(says(collisionChance(32, keys), 4)).toBe(chance);
+    expect(says(collisionProbability(32, keys), 4)).toBe(probability);
   });
 
   function equalPairs(keys: Uint32Array): number {

@@ -20,14 +20,14 @@ export function expectedPairs(bits: number, keys: number): number {
 }
 
 /** [IK10] The probability that at least two keys are equal. */
-export function collisionChance(bits: number, keys: number): number {
+export function collisionProbability(bits: number, keys: number): number {
   const pairs = expectedPairs(bits, keys);
   // For a small x, 1 − e^−x would lose all digits.
   return pairs < 1e-6 ? pairs : 1 - exp(-pairs);
 }
 
 /** [IK10] The number of keys for which two are equal with a given probability. */
-export function keysForChance(bits: number, chance: number): number {
-  const pairs = chance < 1e-6 ? chance : -ln(1 - chance);
+export function keysForProbability(bits: number, probability: number): number {
+  const pairs = probability < 1e-6 ? probability : -ln(1 - probability);
   return Math.sqrt(2 * pow(2, bits) * pairs);
 }

@@ -16,16 +16,16 @@ export type PaxosEvent =
   | { readonly type: 'wish'; readonly name: string };
 
 /**
- * @param chance random numbers on [0, 1)
+ * @param random random numbers on [0, 1)
  * @param facts gets the reasons and counts of the event
  */
 export function handle(
   server: PaxosServer,
   event: PaxosEvent,
-  chance: () => number,
+  random: () => number,
   facts: Fact[] | null = null,
 ): Effect[] {
-  const turn: Turn = { chance, effects: [], own: [], facts };
+  const turn: Turn = { random, effects: [], own: [], facts };
   if (event.type === 'start') start(server, turn);
   else if (event.type === 'command') onCommand(server, event.command, turn);
   else if (server.role === 'stopped') return [];

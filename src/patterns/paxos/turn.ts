@@ -39,7 +39,7 @@ export type Effect =
 
 export interface Turn {
   /** Random numbers on [0, 1). */
-  readonly chance: () => number;
+  readonly random: () => number;
   readonly effects: Effect[];
   /** Messages of the server to itself. They take no time. */
   readonly own: PaxosMessage[];
@@ -58,7 +58,7 @@ export function sendToAll(server: PaxosServer, message: PaxosMessage, turn: Turn
 
 /** Chance keeps servers from starting their ballots at the same time. */
 export function startPatience({ settings: { patienceUs, spreadUs } }: PaxosServer, turn: Turn): void {
-  const afterUs = patienceUs + Math.floor(turn.chance() * spreadUs);
+  const afterUs = patienceUs + Math.floor(turn.random() * spreadUs);
   turn.effects.push({ type: 'setTimer', timer: 'patience', afterUs });
 }
 

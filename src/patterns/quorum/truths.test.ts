@@ -26,7 +26,7 @@ const TRIALS = 100_000;
 const PATIENT = { timeout: 120_000 };
 
 /** A small generator for tests: numbers between 0 and 1. */
-function chanceOf(seed: number): () => number {
+function randomOf(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) | 0;
@@ -68,19 +68,19 @@ describe('GT K-1: the chance to miss the last write', () => {
   });
 });
 
-type Leg = (chance: () => number) => number;
+type Leg = (random: () => number) => number;
 const exponential =
   (mean: number): Leg =>
-  (chance) =>
-    -mean * Math.log(chance());
+  (random) =>
+    -mean * Math.log(random());
 const pareto =
   (least: number, shape: number): Leg =>
-  (chance) =>
-    least * chance() ** (-1 / shape);
+  (random) =>
+    least * random() ** (-1 / shape);
 const mixed =
   (share: number, one: Leg, other: Leg): Leg =>
-  (chance) =>
-    (chance() < share ? one : other)(chance);
+  (random) =>
+    (random() < share ? one : other)(random);
 
 const SSD = mixed(0.9122, pareto(0.235, 10), exponential(1 / 1.66));
 const DISK = mixed(0.38, pareto(1.05, 1.51), exponential(1 / 0.183));
@@ -107,20 +107,20 @@ function asking(needed: number, n: number): Tally {
 
 /** Writes to all replicas, and reads from all of them `tMs` later. @returns whether the read finds the write */
 function isFresh(
-  chance: () => number,
+  random: () => number,
   { w, others }: Legs,
   n: number,
   needs: [r: number, w: number],
   tMs: number,
   written: readonly Version[],
 ): boolean {
-  const arrives = Array.from({ length: n }, () => w(chance));
-  const acknowledged = arrives.map((at) => at + others(chance));
+  const arrives = Array.from({ length: n }, () => w(random));
+  const acknowledged = arrives.map((at) => at + others(random));
   const writes = asking(needs[1], n);
   const decisive = inOrder(acknowledged).find(() => noteAnswer(writes, true) === 'reached') ?? 0;
   const readAt = acknowledged[decisive] + tMs;
-  const asked = arrives.map(() => readAt + others(chance));
-  const answered = asked.map((at) => at + others(chance));
+  const asked = arrives.map(() => readAt + others(random));
+  const answered = asked.map((at) => at + others(random));
   const reads = asking(needs[0], n);
   const answers: (readonly Version[])[] = [];
   for (const replica of inOrder(answered)) {
@@ -131,10 +131,10 @@ function isFresh(
 }
 
 function freshShare(legs: Legs, n: number, needs: [r: number, w: number], tMs: number): number {
-  const chance = chanceOf(n * 1000 + needs[0] * 100 + needs[1] * 10);
+  const random = randomOf(n * 1000 + needs[0] * 100 + needs[1] * 10);
   const { sent } = issue(createIssuer(), 'lastWriteWins', 's', 0, { value: 1, context: NO_CLOCK }, 0);
   let fresh = 0;
-  for (let i = 0; i < TRIALS; i++) if (isFresh(chance, legs, n, needs, tMs, sent)) fresh++;
+  for (let i = 0; i < TRIALS; i++) if (isFresh(random, legs, n, needs, tMs, sent)) fresh++;
   return fresh / TRIALS;
 }
 

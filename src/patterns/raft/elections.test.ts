@@ -1,7 +1,7 @@
 /** Compares the duration of elections and the frequency of split votes with published and computed numbers. */
 import { describe, expect, it } from 'vitest';
 import {
-  chanceOf,
+  randomOf,
   errorOf,
   holdElection,
   meanOf,
@@ -14,8 +14,8 @@ const MS = 1_000;
 const BASE_US = 150 * MS;
 
 function hold(contest: Contest, times: number, seed: number): Won[] {
-  const chance = chanceOf(seed);
-  return Array.from({ length: times }, () => holdElection(contest, chance));
+  const random = randomOf(seed);
+  return Array.from({ length: times }, () => holdElection(contest, random));
 }
 
 /** STAT(n, r): within r of the true value, or within four standard errors. */
@@ -29,13 +29,13 @@ function choose(n: number, k: number): number {
 }
 
 /** Probability that the first term ends without a leader. */
-function splitChance(members: number, failed: number, latency: number): number {
+function splitProbability(members: number, failed: number, latency: number): number {
   const alive = members - failed;
   const least = alive - Math.floor(members / 2) + 1;
-  let chance = 0;
+  let probability = 0;
   for (let k = least - 1; k <= alive; k++)
-    chance += choose(alive, k) * latency ** k * (1 - latency) ** (alive - k);
-  return chance;
+    probability += choose(alive, k) * latency ** k * (1 - latency) ** (alive - k);
+  return probability;
 }
 
 describe('GT R-1: split votes', () => {
@@ -44,7 +44,7 @@ describe('GT R-1: split votes', () => {
     [5, 1, [0.00059, 0.00234, 0.01402, 0.0523, 0.1808]],
     [5, 2, [0.0297, 0.05881, 0.14263, 0.271, 0.488]],
   ])('the formula gives the table: %i servers, %i failed', (members, failed, row) => {
-    const computed = [0.01, 0.02, 0.05, 0.1, 0.2].map((l) => splitChance(members, failed, l));
+    const computed = [0.01, 0.02, 0.05, 0.1, 0.2].map((l) => splitProbability(members, failed, l));
     for (const [place, value] of computed.entries()) expect(value).toBeCloseTo(row[place], 4);
   });
 
@@ -81,7 +81,7 @@ describe('GT R-1: split votes', () => {
       // distribution gives.
       const terms = elections.map((won) => won.terms);
       expect(meanOf(terms)).toBeLessThanOrEqual(
-        1 / (1 - splitChance(members, failed, latency)) + 4 * errorOf(terms),
+        1 / (1 - splitProbability(members, failed, latency)) + 4 * errorOf(terms),
       );
       if (members === 5 && failed === 2 && latency === 0.1) expectStat(terms, 1.362, 0.03);
     },
@@ -96,12 +96,12 @@ describe('GT R-2a: the elections of figure 16', () => {
       failed: 1,
       minUs: minMs * MS,
       maxUs: maxMs * MS,
-      latencyUs: (chance) => Math.round((2 + 2 * chance()) * MS),
+      latencyUs: (random) => Math.round((2 + 2 * random()) * MS),
       logs: [4, 3, 2, 1],
     };
-    const chance = chanceOf(minMs * 1000 + maxMs);
+    const random = randomOf(minMs * 1000 + maxMs);
     const took = hold(contest, times, minMs + maxMs);
-    return took.map(({ tookUs }) => tookUs / MS + 6 - (chance() * minMs) / 2).sort((a, b) => a - b);
+    return took.map(({ tookUs }) => tookUs / MS + 6 - (random() * minMs) / 2).sort((a, b) => a - b);
   }
 
   // Published values for ranges of 25 ms or more. The other rows, and the one for 150 to 175, are results of the
@@ -150,7 +150,7 @@ describe('GT R-2b: elections over a wide-area network', () => {
         failed,
         minUs: 300 * MS,
         maxUs: 600 * MS,
-        latencyUs: (chance) => Math.round((30 + 10 * chance()) * MS),
+        latencyUs: (random) => Math.round((30 + 10 * random()) * MS),
       };
       const elections = hold(contest, 20_000, 70 + failed);
       expectStat(

@@ -33,7 +33,7 @@ export type RaftEvent =
 /**
  * Handles one event of a server.
  * @param nowUs the server's own clock, in microseconds
- * @param chance random numbers on [0, 1), for election timeouts
+ * @param random random numbers on [0, 1), for election timeouts
  * @param facts gets what the server has done, and why
  * @returns the effects for the host, in order
  */
@@ -41,10 +41,10 @@ export function handle(
   server: RaftServer,
   event: RaftEvent,
   nowUs: number,
-  chance: () => number,
+  random: () => number,
   facts: Fact[] | null = null,
 ): readonly Effect[] {
-  const turn: Turn = { nowUs, chance, effects: [], facts };
+  const turn: Turn = { nowUs, random, effects: [], facts };
   compactIfLong(server, turn);
   dispatch(server, event, turn);
   if (server.role === 'leader') lead(server, turn);

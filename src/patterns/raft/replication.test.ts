@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { quorumOf, reachedByMajority } from './index';
-import { chanceOf, meanOf, errorOf } from './testing/elections';
+import { randomOf, meanOf, errorOf } from './testing/elections';
 import { Cluster, ids } from './testing/cluster';
 
 function led(count: number, settings: ConstructorParameters<typeof Cluster>[1] = {}): Cluster {
@@ -92,10 +92,10 @@ describe('the log', () => {
   });
 
   it('[RAFT16] the commit index follows a naive count over random match indices', () => {
-    const chance = chanceOf(7);
+    const random = randomOf(7);
     for (let round = 0; round < 2_000; round++) {
-      const members = ids(1 + Math.floor(chance() * 7));
-      const matches = new Map(members.map((id) => [id, Math.floor(chance() * 6)]));
+      const members = ids(1 + Math.floor(random() * 7));
+      const matches = new Map(members.map((id) => [id, Math.floor(random() * 6)]));
       const reached = reachedByMajority(
         { $shared: true, members, next: null },
         false,
@@ -158,7 +158,7 @@ describe('GT R-6: counts, EXACT', () => {
   ])(
     '%i servers, exponential round trips of mean 1: an entry is committed after %f, STAT(4e3, 3 percent)',
     (n, mean) => {
-      const chance = chanceOf(n);
+      const random = randomOf(n);
       const cluster = led(n);
       const took: number[] = [];
       for (let round = 0; round < 4_000; round++) {
@@ -166,7 +166,7 @@ describe('GT R-6: counts, EXACT', () => {
         cluster.write('s1', round);
         const arrivals = cluster.flying
           .splice(0)
-          .map((one) => ({ ...one, at: -Math.log(1 - chance()) }))
+          .map((one) => ({ ...one, at: -Math.log(1 - random()) }))
           .sort((a, b) => a.at - b.at);
         for (const { at, from, to, message } of arrivals) {
           cluster.let(to, { type: 'message', from, message });

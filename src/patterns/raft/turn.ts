@@ -38,7 +38,7 @@ export interface Turn {
   /** The server's own clock, in microseconds. */
   readonly nowUs: number;
   /** Random numbers on [0, 1). */
-  readonly chance: () => number;
+  readonly random: () => number;
   readonly effects: Effect[];
   /** Null when the host does not ask for facts. */
   readonly facts: Fact[] | null;
@@ -61,7 +61,7 @@ export function respond(turn: Turn, token: number, answer: Answer): void {
  */
 export function resetElectionTimer(server: RaftServer, turn: Turn): void {
   const { electionTimeoutMinUs: min, electionTimeoutMaxUs: max } = server.settings;
-  setElectionTimer(server, turn, min + Math.floor(turn.chance() * (Math.max(min, max) - min + 1)));
+  setElectionTimer(server, turn, min + Math.floor(turn.random() * (Math.max(min, max) - min + 1)));
 }
 
 export function setElectionTimer(server: RaftServer, turn: Turn, afterUs: number): void {

@@ -20,11 +20,11 @@ const settings = (backoff: Backoff, more: Partial<BackoffSettings> = {}): Backof
 });
 
 /** Waits in ms after attempts 1, 2, …, all with the same random number. */
-function waits(backoff: Backoff, chance: number, count: number): number[] {
+function waits(backoff: Backoff, probability: number, count: number): number[] {
   const all: number[] = [];
   let previousUs = 0;
   for (let failed = 1; failed <= count; failed++) {
-    previousUs = backoffUs(settings(backoff), failed, previousUs, () => chance);
+    previousUs = backoffUs(settings(backoff), failed, previousUs, () => probability);
     all.push(previousUs / MS);
   }
   return all;
@@ -54,11 +54,11 @@ describe('backoff', () => {
       capUs: fc.nat(10_000_000),
       failed: fc.integer({ min: 1, max: 200 }),
       previousUs: fc.nat(10_000_000),
-      chance: fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
+      probability: fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
     });
     fc.assert(
-      fc.property(any, ({ failed, previousUs, chance, ...one }) => {
-        const us = backoffUs(one, failed, previousUs, () => chance);
+      fc.property(any, ({ failed, previousUs, probability, ...one }) => {
+        const us = backoffUs(one, failed, previousUs, () => probability);
         expect(Number.isInteger(us)).toBe(true);
         expect(us).toBeGreaterThanOrEqual(0);
         expect(us).toBeLessThanOrEqual(one.capUs);

@@ -38,13 +38,13 @@ describe('throttle', () => {
 function steady(demandPerSec: number, ratio: number): { sent: number; accepted: number } {
   const streams = createStreams();
   const arrivals = streamOffset(streams, 7, 'arrivals');
-  const chance = streamOffset(streams, 7, 'chance');
+  const probability = streamOffset(streams, 7, 'chance');
   const throttle = createThrottle(120 * SEC, 0);
   let [sent, accepted, second, taken] = [0, 0, 0, 0];
   const [fromUs, toUs] = [300 * SEC, 1500 * SEC];
   for (let nowUs = 0; nowUs < toUs;) {
     nowUs += Math.round((nextExponential(streams.words, arrivals) * SEC) / demandPerSec);
-    const heldBack = nextUniform(streams.words, chance) < holdBackRatio(throttle, ratio);
+    const heldBack = nextUniform(streams.words, probability) < holdBackRatio(throttle, ratio);
     countRequest(throttle, nowUs);
     if (heldBack) continue;
     if (nowUs > fromUs) sent++;

@@ -23,7 +23,7 @@ const settings: HedgeSettings = {
 };
 
 /** Numbers on [0, 1) that are the same in every run. */
-function chance(): () => number {
+function random(): () => number {
   let x = 1;
   return () => (x = (x * 16_807) % 2_147_483_647) / 2_147_483_647;
 }
@@ -45,7 +45,7 @@ describe('hedging', () => {
   ])('[TT2] the delay comes to rest where a share %f of the answers is quicker', (quantile, slower) => {
     const following = { ...settings, by: 'percentile' as const, quantile };
     const hedging = createHedging(following);
-    const draw = chance();
+    const draw = random();
     let late = 0;
     for (let i = 0; i < 60_000; i++) {
       const tookUs = -Math.log(1 - draw()) * 1_000 * slower;

@@ -17,7 +17,7 @@ const ROOM = 1.2;
 /** No seed is likely to bring such a spread below the line. */
 const CLEAR_SPREAD = 0.5;
 /** Other seeds may add so much to the impact of one, besides the width of the row in the report. */
-const CHANCE = { factor: 1.3, share: 0.05 };
+const NOISE = { factor: 1.3, share: 0.05 };
 
 interface Row {
   part: Part;
@@ -154,7 +154,7 @@ export class Search {
       const rivals = rows.filter((row) => {
         const { harms: impacts, harmed: impacted } = failureOf(row);
         const [low, high] = row.old?.harmed ?? [0, 1];
-        const reach = CHANCE.factor * impacted[1] + CHANCE.share + high - low;
+        const reach = NOISE.factor * impacted[1] + NOISE.share + high - low;
         const mayHaveImpact = impacts || row.old?.harms !== false || row.runs.some(({ added }) => added > 0);
         return mayHaveImpact && reach >= (first.harms ? first.harmed[0] - TOO_MUCH : 0);
       });

@@ -36,10 +36,10 @@ async function search(
 ): Promise<SeedBook<Found>> {
   const book = new SeedBook<Found>(seeds, blockSize);
   let turn = 0;
-  const chance = (): number => slices[turn++ % slices.length];
+  const random = (): number => slices[turn++ % slices.length];
   const tryOut = async (some: Seeds): Promise<Searched<Found>> => {
-    for (let waits = chance(); waits > 0; waits--) await Promise.resolve();
-    const slice = seedsIn(some).slice(0, chance());
+    for (let waits = random(); waits > 0; waits--) await Promise.resolve();
+    const slice = seedsIn(some).slice(0, random());
     const hit = slice.findIndex((seed) => hits.has(seed));
     return hit < 0 ? { tried: slice.length, hit: null } : { tried: hit + 1, hit: { seed: slice[hit] } };
   };

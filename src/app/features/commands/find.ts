@@ -9,7 +9,7 @@ const SHOWN = 60;
 /** A result with a lower share of the best score is left out: its letters match only by chance. */
 const WEAK = 0.05;
 /** A result with a lower score is left out, even if there is no better one. */
-const CHANCE = 0.05;
+const MIN_SCORE = 0.05;
 /**
  * Commands of these groups replace the run on screen. They get a lower score, because Enter runs the first result.
  */
@@ -35,13 +35,13 @@ export function findCommands(commands: readonly Command[], text: string): Comman
   const verb = `${wanted.toLowerCase().split(' ')[0] ?? ''} `;
   const meant = own.filter(
     ({ command, score }) =>
-      score >= CHANCE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
+      score >= MIN_SCORE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
   );
   const labs = labScores(wanted, Math.min(BEST_LAB, ...meant.map(({ score }) => score * 0.9)));
   const scored = own
     .map(({ command, score }) => ({ command, score: Math.max(score, labs.get(command.id) ?? 0) }))
     .sort((a, b) => b.score - a.score);
-  const least = Math.max(CHANCE, (scored[0]?.score ?? 0) * WEAK);
+  const least = Math.max(MIN_SCORE, (scored[0]?.score ?? 0) * WEAK);
   const found = scored.filter(({ score }) => score >= least).slice(0, SHOWN);
   return grouped(found.map(({ command }) => command));
 }

@@ -18,7 +18,7 @@ import { brokerSubscription } from './broker';
 import { hear } from './news';
 import { cacheLevelParams } from './params';
 import { endRequest, serve, takeCopy } from './requests';
-import { admit, chanceOf, NEXT, showFill, ttlUsOf, type CacheLevelState, type LevelContext } from './state';
+import { admit, randomOf, NEXT, showFill, ttlUsOf, type CacheLevelState, type LevelContext } from './state';
 
 export type { CacheLevelState } from './state';
 
@@ -50,7 +50,7 @@ function onParams(ctx: LevelContext, state: CacheLevelState): void {
   const { level } = state;
   level.directory.ttlUs = ttlUsOf(ctx);
   level.directory.ttlMode = ttlMode;
-  if (level.directory.capacity !== capacity) resizeLevel(level, capacity, chanceOf(ctx));
+  if (level.directory.capacity !== capacity) resizeLevel(level, capacity, randomOf(ctx));
   if (!on) forgetAll(level);
   showFill(ctx, state);
 }

@@ -27,7 +27,7 @@ export function ttlUsOf({ params }: LevelContext): number {
   return params.ttlMs > 0 ? Math.round(params.ttlMs * US_PER_MS) : Infinity;
 }
 
-export function chanceOf(ctx: LevelContext): () => number {
+export function randomOf(ctx: LevelContext): () => number {
   return () => ctx.uniform('eviction');
 }
 
@@ -65,7 +65,7 @@ export function memberFor(
 
 /** Stores a copy, and hands on the copy that was evicted for it. */
 export function admit(ctx: LevelContext, state: CacheLevelState, { key, copy }: Leaver): void {
-  passDown(ctx, state, keep(state.level, key, copy, ctx.nowUs, chanceOf(ctx)));
+  passDown(ctx, state, keep(state.level, key, copy, ctx.nowUs, randomOf(ctx)));
   showFill(ctx, state);
 }
 

@@ -38,7 +38,7 @@ import { expire } from './refreshing';
 import { endRequest, serve } from './requests';
 import { tellShadows } from './telling';
 import {
-  chanceOf,
+  randomOf,
   DATABASE,
   LOSSES,
   REMEMBERED,
@@ -79,7 +79,7 @@ function warmUp(ctx: CacheContext, state: CacheNodeState): void {
   const members = state.standby ? [ctx.id] : ctx.members(ctx.group);
   const share = { place: members.indexOf(ctx.id), of: members.length };
   for (const { key, storedAtUs } of warmKeys(ctx, ttlUsOf(ctx), share))
-    store(state.cache, key, 0, storedAtUs, chanceOf(ctx));
+    store(state.cache, key, 0, storedAtUs, randomOf(ctx));
   showFill(ctx, state);
 }
 
@@ -144,7 +144,7 @@ function onParams(ctx: CacheContext, state: CacheNodeState): void {
   changeInterval(ctx, state);
   state.cache.ttlUs = ttlUsOf(ctx);
   state.cache.ttlMode = ctx.params.ttlMode;
-  const evicted = resize(state.cache, ctx.params.capacity, chanceOf(ctx));
+  const evicted = resize(state.cache, ctx.params.capacity, randomOf(ctx));
   if (evicted.length > 0) ctx.count('evictions', evicted.length);
   showFill(ctx, state);
 }

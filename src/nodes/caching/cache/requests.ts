@@ -22,7 +22,7 @@ import type {
   ThroughRequest,
 } from '../messages';
 import { keep, whoLoads } from './refreshing';
-import { chanceOf, countEvicted, DATABASE, find, type CacheContext, type CacheNodeState } from './state';
+import { randomOf, countEvicted, DATABASE, find, type CacheContext, type CacheNodeState } from './state';
 import { replicateKey } from './standby';
 
 type Handler<T extends Questions<CacheMessages>> = (
@@ -59,7 +59,7 @@ const set: Handler<'set'> = (ctx, state, message) => {
   const { key, value = 0, version = 0, token = 0, rule = 'always', loadMs, missing = false } = message.body;
   const arrival = { loadUs: (loadMs ?? 0) * US_PER_MS, missing };
   const put = (): StoreResult =>
-    letIn(state.cache, rule, key, { value, version }, token, ctx.nowUs, chanceOf(ctx));
+    letIn(state.cache, rule, key, { value, version }, token, ctx.nowUs, randomOf(ctx));
   const { stored, evicted } = keep(ctx, state, key, arrival, put, NOT_KEPT);
   countEvicted(ctx, state, evicted);
   if (message.body.unlocks === true) unlock(state.refresh.locks, key);
@@ -125,7 +125,7 @@ function write(
   value: number,
   version: number,
 ): CacheKey | null {
-  const put = (): CacheKey | null => store(state.cache, key, value, ctx.nowUs, chanceOf(ctx), version);
+  const put = (): CacheKey | null => store(state.cache, key, value, ctx.nowUs, randomOf(ctx), version);
   return keep(ctx, state, key, WRITTEN, put, null);
 }
 
@@ -232,7 +232,7 @@ export function endRequest(
   const loads = request === 'load' || request === 'refresh';
   const arrival = { loadUs: loads ? ctx.nowUs - end.startedAtUs : 0, missing: answer?.missing === true };
   const put = (): CacheKey | null =>
-    settle(state.cache, request, key, ended, answer, token, ctx.nowUs, chanceOf(ctx));
+    settle(state.cache, request, key, ended, answer, token, ctx.nowUs, randomOf(ctx));
   countEvicted(ctx, state, answer === null ? put() : keep(ctx, state, key, arrival, put, null));
   replicateKey(ctx, state, key);
   if (loads && peek(state.cache, key)?.storedAtUs === ctx.nowUs) ctx.count('fills');

@@ -6,7 +6,7 @@ import type { CopyFacts } from '../../../patterns/cache-refresh/index';
 import { clientFields } from '../../serving/client-fields';
 import { noteAsked, relay, replicate, tellCopies, withStandby } from '../../serving/traits/standby';
 import type { CacheRequest } from '../messages';
-import { chanceOf, showFill, ttlUsOf, type CacheContext, type CacheNodeState } from './state';
+import { randomOf, showFill, ttlUsOf, type CacheContext, type CacheNodeState } from './state';
 
 /** Without an entry the key is gone. */
 type Change = { key: CacheKey; entry?: CacheEntry<number> | null; facts?: CopyFacts };
@@ -22,7 +22,7 @@ function apply(ctx: CacheContext, state: CacheNodeState, { key, entry, facts }: 
   else refresh.facts.delete(key);
   if (entry) {
     cache.ttlUs = Infinity;
-    store(cache, key, entry.value, entry.storedAtUs, chanceOf(ctx), entry.version);
+    store(cache, key, entry.value, entry.storedAtUs, randomOf(ctx), entry.version);
     cache.ttlUs = ttlUsOf(ctx);
     expireBy(cache, key, entry.expiresAtUs);
   } else remove(cache, key);

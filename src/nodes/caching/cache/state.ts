@@ -97,7 +97,7 @@ export function ttlUsOf(ctx: CacheContext): number {
 }
 
 /** Random numbers for the eviction policy `random`. */
-export function chanceOf(ctx: CacheContext): () => number {
+export function randomOf(ctx: CacheContext): () => number {
   return () => ctx.uniform('eviction');
 }
 

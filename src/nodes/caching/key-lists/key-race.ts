@@ -30,9 +30,9 @@ export class KeyRace {
   private readonly rules: RaceRules;
   private readonly next: Float64Array;
   private readonly rows: RacedRow[] = [];
-  private running: { runner: Runner; read: number; chance: () => number } | null = null;
+  private running: { runner: Runner; read: number; random: () => number } | null = null;
   /** The race at the read that was shown last. */
-  private looked: { race: Race; chance: () => number } | null = null;
+  private looked: { race: Race; random: () => number } | null = null;
 
   constructor(list: KeyList, rules: RaceRules) {
     this.list = list;
@@ -61,7 +61,7 @@ export class KeyRace {
     const { reads } = this.list;
     if (this.isDone()) return;
     this.running ??= this.start();
-    const { runner, chance } = this.running;
+    const { runner, random } = this.running;
     const row = this.rows[this.rows.length - 1];
     const { length } = row.curve;
     const startOf = (stretch: number): number => Math.ceil((stretch * reads.length) / length);
@@ -69,7 +69,7 @@ export class KeyRace {
     for (let { read } = this.running; read < until;) {
       const stretch = Math.floor((read * length) / reads.length);
       const end = Math.min(until, startOf(stretch + 1));
-      const hits = runThrough(runner, reads, this.next, [read, end], chance);
+      const hits = runThrough(runner, reads, this.next, [read, end], random);
       row.curve[stretch] += hits;
       row.hits += hits;
       read = end;
@@ -89,7 +89,7 @@ export class KeyRace {
     useTables(runner, this.list.names.length);
     const stretches = Math.min(STRETCHES, this.list.reads.length);
     this.rows.push({ id: value, title, help, hits: 0, curve: Array.from({ length: stretches }, () => 0) });
-    return { runner, read: 0, chance: chanceOf() };
+    return { runner, read: 0, random: randomOf() };
   }
 
   /** The state of all evictions after this many reads. */
@@ -97,10 +97,10 @@ export class KeyRace {
     const { reads, names } = this.list;
     const until = Math.max(0, Math.min(reads.length, STEPS_MOST, Math.floor(read)));
     if (this.looked === null || this.looked.race.reads > until) {
-      this.looked = { race: createRace(this.rules.capacity, this.rules.ttlReads), chance: chanceOf() };
+      this.looked = { race: createRace(this.rules.capacity, this.rules.ttlReads), random: randomOf() };
     }
-    const { race, chance } = this.looked;
-    for (let i = race.reads; i < until; i++) raceOn(race, reads[i], i + 1, chance, this.next[i] + 1);
+    const { race, random } = this.looked;
+    for (let i = race.reads; i < until; i++) raceOn(race, reads[i], i + 1, random, this.next[i] + 1);
     const namesOf = (from: number, to: number): string[] =>
       Array.from(reads.subarray(Math.max(0, from), to), (key) => names[key]);
     return {
@@ -118,7 +118,7 @@ export class KeyRace {
 }
 
 /** The random numbers for `random`. They are the same in every race. */
-function chanceOf(): () => number {
+function randomOf(): () => number {
   const streams = createStreams();
   const offset = streamOffset(streams, 1, 'eviction');
   return () => nextUniform(streams.words, offset);

@@ -33,15 +33,15 @@ const RECENT_US = 3000 * US_PER_MS;
 function onMessage(ctx: ShadowContext, state: ShadowState, message: Received<CacheMessages>): void {
   if (message.type !== 'lookup') return;
   const { key, again = 0, capacity, policy } = message.body;
-  const chance = (): number => ctx.uniform('eviction');
+  const random = (): number => ctx.uniform('eviction');
   const race = (state.race ??= createRace(capacity, ctx.params.ttlMs * US_PER_MS));
-  if (capacity !== state.capacity) resizeRace(race, capacity, chance);
+  if (capacity !== state.capacity) resizeRace(race, capacity, random);
   Object.assign(state, { capacity, policy, readAtUs: ctx.nowUs });
   const hits = race.runners.map((runner) => runner.hits);
   const next = again > 0 ? race.reads + 1 + again : Infinity;
-  readWrongly(race, ctx.params.breaks, { key, capacity }, chance, () => {
+  readWrongly(race, ctx.params.breaks, { key, capacity }, random, () => {
     doubtProphecies(race);
-    raceOn(race, key, ctx.nowUs, chance, next);
+    raceOn(race, key, ctx.nowUs, random, next);
   });
   state.latest.push(key);
   if (state.latest.length > READS_SHOWN) state.latest.shift();

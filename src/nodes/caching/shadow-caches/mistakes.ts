@@ -14,13 +14,13 @@ export function readWrongly(
   race: Race,
   mistake: Mistake,
   { key, capacity }: { key: CacheKey; capacity: number },
-  chance: () => number,
+  random: () => number,
   read: () => void,
 ): void {
   const lru = runnerOf(race, 'lru');
   const arc = runnerOf(race, 'arc');
   const places = mistake === 'capacity' ? capacity + 1 : capacity;
-  if (lru.cache.capacity !== places) resize(lru.cache, places, chance);
+  if (lru.cache.capacity !== places) resize(lru.cache, places, random);
   const isGhost = (arc.cache.order as ArcOrder).ghosts.placeOf.has(key);
   const hitsBefore = lru.hits;
   read();

@@ -4,7 +4,7 @@
  */
 import { counter, defineNode, gauge, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Shared, Status } from '../../../kernel/index';
-import { collisionChance, drawKey } from '../../../patterns/idempotency/index';
+import { collisionProbability, drawKey } from '../../../patterns/idempotency/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import { timeUs } from '../../serving/distribution-params';
@@ -215,7 +215,7 @@ export const kind = defineNode({
   inspect: ({ underway, durable }: OrderClientState, { keyBits }: ClientContext['params']) => ({
     waitingForPayment: underway.size,
     keysDrawn: durable.keysDrawn,
-    chanceThatTwoAreEqual: collisionChance(keyBits, durable.keysDrawn),
+    chanceThatTwoAreEqual: collisionProbability(keyBits, durable.keysDrawn),
   }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no work of its own' },
   roots: ['think'],

@@ -1,7 +1,7 @@
 /** The way of a post: the upload and four resize jobs start at once, and the last size publishes it. */
 import { isGood, type CallEnd } from '../../../kernel/index';
 import { audienceOf, CELEBRITY } from '../../../patterns/feed/follows';
-import { HOT_FEED, isFollowed, writeChance } from '../../../patterns/feed/hot-feed';
+import { HOT_FEED, isFollowed, writeProbability } from '../../../patterns/feed/hot-feed';
 import { WAYS, writesFor } from '../../../patterns/feed/ways';
 import { PATIENT } from '../patience';
 import { countSizes, SIZES, withSize } from '../sizes';
@@ -67,7 +67,8 @@ function pushToHotFeed(ctx: PostContext, { durable }: PostStoreState, post: Post
   const { users, hotFollows, followsLimit } = ctx.params;
   const follows = Math.min(users, hotFollows);
   if (!isFollowed(post.author, follows, users)) return;
-  if (ctx.uniform('hot feed') < writeChance(follows, followsLimit)) addSpread(ctx, durable, post, HOT_FEED);
+  if (ctx.uniform('hot feed') < writeProbability(follows, followsLimit))
+    addSpread(ctx, durable, post, HOT_FEED);
   else ctx.count('hotGaps');
 }
 

@@ -1,6 +1,6 @@
 /** Servers and random numbers for the tests of balancing. */
 import { createStreams, nextUniform, streamOffset } from '../../../kernel/random';
-import { pick, type BalancerState, type Candidate, type Chance } from '../index';
+import { pick, type BalancerState, type Candidate, type Random } from '../index';
 
 /** A healthy idle server of weight 1, except for the given fields. */
 export function server(id: string, but: Partial<Candidate> = {}): Candidate {
@@ -18,14 +18,14 @@ export function idleServers(count: number): Candidate[] {
 }
 
 /** Random numbers from a seed. */
-export function chanceOf(seed: number): Chance {
+export function randomOf(seed: number): Random {
   const streams = createStreams();
   const offset = streamOffset(streams, seed, 'test');
   return () => nextUniform(streams.words, offset);
 }
 
 /** Random numbers for strategies that must not use them: the function throws. */
-export const noChance: Chance = () => {
+export const noRandom: Random = () => {
   throw new Error('This strategy leaves nothing to chance.');
 };
 
@@ -33,7 +33,7 @@ export const noChance: Chance = () => {
 export function pickId(
   state: BalancerState,
   candidates: readonly Candidate[],
-  { client = 0, nowUs = 0, chance = noChance }: { client?: number; nowUs?: number; chance?: Chance } = {},
+  { client = 0, nowUs = 0, random = noRandom }: { client?: number; nowUs?: number; random?: Random } = {},
 ): string {
-  return candidates[pick(state, candidates, { client, nowUs }, chance)].id;
+  return candidates[pick(state, candidates, { client, nowUs }, random)].id;
 }

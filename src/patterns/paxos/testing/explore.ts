@@ -62,14 +62,14 @@ class Walk {
       if (!known.get(locals.join())?.includes(facts)) continue;
       const held = this.facts.all.flatMap((_, bit) => ((facts >> BigInt(bit)) & 1n ? [bit] : []));
       if (!this.isSafe(held, quorum)) return { states: known.size, isSafe: false };
-      const chances = IDS.flatMap((_, who) =>
+      const probabilities = IDS.flatMap((_, who) =>
         (crashes ? [BALLOT, CRASH] : [BALLOT]).map((what) => [who, what]),
       );
       for (const bit of held) {
         const fact = this.facts.all[bit];
-        if (fact.type === 'message') chances.push([fact.to, bit]);
+        if (fact.type === 'message') probabilities.push([fact.to, bit]);
       }
-      for (const [who, what] of chances) {
+      for (const [who, what] of probabilities) {
         const move = this.move(locals[who], what);
         const next = { locals: locals.with(who, move.next), facts: facts | move.facts };
         const met = known.get(next.locals.join()) ?? [];

@@ -4,7 +4,7 @@ import type { RaftMessage } from '../messages';
 import { SETTINGS } from './cluster';
 
 /** A small random generator for tests: numbers on [0, 1). */
-export function chanceOf(seed: number): () => number {
+export function randomOf(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) | 0;
@@ -21,7 +21,7 @@ export interface Contest {
   minUs: number;
   maxUs: number;
   /** One-way delay of a message. */
-  latencyUs: (chance: () => number) => number;
+  latencyUs: (random: () => number) => number;
   /** Length of each running server's log. All are equal when this is left out. */
   logs?: readonly number[];
 }
@@ -58,17 +58,17 @@ function serversOf({ members, failed, minUs, maxUs, logs }: Contest): RaftServer
 const GIVE_UP_US = 60_000_000;
 
 /** Runs elections until one server has a majority. */
-export function holdElection(contest: Contest, chance: () => number): Won {
+export function holdElection(contest: Contest, random: () => number): Won {
   const servers = serversOf(contest);
   const due = servers.map(() => Infinity);
   const flying: Flying[] = [];
   let nowUs = 0;
   const happen = (place: number, event: Parameters<typeof handle>[1]): boolean => {
-    for (const effect of handle(servers[place], event, nowUs, chance)) {
+    for (const effect of handle(servers[place], event, nowUs, random)) {
       if (effect.type === 'setTimer' && effect.timer === 'election') due[place] = nowUs + effect.afterUs;
       else if (effect.type === 'send' && Number(effect.to) < servers.length)
         flying.push({
-          atUs: nowUs + contest.latencyUs(chance),
+          atUs: nowUs + contest.latencyUs(random),
           from: place,
           to: Number(effect.to),
           message: effect.message,

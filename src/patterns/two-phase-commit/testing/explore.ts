@@ -16,7 +16,7 @@ import {
   startWriting,
   timeout,
   waits,
-  type Chance,
+  type Random,
   type Place,
 } from './system';
 
@@ -96,9 +96,9 @@ class Walk {
     let place = firstPlace(this.rules);
     const steps: string[] = [];
     while (steps.length < length && place.ends !== 3) {
-      const chances = this.chances(place);
-      const baseline = chances.filter(({ step }) => !step.endsWith('crashes'));
-      const from = baseline.length === 0 || pick(8) === 0 ? chances : baseline;
+      const probabilities = this.chances(place);
+      const baseline = probabilities.filter(({ step }) => !step.endsWith('crashes'));
+      const from = baseline.length === 0 || pick(8) === 0 ? probabilities : baseline;
       const { who, step, act } = from[pick(from.length)];
       place = copyPlace(place);
       const effects = act(place);
@@ -132,29 +132,29 @@ class Walk {
     return known.every((word, i) => (this.bounded ? word === messages[i] : (messages[i] & ~word) === 0));
   }
 
-  private chances(place: Place): Chance[] {
+  private chances(place: Place): Random[] {
     const { rules } = this;
     if (!place.begun) return [beginning(rules)];
-    const chances: Chance[] = [];
+    const probabilities: Random[] = [];
     for (const [bit, { from, to, says }] of this.kinds.entries()) {
       if (!has(place.messages, bit)) continue;
-      const chance = arrival(rules, from, to, says);
+      const random = arrival(rules, from, to, says);
       if (!this.bounded) {
-        if (machineOf(place, to).up) chances.push(chance);
+        if (machineOf(place, to).up) probabilities.push(random);
         continue;
       }
       const act = (next: Place): readonly CommitEffect[] => {
         next.messages[Math.floor(bit / 30)] &= ~(1 << (bit % 30));
-        return chance.act(next);
+        return random.act(next);
       };
-      chances.push({ ...chance, act });
+      probabilities.push({ ...random, act });
     }
     const quiet = !this.bounded || isQuiet(place);
     for (let who = COORDINATOR; who < rules.participants; who++) {
-      if (quiet || machineOf(place, who).up) chances.push(...chancesOf(place, rules, who));
-      if (waits(place, who) && (!this.bounded || isNext(place, who))) chances.push(timeout(rules, who));
+      if (quiet || machineOf(place, who).up) probabilities.push(...chancesOf(place, rules, who));
+      if (waits(place, who) && (!this.bounded || isNext(place, who))) probabilities.push(timeout(rules, who));
     }
-    return chances;
+    return probabilities;
   }
 
   /** Also visits the states with a crash between two effects. */

@@ -50,7 +50,7 @@ export type Place = {
  * A possible event: its machine, its description, and its function. The function returns the effects that still have
  * to be carried out.
  */
-export interface Chance {
+export interface Random {
   who: number;
   step: string;
   act: (next: Place) => readonly CommitEffect[];
@@ -102,11 +102,11 @@ export function nameOf(who: number): string {
 }
 
 /** All events that can happen to a machine, except messages and timeouts. */
-export function chancesOf(place: Place, rules: CommitRules, who: number): Chance[] {
+export function chancesOf(place: Place, rules: CommitRules, who: number): Random[] {
   const { up, state, forced, lazy } = machineOf(place, who);
   const name = nameOf(who);
   if (!up) return [{ who, step: `${name} is back`, act: (next) => recover(next, rules, who) }];
-  const chances: Chance[] = [
+  const probabilities: Random[] = [
     {
       who,
       step: `${name} crashes`,
@@ -121,25 +121,25 @@ export function chancesOf(place: Place, rules: CommitRules, who: number): Chance
       Object.assign(machineOf(next, who), { disk: forced, forced: '', lazy: '' });
       return happen(next, rules, who, { type: 'written' });
     };
-    chances.push({ who, step: `${name} has written ${forced}`, act });
+    probabilities.push({ who, step: `${name} has written ${forced}`, act });
   }
   if (lazy !== '') {
     const act = (next: Place): readonly CommitEffect[] => {
       Object.assign(machineOf(next, who), { disk: lazy, lazy: '' });
       return [];
     };
-    chances.push({ who, step: `${lazy} has come to the disk of ${name}`, act });
+    probabilities.push({ who, step: `${lazy} has come to the disk of ${name}`, act });
   }
   if (state?.mode === 'working') {
     for (const canCommit of [true, false]) {
       const act = (next: Place) => happen(next, rules, who, { type: 'worked', canCommit });
-      chances.push({ who, step: `${name} ${canCommit ? 'can' : 'cannot'} do its part`, act });
+      probabilities.push({ who, step: `${name} ${canCommit ? 'can' : 'cannot'} do its part`, act });
     }
   }
-  return chances;
+  return probabilities;
 }
 
-export function beginning(rules: CommitRules): Chance {
+export function beginning(rules: CommitRules): Random {
   const act = (next: Place): readonly CommitEffect[] => {
     const { coordination, effects } = beginCoordination(rules);
     next.begun = true;
@@ -149,7 +149,7 @@ export function beginning(rules: CommitRules): Chance {
   return { who: COORDINATOR, step: 'a transaction begins', act };
 }
 
-export function timeout(rules: CommitRules, who: number): Chance {
+export function timeout(rules: CommitRules, who: number): Random {
   return {
     who,
     step: `${nameOf(who)} has waited too long`,
@@ -157,7 +157,7 @@ export function timeout(rules: CommitRules, who: number): Chance {
   };
 }
 
-export function arrival(rules: CommitRules, from: number, to: number, says: CommitMessage): Chance {
+export function arrival(rules: CommitRules, from: number, to: number, says: CommitMessage): Random {
   const act = (next: Place) =>
     machineOf(next, to).up ? happen(next, rules, to, { type: 'hears', from, says }) : [];
   return { who: to, step: `${nameOf(to)} hears ${says} from ${nameOf(from)}`, act };

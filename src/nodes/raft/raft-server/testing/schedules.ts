@@ -4,7 +4,7 @@ import { at, during } from '../../../../kernel/testing/tiny';
 import { serverIds, type ClusterParts } from './cluster';
 
 /** A small random generator for tests: numbers on [0, 1). */
-export function chanceOf(seed: number): () => number {
+export function randomOf(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) | 0;
@@ -20,34 +20,34 @@ export type Schedule = {
 };
 
 type Fault = (
-  chance: () => number,
+  random: () => number,
   servers: readonly string[],
 ) => [action: string, target: string, arg?: number];
 
-function one<T>(chance: () => number, from: readonly T[]): T {
-  return from[Math.floor(chance() * from.length)];
+function one<T>(random: () => number, from: readonly T[]): T {
+  return from[Math.floor(random() * from.length)];
 }
 
-function linkOf(chance: () => number, servers: readonly string[]): string {
-  const from = one(chance, servers);
+function linkOf(random: () => number, servers: readonly string[]): string {
+  const from = one(random, servers);
   const to = one(
-    chance,
+    random,
     servers.filter((id) => id !== from),
   );
-  return `${from}${chance() < 0.5 ? '->' : '<->'}${to}`;
+  return `${from}${random() < 0.5 ? '->' : '<->'}${to}`;
 }
 
 const FAULTS: Readonly<Record<string, Fault>> = {
-  crash: (chance, servers) => ['crash', one(chance, servers)],
-  pause: (chance, servers) => ['pause', one(chance, servers)],
-  loss: (chance, servers) => ['loss', linkOf(chance, servers), 0.1 + 0.6 * chance()],
-  duplicate: (chance, servers) => ['duplicate', linkOf(chance, servers), 0.5],
-  reorder: (chance, servers) => ['reorder', linkOf(chance, servers), 0.5],
-  cut: (chance, servers) => ['cut', linkOf(chance, servers)],
-  isolate: (chance, servers) => ['isolate', one(chance, servers)],
-  skew: (chance, servers) => ['skew', one(chance, servers), Math.round((chance() - 0.5) * 800_000)],
-  partition: (chance, servers) => {
-    const side = servers.filter(() => chance() < 0.5);
+  crash: (random, servers) => ['crash', one(random, servers)],
+  pause: (random, servers) => ['pause', one(random, servers)],
+  loss: (random, servers) => ['loss', linkOf(random, servers), 0.1 + 0.6 * random()],
+  duplicate: (random, servers) => ['duplicate', linkOf(random, servers), 0.5],
+  reorder: (random, servers) => ['reorder', linkOf(random, servers), 0.5],
+  cut: (random, servers) => ['cut', linkOf(random, servers)],
+  isolate: (random, servers) => ['isolate', one(random, servers)],
+  skew: (random, servers) => ['skew', one(random, servers), Math.round((random() - 0.5) * 800_000)],
+  partition: (random, servers) => {
+    const side = servers.filter(() => random() < 0.5);
     const others = servers.filter((id) => !side.includes(id));
     return side.length > 0 && others.length > 0
       ? ['partition', `${side.join(',')} | ${others.join(',')}`]
@@ -57,18 +57,18 @@ const FAULTS: Readonly<Record<string, Fault>> = {
 
 /** A cluster and its faults up to a time. Every seed leaves out some kinds of faults. */
 export function scheduleOf(seed: number, untilMs: number): Schedule {
-  const chance = chanceOf(seed);
-  const servers = serverIds(chance() < 0.5 ? 3 : 5);
-  const kinds = Object.values(FAULTS).filter(() => chance() < 0.6);
+  const random = randomOf(seed);
+  const servers = serverIds(random() < 0.5 ? 3 : 5);
+  const kinds = Object.values(FAULTS).filter(() => random() < 0.6);
   const inputs: Input[] = [];
-  for (let count = 3 + Math.floor(chance() * 9); count > 0 && kinds.length > 0; count--) {
-    const [action, target, ...args] = one(chance, kinds)(chance, servers);
-    const fromMs = Math.floor(chance() * untilMs);
-    const toMs = Math.min(untilMs, fromMs + 50 + Math.floor(chance() * 900));
+  for (let count = 3 + Math.floor(random() * 9); count > 0 && kinds.length > 0; count--) {
+    const [action, target, ...args] = one(random, kinds)(random, servers);
+    const fromMs = Math.floor(random() * untilMs);
+    const toMs = Math.min(untilMs, fromMs + 50 + Math.floor(random() * 900));
     const values = args.filter((arg) => arg !== undefined);
     inputs.push({ ...during(fromMs, toMs, action, target, ...values), id: `f${count}` });
   }
-  const reads = one(chance, ['log', 'readIndex']);
+  const reads = one(random, ['log', 'readIndex']);
   return {
     parts: {
       seed,
@@ -76,14 +76,14 @@ export function scheduleOf(seed: number, untilMs: number): Schedule {
       clients: 2,
       server: {
         reads,
-        preVote: chance() < 0.5,
-        checkQuorum: chance() < 0.5,
-        conflictHints: chance() < 0.5,
-        snapshotEntries: one(chance, [0, 0, 5, 20]),
-        diskMs: one(chance, [0, 0, 3]),
+        preVote: random() < 0.5,
+        checkQuorum: random() < 0.5,
+        conflictHints: random() < 0.5,
+        snapshotEntries: one(random, [0, 0, 5, 20]),
+        diskMs: one(random, [0, 0, 3]),
       },
       client: { thinkTimeMs: 40, attemptTimeoutMs: 200, giveUpAfterMs: 1500, keys: 2 },
-      link: { latencyMs: 5, ordered: chance() < 0.5 },
+      link: { latencyMs: 5, ordered: random() < 0.5 },
     },
     inputs,
   };
@@ -126,18 +126,18 @@ export const FIGURE_8: Schedule = {
  * others.
  */
 export function upheavalOf(seed: number): Schedule {
-  const chance = chanceOf(seed);
+  const random = randomOf(seed);
   const servers = serverIds(5);
   const inputs: Input[] = [];
   for (let ms = 100; ms < 2_000; ms += 60) {
-    const leader = one(chance, servers);
+    const leader = one(random, servers);
     inputs.push(at(ms, 'do', leader, 'forceTimeout'), at(ms + 15, 'do', leader, 'forceTimeout'));
-    const side = servers.filter((id) => id === leader || chance() < 0.3);
+    const side = servers.filter((id) => id === leader || random() < 0.3);
     const others = servers.filter((id) => !side.includes(id));
-    const cutMs = ms + 11 + Math.floor(chance() * 25);
+    const cutMs = ms + 11 + Math.floor(random() * 25);
     if (others.length > 0)
       inputs.push(during(cutMs, ms + 58, 'partition', `${side.join(',')} | ${others.join(',')}`));
-    if (chance() < 0.7) inputs.push(during(ms + 45, ms + 60 + Math.floor(chance() * 100), 'crash', leader));
+    if (random() < 0.7) inputs.push(during(ms + 45, ms + 60 + Math.floor(random() * 100), 'crash', leader));
   }
   return {
     parts: {
