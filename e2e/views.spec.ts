@@ -102,7 +102,7 @@ test('why of a lost request leads to the crash, lit everywhere, and Esc leaves i
   await expect(node(page, 's2').locator('[class*=unlit]')).toHaveCount(0);
 });
 
-test('why of a node and of a change of mode @slow', async ({ page }) => {
+test('why of a node and of a change of state @slow', async ({ page }) => {
   await openAt(page, 'circuit-breaker', 4, [1_000_000, 'crash', 'dependency']);
   await expect(node(page, 'caller')).toContainText('open');
   await inspect(page, 'caller');

@@ -1,6 +1,6 @@
 /** The only context object. It always represents the node whose handler runs. */
 import { cancelCall, startCall } from './calls';
-import type { CallOptions, Context, ModeChange, PolicyUse } from './contract';
+import type { CallOptions, Context, StateChange, PolicyUse } from './contract';
 import { sample, sampleZipf, type Distribution, type ZipfTable } from './distributions';
 import { startAnew } from './faults';
 import { localTimeUs } from './lifecycle';
@@ -303,14 +303,14 @@ export class NodeContext implements Context {
     this.sim.watch.stateChanged();
   }
 
-  changeMode(change: Omit<ModeChange, 'atUs' | 'epoch'>, machine = '', epoch?: number): ModeChange {
+  changeState(change: Omit<StateChange, 'atUs' | 'epoch'>, machine = '', epoch?: number): StateChange {
     const { node, sim } = this;
     const noted = sim.noteChange(node, machine, change, epoch);
     if (machine !== '') return noted;
     node.lastChange = noted;
     if (change.from !== change.to) {
       node.mode = change.to;
-      node.modeSinceUs = sim.world.nowUs;
+      node.stateSinceUs = sim.world.nowUs;
     }
     return recordChange(sim.world.nowUs, change, epoch);
   }

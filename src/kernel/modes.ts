@@ -1,16 +1,16 @@
-import type { ModeChange } from './contract';
+import type { StateChange } from './contract';
 
 /**
- * Makes the record of a change of mode, with its time and epoch. The fields are named one by one, because spreading
+ * Makes the record of a change of state, with its time and epoch. The fields are named one by one, because spreading
  * the argument would make every record slow.
  */
 export function recordChange(
   atUs: number,
-  { event, from, to, guard, refused, routine }: Omit<ModeChange, 'atUs' | 'epoch'>,
+  { event, from, to, guard, refused, routine }: Omit<StateChange, 'atUs' | 'epoch'>,
   epoch: number | undefined,
-): ModeChange {
+): StateChange {
   const own = refused.map((one) => ({ guard: one.guard, to: one.to }));
-  const record: ModeChange =
+  const record: StateChange =
     epoch === undefined
       ? { atUs, event, from, to, guard, refused: own }
       : { atUs, event, from, to, guard, refused: own, epoch };

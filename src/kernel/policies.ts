@@ -1,6 +1,6 @@
 /** The policies of a node's calls: their storage, and the one context object that all of them share. */
 import type { CallTimer } from './events';
-import type { ModeChange, PolicyUse } from './contract';
+import type { StateChange, PolicyUse } from './contract';
 import { defaultParams, type ParamValues } from './params';
 import { POLICY_ORDER, type AnyPolicyKind, type PolicyContext } from './policy';
 import {
@@ -48,7 +48,7 @@ export function usePolicies(sim: Simulation, node: SimNode, key: string, uses: r
       params: filled,
       state: null,
       lastChange: null,
-      modeSinceUs: sim.world.nowUs,
+      stateSinceUs: sim.world.nowUs,
       passed: null,
       stream: -1,
     };
@@ -118,7 +118,7 @@ export class CallPolicyContext implements PolicyContext {
   get isHeard(): boolean {
     return this.sim.heard !== null;
   }
-  get lastChange(): ModeChange | null {
+  get lastChange(): StateChange | null {
     return this.policy.lastChange;
   }
 
@@ -156,10 +156,10 @@ export class CallPolicyContext implements PolicyContext {
     return purpose === 'wait' && moveEvent(queue, waiting.next, nowUs);
   }
 
-  changeMode(change: Omit<ModeChange, 'atUs'>): void {
+  changeState(change: Omit<StateChange, 'atUs'>): void {
     const { sim, node, policy, key } = this;
     policy.lastChange = sim.noteChange(node, `${key}/${policy.id}`, change);
-    if (change.from !== change.to) policy.modeSinceUs = sim.world.nowUs;
+    if (change.from !== change.to) policy.stateSinceUs = sim.world.nowUs;
   }
 
   log(text: string, facts?: NoteFacts): void {

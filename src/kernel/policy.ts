@@ -4,7 +4,7 @@
  * in.
  */
 import type { PolicyName } from './kinds';
-import type { MachineView, ModeChange } from './contract';
+import type { MachineView, StateChange } from './contract';
 import type { Answers, Until } from './narration';
 import type { NodeId, Status } from './message';
 import type { ParamSpecs, ParamsOf } from './params';
@@ -79,14 +79,14 @@ export interface PolicyContext<P extends ParamSpecs = ParamSpecs> {
   cancelTimer(handle: EventHandle): void;
   /** Lets a waiting call ask the policies again now; false when the call no longer waits. */
   askAgain(call: number): boolean;
-  changeMode(change: Omit<ModeChange, 'atUs'>): void;
+  changeState(change: Omit<StateChange, 'atUs'>): void;
   log(text: string, facts?: NoteFacts): void;
   /** Tells a step of the policy. `say` is called only while somebody steps through the run. */
   step<F>(say: Wording<F>, fact: F): void;
   /** Somebody steps through the run. Facts that cost time are needed only then. Nothing else may depend on it. */
   readonly isHeard: boolean;
   /** The last step of the policy's machine. */
-  readonly lastChange: ModeChange | null;
+  readonly lastChange: StateChange | null;
 }
 
 /** One kind of policy. */

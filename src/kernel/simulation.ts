@@ -2,7 +2,7 @@
 import { onCallTimer, onReply } from './calls';
 import { NodeContext } from './context';
 import { CallPolicyContext } from './policies';
-import type { AnyNodeKind, ModeChange } from './contract';
+import type { AnyNodeKind, StateChange } from './contract';
 import { REPLY_DELIVERED } from './invariant';
 import { hashWord, traceHashHex, type TraceHash } from './hash';
 import { EVENT, eventMeta, KIND_BITS, KIND_MASK, type CallTimer, type NextEvent } from './events';
@@ -45,7 +45,7 @@ export class Simulation {
   readonly model: Model;
   world: World;
   recorder: Recorder | null;
-  readonly happenings: Happenings = { modeChanges: 0, inputs: 0, invariantsBroken: 0, delivered: null };
+  readonly happenings: Happenings = { stateChanges: 0, inputs: 0, invariantsBroken: 0, delivered: null };
   /** Called with a sentence when an input could not be carried out. */
   onRefusal: ((input: Input, sentence: string) => void) | null = null;
   /** Called when a logical request begins at a node, without a status, and when it ends. */
@@ -179,11 +179,11 @@ export class Simulation {
 
   private handle(untilUs: number, limit: number, toChange: boolean): number {
     const { world, happenings } = this;
-    const changes = happenings.modeChanges + happenings.invariantsBroken;
+    const changes = happenings.stateChanges + happenings.invariantsBroken;
     const { queue, nodes } = world;
     const before = world.events;
     for (let left = limit; left > 0;) {
-      if (toChange && happenings.modeChanges + happenings.invariantsBroken !== changes) break;
+      if (toChange && happenings.stateChanges + happenings.invariantsBroken !== changes) break;
       const slot = earliest(queue);
       const atUs = slot < 0 ? PARKED_US : queue.records[slot * STRIDE + AT];
       if (this.edgeUs <= atUs && this.edgeUs < PARKED_US) {
@@ -320,15 +320,15 @@ export class Simulation {
     this.emitUnhashed(ENTRY.log, node, note);
   }
 
-  /** Records a change of mode, or an event that was refused. `machine` is empty for the mode of the node itself. */
+  /** Records a change of state, or an event that was refused. `machine` is empty for the mode of the node itself. */
   noteChange(
     node: SimNode,
     machine: string,
-    change: Omit<ModeChange, 'atUs' | 'epoch'>,
+    change: Omit<StateChange, 'atUs' | 'epoch'>,
     epoch?: number,
-  ): ModeChange {
+  ): StateChange {
     const full = recordChange(this.world.nowUs, change, epoch);
-    if (change.from !== change.to) this.happenings.modeChanges++;
+    if (change.from !== change.to) this.happenings.stateChanges++;
     const subject = { $shared: true, machine, change: full };
     const { names } = this.model;
     this.emit(ENTRY.mode, node.index, names.hashRare(machine) + names.hashRare(change.to), subject);

@@ -200,7 +200,7 @@ describe('hash', () => {
           ms,
           (ctx) => {
             ctx.send('b', 'note', { body });
-            ctx.changeMode({ event: 'e', from: 'x', to: mode, guard: '', refused: [] });
+            ctx.changeState({ event: 'e', from: 'x', to: mode, guard: '', refused: [] });
             ctx.log(text);
           },
         ],

@@ -50,7 +50,7 @@ describe('kill beside crash', { timeout: 60_000 }, () => {
       const { nodes } = runFor(raft, 3, { knobs }).sim.world;
       const inputs = nodes.filter(({ mode }) => mode === 'leader').map(({ id }) => `3s ${fault} ${id}`);
       expect(inputs).toHaveLength(1);
-      return runFor(raft, 6, { knobs, inputs }).sim.world.nodes.map(({ mode, modeSinceUs }) => [
+      return runFor(raft, 6, { knobs, inputs }).sim.world.nodes.map(({ mode, stateSinceUs: modeSinceUs }) => [
         mode,
         modeSinceUs,
       ]);

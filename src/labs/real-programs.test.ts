@@ -67,8 +67,8 @@ describe('HAProxy', PATIENT, () => {
     const knobs = { ...NEAR, 'lb.probeIntervalFrom': 'end' };
     const found = Array.from(runsOf(balancing, knobs, SEEDS, 3, 0.5), (run) => {
       const { happenings } = run.give(`0s ${fault} s2`).sim;
-      const before = happenings.modeChanges;
-      return [run.until(() => happenings.modeChanges > before), run.goTo(6).count(...FAILED)];
+      const before = happenings.stateChanges;
+      return [run.until(() => happenings.stateChanges > before), run.goTo(6).count(...FAILED)];
     });
     expectWithin(
       `HAProxy ${fault}, out`,

@@ -320,8 +320,8 @@ export type {
   ChartEdge,
   Glyph,
   MachineView,
-  ModeChange,
-  ModeChart,
+  StateChange,
+  StateChart,
   NodeView,
   Tone,
 } from '../kernel/contract';

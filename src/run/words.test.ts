@@ -51,13 +51,13 @@ function everything() {
     [
       30,
       (ctx) => {
-        ctx.changeMode({ event: 'failure', from: 'closed', to: 'open', guard: 'tooMany', refused: [] });
+        ctx.changeState({ event: 'failure', from: 'closed', to: 'open', guard: 'tooMany', refused: [] });
       },
     ],
     [
       31,
       (ctx) => {
-        ctx.changeMode(
+        ctx.changeState(
           {
             event: 'tick',
             from: 'open',
@@ -67,7 +67,7 @@ function everything() {
           },
           'b/breaker',
         );
-        ctx.changeMode({ event: 'tick', from: 'open', to: 'open', guard: '', refused: [] }, 'b/breaker');
+        ctx.changeState({ event: 'tick', from: 'open', to: 'open', guard: '', refused: [] }, 'b/breaker');
       },
     ],
     [40, (ctx) => ctx.call('b', 'request', { ends: 'failed' }, { request: ctx.beginRequest() })],

@@ -1,7 +1,7 @@
 /** Describes the trace in words: one sentence per row, in the terms of the simulated system. */
 import { seeksCase } from '../kernel/invariant';
 import type { CallTimer } from '../kernel/events';
-import type { ModeChange, Tone } from '../kernel/contract';
+import type { StateChange, Tone } from '../kernel/contract';
 import type { Edge } from '../kernel/faults';
 import { COMES_BACK, type LifeEntry } from '../kernel/lifecycle';
 import type { LossReason, LostMessage, Message, Named } from '../kernel/message';
@@ -98,7 +98,7 @@ export function describe(
     case 'input':
       return describeInput(model, entry.subject as Edge);
     case 'mode':
-      return describeMode(id, entry.subject as { machine: string; change: ModeChange }, node);
+      return describeState(id, entry.subject as { machine: string; change: StateChange }, node);
     case 'log':
       return { text: saidBy(id, (entry.subject as Note).text), tone: 'warn', node };
     case 'node':
@@ -148,9 +148,9 @@ function describeInput(model: Model, edge: Edge): { text: string; tone: Tone; no
   return { text: (edge.ends ? ends : begins) + words, tone: 'chosen', node };
 }
 
-function describeMode(
+function describeState(
   id: string,
-  { machine, change }: { machine: string; change: ModeChange },
+  { machine, change }: { machine: string; change: StateChange },
   node: string | null,
 ): { text: string; tone: Tone; node: string | null } {
   const key = machine.split('/')[0];

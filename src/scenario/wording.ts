@@ -12,7 +12,7 @@ export function withArticle(words: string): string {
   return `${/^([aeiou]|HTTP)/i.test(words) ? 'an' : 'a'} ${words}`;
 }
 
-/** A change of mode in words for users: `open → half-open`. */
+/** A change of state in words for users: `open → half-open`. */
 export function moveWords({ from, to }: { from: string; to: string }): string {
   return `${spell(from, '-')} → ${spell(to, '-')}`;
 }

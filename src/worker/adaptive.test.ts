@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { AdaptivePace } from './adaptive';
 import { rigWithRun } from './testing/rig';
 
-const quietly = { modeChanges: 0, inputs: 0, invariantsBroken: 0, delivered: null };
+const quietly = { stateChanges: 0, inputs: 0, invariantsBroken: 0, delivered: null };
 
 describe('adaptive pace', () => {
   it('is the pace asked for while things happen and none of them matters', () => {
@@ -13,7 +13,7 @@ describe('adaptive pace', () => {
 
   it('is slow just after something that matters, and then less and less so', () => {
     const pace = new AdaptivePace();
-    pace.look({ ...quietly, modeChanges: 1 });
+    pace.look({ ...quietly, stateChanges: 1 });
     const factors = Array.from({ length: 200 }, () => pace.factor(16, 5));
     expect(factors[0]).toBeLessThan(0.3);
     expect(factors).toEqual([...factors].sort((a, b) => a - b));

@@ -43,6 +43,6 @@ export class AdaptivePace {
   }
 }
 
-function countOf({ modeChanges, inputs, invariantsBroken }: Happenings): number {
+function countOf({ stateChanges: modeChanges, inputs, invariantsBroken }: Happenings): number {
   return modeChanges + inputs + invariantsBroken;
 }

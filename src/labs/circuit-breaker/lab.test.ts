@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
 import { entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
@@ -41,10 +41,10 @@ function entriesOf({ recorder }: Session): TraceEntry[] {
   return Array.from({ length: entryCount(recorder) }, (_, index) => entryAt(recorder, index));
 }
 
-function changesOf(session: Session): ModeChange[] {
+function changesOf(session: Session): StateChange[] {
   return entriesOf(session)
     .filter(({ kind }) => kind === 'mode')
-    .map(({ subject }) => (subject as { change: ModeChange }).change);
+    .map(({ subject }) => (subject as { change: StateChange }).change);
 }
 
 const moves = (session: Session): string[] =>
@@ -252,12 +252,12 @@ describe('the live statechart', () => {
   });
 });
 
-/** The number of calls that the caller sent between two changes of mode. */
+/** The number of calls that the caller sent between two changes of state. */
 function sentByMode(session: Session): { mode: string; sent: number }[] {
   const stretches = [{ mode: 'closed', sent: 0 }];
   for (const { kind, subject } of entriesOf(session)) {
     if (kind === 'mode') {
-      const { from, to } = (subject as { change: ModeChange }).change;
+      const { from, to } = (subject as { change: StateChange }).change;
       if (from !== to) stretches.push({ mode: to, sent: 0 });
     }
     if (kind !== 'send') continue;

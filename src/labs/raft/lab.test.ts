@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import type { Message } from '../../kernel/message';
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import { US_PER_S } from '../../kernel/time';
 import { entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';
@@ -67,11 +67,11 @@ function said(session: Session): { atUs: number; from: string; to: string; messa
 }
 
 /** The changes of role, each with its server. */
-function changes(session: Session): (ModeChange & { server: string })[] {
+function changes(session: Session): (StateChange & { server: string })[] {
   return entriesOf(session)
     .filter(({ kind }) => kind === 'mode')
     .map(({ subject, node }) => {
-      const { change } = subject as { change: ModeChange };
+      const { change } = subject as { change: StateChange };
       return { ...change, server: session.sim.world.nodes[node].id };
     });
 }

@@ -1,6 +1,6 @@
 /** Results that this lab must show in addition to its experiments. */
 import { describe, expect, it } from 'vitest';
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import { standings } from '../../kernel/invariant';
 import { isGood, type Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
@@ -48,7 +48,7 @@ describe('GT 14.3: a failover, by the event log', BUSY, () => {
   it('recovery time is detection, promotion and warm-up, to the microsecond', () => {
     const changes = entriesOf(sim, 'mode').map(({ atUs, subject }) => ({
       atUs,
-      to: (subject as { change: ModeChange }).change.to,
+      to: (subject as { change: StateChange }).change.to,
     }));
     const whenUs = (mode: string): number => changes.find(({ to }) => to === mode)?.atUs ?? NaN;
     const [lostUs, toldUs] = [whenUs('choosing'), whenUs('warmingUp')];

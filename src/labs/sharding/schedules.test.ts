@@ -7,7 +7,7 @@ import { conservationProblems } from '../../kernel/testing/conservation';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf, type World } from '../../kernel/world';
 import type { PlannerState } from '../../nodes/sharding/shard-planner/index';
-import type { MoveMode } from '../../patterns/sharding/index';
+import type { MoveStateName } from '../../patterns/sharding/index';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';
@@ -69,7 +69,7 @@ function plannerOf(world: World): PlannerState['durable'] {
 
 describe(`${SCHEDULES} random schedules around a split`, { timeout: 120_000 }, () => {
   it('lose no acknowledged write, and end with one owner for every key', () => {
-    const struck = new Map<MoveMode, number>();
+    const struck = new Map<MoveStateName, number>();
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const { knobs, inputs } = scheduleOf(seed);
       const says = () => `seed ${seed}: ${inputs.join('; ')} ${JSON.stringify(knobs)}`;

@@ -1,5 +1,5 @@
 /** Runs of a lab with their whole trace. */
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt, entryCount, type EntryKind, type TraceEntry } from '../../kernel/trace';
@@ -32,11 +32,11 @@ export function entriesOf({ recorder }: Simulation, kind: EntryKind): TraceEntry
 }
 
 /**
- * The changes of mode of a machine such as `s2` or `s2/circuit-breaker`: `7400 healthy unhealthy`, in milliseconds.
+ * The changes of state of a machine such as `s2` or `s2/circuit-breaker`: `7400 healthy unhealthy`, in milliseconds.
  */
 export function changesOf(sim: Simulation, name: string): string[] {
   return entriesOf(sim, 'mode').flatMap(({ atUs, subject }) => {
-    const { machine, change } = subject as { machine: string; change: ModeChange };
+    const { machine, change } = subject as { machine: string; change: StateChange };
     if (machine !== name || change.from === change.to) return [];
     return [`${atUs / US_PER_MS} ${change.from} ${change.to}`];
   });

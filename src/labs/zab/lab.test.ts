@@ -3,7 +3,7 @@
  * Source of P-7, P-17: computed from the protocol of F. Junqueira, B. Reed and M. Serafini, *Zab*, DSN 2011.
  */
 import { describe, expect, it } from 'vitest';
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import { standings } from '../../kernel/invariant';
 import { diskOf, stateOf } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
@@ -40,7 +40,7 @@ function sent(session: Session): Message[] {
 /** The times at which servers have entered one of some modes. */
 function enteredMs(session: Session, ...modes: string[]): number[] {
   return entriesOf(session.sim, 'mode').flatMap(({ subject, atUs }) => {
-    const { from, to } = (subject as { change: ModeChange }).change;
+    const { from, to } = (subject as { change: StateChange }).change;
     return from !== to && modes.includes(to) ? [atUs / US_PER_MS] : [];
   });
 }

@@ -4,8 +4,8 @@ import type {
   AppendLog,
   Context,
   MachineView,
-  ModeChange,
-  ModeChart,
+  StateChange,
+  StateChart,
   NoteMeaning,
   Received,
   Shared,
@@ -206,7 +206,7 @@ export type Followed = {
   transaction: number;
   mode: string;
   sinceUs: number;
-  last: ModeChange | null;
+  last: StateChange | null;
 };
 
 export function followNothing(): Followed {
@@ -222,13 +222,13 @@ export function follow(followed: Followed, transaction: number, mode: string, no
 export function changeBy<Mode extends string, Event extends { type: string }>(
   { from, event, step }: InputResult<Mode, Event>,
   atUs: number,
-): ModeChange | null {
+): StateChange | null {
   return event === null || step === null ? null : { ...changeOf(from, event, step), atUs };
 }
 
 /** Shows a step of the machine. An important step also goes into the trace. */
 export function showResult<Mode extends string, Event extends { type: string }>(
-  ctx: Pick<Context, 'nowUs' | 'changeMode'>,
+  ctx: Pick<Context, 'nowUs' | 'changeState'>,
   followed: Followed,
   result: InputResult<Mode, Event>,
   isNews: boolean,
@@ -239,14 +239,14 @@ export function showResult<Mode extends string, Event extends { type: string }>(
     followed.mode = change.to;
     followed.sinceUs = ctx.nowUs;
   }
-  if (isNews && change.from !== change.to) followed.last = ctx.changeMode(change, 'transaction');
+  if (isNews && change.from !== change.to) followed.last = ctx.changeState(change, 'transaction');
   else followed.last = change;
 }
 
 export function machineOf(
   { mode, sinceUs, last }: Omit<Followed, 'transaction'>,
   title: string,
-  chart: ModeChart,
+  chart: StateChart,
   options: string[],
 ): MachineView[] {
   return [

@@ -2,8 +2,8 @@
 import type {
   CommitMessage,
   CommitRecord,
-  CoordinatorMode,
-  ParticipantMode,
+  CoordinatorStateName,
+  ParticipantStateName,
 } from '../../patterns/two-phase-commit/index';
 
 export type Transactions = {
@@ -50,7 +50,7 @@ type CommitterPicture = {
 export type OpenTransaction = {
   id: number;
   row: number;
-  mode: CoordinatorMode | ParticipantMode;
+  mode: CoordinatorStateName | ParticipantStateName;
   sinceUs: number;
   /** The participant is in doubt, and had to ask for the decision. */
   blocked: boolean;

@@ -11,7 +11,7 @@ import type {
   Handler,
   Handlers,
   MachineView,
-  ModeChange,
+  StateChange,
   ParamSpecs,
   Timer,
 } from '../../kernel/index';
@@ -35,7 +35,7 @@ export type Leasing = {
   lease: Lease;
   /** The name of the lock. */
   lock: string;
-  lastChange: ModeChange | null;
+  lastChange: StateChange | null;
   /** The lease is taken and released with each piece of work, so its changes are normal. */
   isRoutine: boolean;
   /** Number of the logical request that waits for the lease or has it; 0 for none. */
@@ -71,7 +71,7 @@ type Owner = Pick<
   | 'below'
   | 'call'
   | 'cancelTimer'
-  | 'changeMode'
+  | 'changeState'
   | 'clockUs'
   | 'count'
   | 'gauge'
@@ -97,7 +97,7 @@ function note(ctx: Owner, leasing: Leasing, change: ReturnType<typeof letGo>): v
   const { lease } = leasing;
   const isWanted = lease.mode !== 'without' || change.event === 'letGo';
   const routine = leasing.isRoutine && isWanted;
-  leasing.lastChange = ctx.changeMode({ ...change, routine }, '', lease.token ?? undefined);
+  leasing.lastChange = ctx.changeState({ ...change, routine }, '', lease.token ?? undefined);
   ctx.gauge('holding', lease.mode === 'holding' ? 1 : 0);
   if (lease.mode === 'without') {
     ctx.cancelTimer(leasing.next);

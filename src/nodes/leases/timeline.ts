@@ -1,6 +1,6 @@
 /** What an observer knows of leases: those that a lock service has granted, and those that a holder believes in. */
 import { diskOf, US_PER_MS } from '../../kernel/index';
-import type { LifeEntry, Message, ModeChange, SeenNode } from '../../kernel/index';
+import type { LifeEntry, Message, StateChange, SeenNode } from '../../kernel/index';
 import { majorityOf, type Grant, type Lease as Believed } from '../../patterns/lease/index';
 import type { Watched } from '../serving/details/contract';
 import type { Lease, LeaseSpan } from '../serving/details/lease';
@@ -107,9 +107,9 @@ function heldBy({ node, recent, nowUs }: Watched, lease: Believed | null): Belie
   const knownUs = recent().at(0)?.atUs ?? 0;
   for (const { kind, subject, atUs } of entriesOf(node, recent)) {
     if (kind !== 'mode' && kind !== 'node') continue;
-    const change = kind === 'mode' ? (subject as { change: ModeChange }).change : null;
+    const change = kind === 'mode' ? (subject as { change: StateChange }).change : null;
     if (!change && !goesDown(subject)) continue;
-    const { from, to, epoch, event }: Partial<ModeChange> = change ?? {};
+    const { from, to, epoch, event }: Partial<StateChange> = change ?? {};
     if (from === 'holding' && all.length === 0) all.push({ fromUs: knownUs, untilUs: nowUs, isOpen: true });
     const last = all.at(-1);
     if (last?.isOpen && to !== 'holding')
@@ -120,7 +120,7 @@ function heldBy({ node, recent, nowUs }: Watched, lease: Believed | null): Belie
   const over = all.filter(({ isOpen }) => !isOpen);
   if (lease?.mode !== 'holding') return over;
   const untilUs = Math.max(nowUs, trueTimeUs(node, lease.trustedUntilUs));
-  return [...over, { token: lease.token ?? undefined, fromUs: node.modeSinceUs, untilUs, isOpen: true }];
+  return [...over, { token: lease.token ?? undefined, fromUs: node.stateSinceUs, untilUs, isOpen: true }];
 }
 
 /** What a holder says while it is right, and when it is wrong; each from the longest to the shortest. */

@@ -2,14 +2,14 @@
  * The idempotency key whose machine the statechart shows. It is the last changed one; a key with repeated requests
  * stays longer.
  */
-import type { MachineView, ModeChange } from '../../kernel/index';
-import { keyChart, type KeyMode, type KeyStore } from '../../patterns/idempotency/index';
+import type { MachineView, StateChange } from '../../kernel/index';
+import { keyChart, type KeyStateName, type KeyStore } from '../../patterns/idempotency/index';
 
 export type FollowedKey = {
   key: string;
   mode: string;
   sinceUs: number;
-  last: ModeChange | null;
+  last: StateChange | null;
   /** Until this time, only news about a repeated request replaces the key. */
   heldUntilUs: number;
 };
@@ -18,7 +18,7 @@ export type FollowedKey = {
 const HELD_US = 2_000_000;
 
 export function followNone(): FollowedKey {
-  return { key: '', mode: 'unknown' satisfies KeyMode, sinceUs: 0, last: null, heldUntilUs: 0 };
+  return { key: '', mode: 'unknown' satisfies KeyStateName, sinceUs: 0, last: null, heldUntilUs: 0 };
 }
 
 /** A key of the store has changed. */

@@ -2,7 +2,7 @@
  * The data about sagas that views may read, from an orchestrator or from participants of choreographed sagas. This
  * file has only types.
  */
-import type { HoldingState, SagaMode, SagaStep, StepState } from '../../patterns/saga/index';
+import type { HoldingState, SagaStateName, SagaStep, StepState } from '../../patterns/saga/index';
 
 export type Sagas = { name: 'sagas'; ask: null; picture: OrchestratorPicture | ParticipantPicture };
 
@@ -18,7 +18,7 @@ export type OrchestratorPicture = {
 
 export type SagaView = {
   id: number;
-  mode: SagaMode;
+  mode: SagaStateName;
   steps: readonly StepState[];
   /** The time at which each step entered its state. */
   stepAtUs: readonly number[];

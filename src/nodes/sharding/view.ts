@@ -1,5 +1,5 @@
 /** The data that views may read of a planner and its shards. Types only. */
-import type { MoveMode } from '../../patterns/sharding/index';
+import type { MoveStateName } from '../../patterns/sharding/index';
 
 export type ShardMap = {
   name: 'shard-map';
@@ -26,7 +26,7 @@ export type ShardMapPicture = {
 export type MoveView = {
   from: string;
   to: string;
-  mode: MoveMode;
+  mode: MoveStateName;
   total: number;
   copied: number;
   /** The part of the rows that has gone over. */

@@ -3,8 +3,8 @@
  * and waits. Then it allows a few trial calls, and closes when they succeed.
  * @see Michael Nygard, Release It!, chapter "Stability Patterns"
  */
-import { changeOf, nextMode, type Change } from '../machine/index';
-import { compiled, type BreakerEvent, type BreakerMode } from './machine';
+import { changeOf, nextState, type Change } from '../machine/index';
+import { compiled, type BreakerEvent, type BreakerStateName } from './machine';
 import { OUTCOME, outcomeOf } from './outcome';
 import { sameSettings, type BreakerSettings } from './settings';
 import { closedWindow, count, judgeClosed, judgeTrials, trialWindow, type SlidingWindow } from './trip-rule';
@@ -12,11 +12,11 @@ import { closedWindow, count, judgeClosed, judgeTrials, trialWindow, type Slidin
 /** A breaker: plain data. */
 export type Breaker = {
   settings: BreakerSettings;
-  mode: BreakerMode;
-  /** The time of the last change of mode. */
+  mode: BreakerStateName;
+  /** The time of the last change of state. */
   sinceUs: number;
   /**
-   * Grows with every change of mode. A call stores it when it starts; the result of a call from another generation is
+   * Grows with every change of state. A call stores it when it starts; the result of a call from another generation is
    * not counted.
    */
   generation: number;
@@ -39,7 +39,7 @@ export type Admission = {
 
 /** The effect of a result on the breaker, and the record of this effect. */
 export type Counted = {
-  /** The call was sent before the last change of mode, so its result does not count. */
+  /** The call was sent before the last change of state, so its result does not count. */
   readonly ignored: boolean;
   readonly change: Change | null;
 };
@@ -53,7 +53,7 @@ const IGNORED: Counted = { ignored: true, change: null };
 export function createBreaker(settings: BreakerSettings, nowUs: number): Breaker {
   return {
     settings: { ...settings },
-    mode: compiled.chart.initial as BreakerMode,
+    mode: compiled.chart.initial as BreakerStateName,
     sinceUs: nowUs,
     generation: 1,
     window: closedWindow(settings, nowUs),
@@ -76,7 +76,7 @@ export function admitCall(breaker: Breaker, nowUs: number): Admission {
     openTimeIsOver: halfOpenBy === 'nextCall' && nowUs >= breaker.sinceUs + openTimeUs,
     permitIsFree: letEveryoneIn || breaker.permitsUsed < halfOpenPermits,
   };
-  const step = nextMode(compiled, mode, event);
+  const step = nextState(compiled, mode, event);
   if (step.to !== mode) enter(breaker, step.to, nowUs);
   if (step.taken) breaker.permitsUsed++;
   return { letThrough: step.taken, change: changeOf(mode, event, step) };
@@ -106,7 +106,7 @@ export function countResult(
   const good = outcome === OUTCOME.ok;
   if (mode === 'closed' && good && settings.judgeAfter === 'badCalls') return COUNTED;
   const event = mode === 'closed' ? judgeClosed(settings, window) : judgeTrials(settings, window);
-  const step = nextMode(compiled, mode, event);
+  const step = nextState(compiled, mode, event);
   if (step.to !== mode) enter(breaker, step.to, nowUs);
   // A successful call that changes nothing in a closed breaker is not worth showing.
   else if (mode === 'closed' && good) return COUNTED;
@@ -177,14 +177,14 @@ function sameWindow(a: BreakerSettings, b: BreakerSettings): boolean {
 
 function act(breaker: Breaker, event: BreakerEvent, nowUs: number): Change | null {
   const { mode } = breaker;
-  const step = nextMode(compiled, mode, event);
+  const step = nextState(compiled, mode, event);
   if (!step.taken) return null;
   enter(breaker, step.to, nowUs);
   return changeOf(mode, event, step);
 }
 
 /** Starts a mode. Calls that were allowed earlier now belong to an older generation. */
-function enter(breaker: Breaker, mode: BreakerMode, nowUs: number): void {
+function enter(breaker: Breaker, mode: BreakerStateName, nowUs: number): void {
   const { settings } = breaker;
   breaker.mode = mode;
   breaker.sinceUs = nowUs;

@@ -205,7 +205,7 @@ describe('permits', () => {
 });
 
 describe('late results', () => {
-  it('[CB16] results of calls sent before a change of mode are ignored, and said to be', () => {
+  it('[CB16] results of calls sent before a change of state are ignored, and said to be', () => {
     const breaker = createBreaker(polly, 0);
     const before = breaker.generation;
     for (let n = 0; n < 100; n++) countResult(breaker, before, true, 0, 0);

@@ -13,7 +13,7 @@ export {
 } from './breaker';
 export type { Admission, Breaker, Counted } from './breaker';
 export { breakerChart } from './machine';
-export type { BreakerMode } from './machine';
+export type { BreakerStateName } from './machine';
 export { playground as PLAYGROUND_BREAKER, PRESETS as BREAKER_PRESETS } from './presets';
 export type { BreakerSettings } from './settings';
 export { viewBreaker } from './view';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine/index';
-import { breakerChart, type BreakerMode } from './index';
+import { nextState } from '../machine/index';
+import { breakerChart, type BreakerStateName } from './index';
 import { compiled, machine, type BreakerEvent } from './machine';
 
 const facts = fc.boolean();
@@ -28,10 +28,10 @@ describe("the breaker's machine", () => {
         fc.array(events, { maxLength: 40, size: 'max' }),
         (start, path) => {
           let snapshot = machine.resolveState({ value: start });
-          let mode: BreakerMode = start;
+          let mode: BreakerStateName = start;
           for (const event of path) {
             [snapshot] = transition(machine, snapshot, event);
-            mode = nextMode(compiled, mode, event).to;
+            mode = nextState(compiled, mode, event).to;
             expect(mode).toBe(snapshot.value);
           }
         },

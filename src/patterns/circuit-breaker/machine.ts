@@ -3,7 +3,7 @@
  * guards. Guards only read the facts that an event brings; the trip rule computes them.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 /** A call has ended. The trip rule computes the facts from the calls in the window. */
 export type CallEnds = {
@@ -92,7 +92,7 @@ export const machine = setup({
   },
 });
 
-export type BreakerMode = ModeOf<typeof machine>;
+export type BreakerStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine, {

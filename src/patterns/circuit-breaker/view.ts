@@ -1,7 +1,7 @@
 /** The view of a breaker for node faces and inspectors. */
 import type { Breaker } from './breaker';
 import { outcomeAt } from './count-window';
-import type { BreakerMode } from './machine';
+import type { BreakerStateName } from './machine';
 import { isFailed, isSlow, OUTCOME } from './outcome';
 import type { BreakerSettings } from './settings';
 import { bucketAt, bucketCount } from './time-window';
@@ -12,8 +12,8 @@ export type WindowSlot = 'ok' | 'failed' | 'slow' | 'notYet';
 
 /** The breaker after the last call. A time window removes old results only when the next result is counted. */
 export type BreakerView = {
-  mode: BreakerMode;
-  /** The time of the last change of mode. */
+  mode: BreakerStateName;
+  /** The time of the last change of state. */
   sinceUs: number;
   /** The window, oldest place first. A bucket is `failed` or `slow` when its own rate reaches the limit. */
   slots: WindowSlot[];

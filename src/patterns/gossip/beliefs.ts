@@ -1,5 +1,5 @@
 /** How a member changes its list: by news, by its own failed probes, and when a suspicion ends. */
-import { changeOf, nextMode } from '../machine/index';
+import { changeOf, nextState } from '../machine/index';
 import { compiled, type StandingEvent } from './machine';
 import { judgeOwnHealth, living, type Suspicion, type Turn } from './member';
 import { beliefOf, type Belief } from './messages';
@@ -50,7 +50,7 @@ export function accuse(turn: Turn, target: string, incarnation: number): void {
 function move(turn: Turn, event: StandingEvent, { about, incarnation, accusers }: Belief): boolean {
   const { member, settings, effects } = turn;
   const from = member.list.get(about)?.standing ?? 'unknown';
-  const step = nextMode(compiled, from, event);
+  const step = nextState(compiled, from, event);
   if (!step.taken) return false;
   const { to } = step;
   effects.push({ do: 'change', about, change: changeOf(from, event, step) });

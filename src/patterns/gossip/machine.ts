@@ -3,7 +3,7 @@
  * which: a higher incarnation wins, and at the same incarnation dead beats suspected, and suspected beats alive.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type StandingEvent =
   /** `ahead` is the incarnation of the news minus the one in the list. */
@@ -60,7 +60,7 @@ export const machine = setup({
   },
 });
 
-export type Standing = ModeOf<typeof machine>;
+export type Standing = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine);

@@ -1,8 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine';
-import { supervisionChart, supervisionMachine, type SupervisionEvent, type SupervisionMode } from './index';
+import { nextState } from '../machine';
+import {
+  supervisionChart,
+  supervisionMachine,
+  type SupervisionEvent,
+  type SupervisionStateName,
+} from './index';
 import { compiled } from './machine';
 
 const MODES = ['ready', 'unready', 'doomed', 'starting'] as const;
@@ -22,7 +27,7 @@ const dead: SupervisionEvent = { type: 'livenessFails', enough: true };
 const well: SupervisionEvent = { type: 'readinessPasses', enough: true };
 
 /** An event with its facts, and the mode that follows. */
-const EDGES: readonly (readonly [SupervisionMode, SupervisionEvent, SupervisionMode, string])[] = [
+const EDGES: readonly (readonly [SupervisionStateName, SupervisionEvent, SupervisionStateName, string])[] = [
   ['ready', unready(true), 'doomed', 'unreadyMeansDead'],
   ['ready', unready(false), 'unready', 'enoughFailed'],
   ['ready', dead, 'doomed', 'enoughFailed'],
@@ -40,10 +45,10 @@ describe('the machine of supervision', () => {
     fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 40 }), (start, path) => {
         let snapshot = supervisionMachine.resolveState({ value: start });
-        let mode: SupervisionMode = start;
+        let mode: SupervisionStateName = start;
         for (const event of path) {
           [snapshot] = transition(supervisionMachine, snapshot, event);
-          mode = nextMode(compiled, mode, event).to;
+          mode = nextState(compiled, mode, event).to;
           expect(mode).toBe(snapshot.value);
         }
       }),
@@ -51,7 +56,7 @@ describe('the machine of supervision', () => {
   });
 
   it.each(EDGES)('[CK4] from %s on %o to %s [%s]', (from, event, to, guard) => {
-    expect(nextMode(compiled, from, event)).toMatchObject({ to, guard, taken: true });
+    expect(nextState(compiled, from, event)).toMatchObject({ to, guard, taken: true });
   });
 
   it('[CK4] has these edges and no others', () => {

@@ -3,7 +3,7 @@
  * or restart it, under which guard. Guards only read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine';
+import { compileMachine, type StateNameOf } from '../machine';
 
 /** The events of a supervised server, with the facts that guards read. */
 export type SupervisionEvent =
@@ -66,7 +66,7 @@ export const machine = setup({
 });
 
 /** Names of the modes. */
-export type SupervisionMode = ModeOf<typeof machine>;
+export type SupervisionStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine);

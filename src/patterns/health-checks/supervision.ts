@@ -2,8 +2,8 @@
  * Evaluates the probes of one server: readiness decides which servers get requests, liveness which are restarted.
  * @see Kubernetes, "Liveness, readiness and startup probes" and "Pod lifecycle" in its documentation
  */
-import { changeOf, nextMode, type Change } from '../machine';
-import { compiled, type SupervisionEvent, type SupervisionMode } from './machine';
+import { changeOf, nextState, type Change } from '../machine';
+import { compiled, type SupervisionEvent, type SupervisionStateName } from './machine';
 
 /**
  * The rules by which servers are removed, return and are restarted. All servers share them; they may change at any
@@ -30,8 +30,8 @@ export type SupervisionRules = {
 
 /** The record of a server: plain data. */
 export type Supervised = {
-  mode: SupervisionMode;
-  /** The time of the last change of mode. */
+  mode: SupervisionStateName;
+  /** The time of the last change of state. */
   sinceUs: number;
   /** Number of the newest liveness probes that all failed. The other two counters are for readiness probes. */
   livenessFailed: number;
@@ -126,13 +126,13 @@ function take(
   nowUs: number,
 ): Change | null {
   const { mode } = server;
-  const step = nextMode(compiled, mode, event);
+  const step = nextState(compiled, mode, event);
   if (!step.taken && step.refused.length === 0) return null;
   if (step.to !== mode) enter(server, rules, step.to, nowUs);
   return changeOf(mode, event, step);
 }
 
-function enter(server: Supervised, rules: SupervisionRules, mode: SupervisionMode, nowUs: number): void {
+function enter(server: Supervised, rules: SupervisionRules, mode: SupervisionStateName, nowUs: number): void {
   server.mode = mode;
   server.sinceUs = nowUs;
   if (mode === 'doomed') {

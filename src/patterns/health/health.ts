@@ -2,9 +2,9 @@
  * The balancer's health state for one server, from its probes (active) and from the results of requests (passive).
  * @see Envoy, "Health checking", "Outlier detection" and "Slow start mode" in its architecture overview
  */
-import { changeOf, nextMode, type Change } from '../machine';
+import { changeOf, nextState, type Change } from '../machine';
 import { clearWindow, countRequest } from './failure-window';
-import { compiled, type HealthEvent, type HealthMode } from './machine';
+import { compiled, type HealthEvent, type HealthStateName } from './machine';
 import { canBeSpared, ejectionUs, forgiveEjections, isRatioTooHigh, isTooManyInARow } from './outlier';
 import type { HealthRules } from './rules';
 import { isUsable, type ServerHealth } from './server';
@@ -79,13 +79,13 @@ export function undrain(server: ServerHealth, rules: HealthRules, nowUs: number)
 /** Sends an event to the machine. @returns null when the mode has no transition for it */
 function take(server: ServerHealth, rules: HealthRules, event: HealthEvent, nowUs: number): Change | null {
   const { mode } = server;
-  const step = nextMode(compiled, mode, event);
+  const step = nextState(compiled, mode, event);
   if (!step.taken && step.refused.length === 0) return null;
   if (step.to !== mode) enter(server, rules, step.to, nowUs);
   return changeOf(mode, event, step);
 }
 
-function enter(server: ServerHealth, rules: HealthRules, mode: HealthMode, nowUs: number): void {
+function enter(server: ServerHealth, rules: HealthRules, mode: HealthStateName, nowUs: number): void {
   const wasUsable = isUsable(server);
   server.mode = mode;
   server.sinceUs = nowUs;

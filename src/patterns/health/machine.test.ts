@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine';
-import { healthChart, healthMachine, type HealthEvent, type HealthMode } from './index';
+import { nextState } from '../machine';
+import { healthChart, healthMachine, type HealthEvent, type HealthStateName } from './index';
 import { compiled } from './machine';
 
 const MODES = ['healthy', 'unhealthy', 'ejected', 'warming', 'draining'] as const;
@@ -22,7 +22,7 @@ const events: fc.Arbitrary<HealthEvent> = fc.oneof(
 );
 
 /** An event with its facts, and the mode that follows. */
-type Case = readonly [from: HealthMode, event: HealthEvent, to: HealthMode, guard: string];
+type Case = readonly [from: HealthStateName, event: HealthEvent, to: HealthStateName, guard: string];
 
 const probeFails = (enoughFailed: boolean): HealthEvent => ({ type: 'probeFails', enoughFailed });
 const probePasses = (enoughPassed: boolean, slowStart: boolean): HealthEvent => ({
@@ -73,10 +73,10 @@ describe('the machine of server health', () => {
     fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 40 }), (start, path) => {
         let snapshot = healthMachine.resolveState({ value: start });
-        let mode: HealthMode = start;
+        let mode: HealthStateName = start;
         for (const event of path) {
           [snapshot] = transition(healthMachine, snapshot, event);
-          mode = nextMode(compiled, mode, event).to;
+          mode = nextState(compiled, mode, event).to;
           expect(mode).toBe(snapshot.value);
         }
       }),
@@ -89,7 +89,7 @@ describe('the machine of server health', () => {
   });
 
   it.each(EDGES)('[HC1] from %s on %o to %s [%s]', (from, event, to, guard) => {
-    expect(nextMode(compiled, from, event)).toMatchObject({ to, guard, taken: true });
+    expect(nextState(compiled, from, event)).toMatchObject({ to, guard, taken: true });
   });
 
   it('[HC1] has these edges and no others', () => {
@@ -97,13 +97,13 @@ describe('the machine of server health', () => {
     expect(healthChart.edges).toEqual(expected);
   });
 
-  it.each<[HealthMode, HealthEvent, string[]]>([
+  it.each<[HealthStateName, HealthEvent, string[]]>([
     ['healthy', probeFails(false), ['enoughProbesFailed']],
     ['warming', requestFails(false, false, true), ['cannotBeSpared', 'tooManyInARow', 'ratioTooHigh']],
     ['healthy', requestFails(false, false, false), ['cannotBeSpared', 'tooManyInARow', 'ratioTooHigh']],
     ['ejected', probeFails(false), ['enoughProbesFailed']],
   ])('[HC2] in %s, %o is refused by %j', (mode, event, guards) => {
-    const step = nextMode(compiled, mode, event);
+    const step = nextState(compiled, mode, event);
     expect(step).toMatchObject({ to: mode, taken: false });
     expect(step.refused.map(({ guard }) => guard)).toEqual(guards);
   });

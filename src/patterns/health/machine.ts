@@ -3,7 +3,7 @@
  * event, under which guard. Guards only read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine';
+import { compileMachine, type StateNameOf } from '../machine';
 
 /** A request failed. The outlier rules compute the facts of the event. */
 export type RequestFails = {
@@ -104,7 +104,7 @@ export const machine = setup({
 });
 
 /** Names of the modes. */
-export type HealthMode = ModeOf<typeof machine>;
+export type HealthStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine);

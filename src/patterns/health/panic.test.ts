@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createServerHealth, getsRequests, isPanic, type HealthMode, type ServerHealth } from './index';
+import { createServerHealth, getsRequests, isPanic, type HealthStateName, type ServerHealth } from './index';
 
-const fleetOf = (...modes: HealthMode[]): ServerHealth[] =>
+const fleetOf = (...modes: HealthStateName[]): ServerHealth[] =>
   modes.map((mode) => ({ ...createServerHealth(0), mode }));
 
 describe('panic', () => {
@@ -22,7 +22,7 @@ describe('panic', () => {
   });
 
   it('[HC22] takes 7 % of 100 servers for seven', () => {
-    const seven = Array.from({ length: 100 }, (_, i): HealthMode => (i < 7 ? 'healthy' : 'unhealthy'));
+    const seven = Array.from({ length: 100 }, (_, i): HealthStateName => (i < 7 ? 'healthy' : 'unhealthy'));
     expect(isPanic(fleetOf(...seven), 0.07)).toBe(false);
   });
 

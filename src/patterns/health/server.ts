@@ -1,12 +1,12 @@
 import { createFailureWindow, type FailureWindow } from './failure-window';
-import type { HealthMode } from './machine';
+import type { HealthStateName } from './machine';
 import type { HealthRules } from './rules';
 
 /** The balancer's knowledge about a server: plain data. */
 export type ServerHealth = {
   /** The current health state. */
-  mode: HealthMode;
-  /** The time of the last change of mode. */
+  mode: HealthStateName;
+  /** The time of the last change of state. */
   sinceUs: number;
   /** Number of the newest probes that all failed, or all passed; one of the two is 0. */
   probesFailed: number;

@@ -10,5 +10,5 @@ export {
   type KeyRules,
   type KeyStore,
 } from './keys';
-export { keyChart, type Doubt, type KeyMode } from './machine';
+export { keyChart, type Doubt, type KeyStateName } from './machine';
 export { collisionProbability, drawKey, expectedPairs, keysForProbability } from './random-keys';

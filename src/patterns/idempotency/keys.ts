@@ -3,12 +3,12 @@
  * passes the time, and decides where the store is kept and whether it survives a crash.
  */
 import type { Plain, Shared } from '../../kernel/plain';
-import { changeOf, nextMode, type Change } from '../machine/index';
-import { compiled, type Doubt, type KeyEvent, type KeyMode } from './machine';
+import { changeOf, nextState, type Change } from '../machine/index';
+import { compiled, type Doubt, type KeyEvent, type KeyStateName } from './machine';
 
 /** The record of a key. It never changes; a new record replaces it. */
 export type KeyRecord = Shared & {
-  readonly mode: KeyMode;
+  readonly mode: KeyStateName;
   /** Hash of the content of the first request. */
   readonly fingerprint: number;
   /** The time of the first request, by the clock of the store. */
@@ -49,9 +49,9 @@ export function createKeyStore(): KeyStore {
  * Sends an event of a key to the machine and returns the step. It does not change the record; an unknown key has
  * none.
  */
-function happen(store: KeyStore, key: string, event: KeyEvent): { to: KeyMode; guard: string } {
+function happen(store: KeyStore, key: string, event: KeyEvent): { to: KeyStateName; guard: string } {
   const mode = store.records.get(key)?.mode ?? 'unknown';
-  const step = nextMode(compiled, mode, event);
+  const step = nextState(compiled, mode, event);
   store.last = { key, change: changeOf(mode, event, step) };
   return step;
 }

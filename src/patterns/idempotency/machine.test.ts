@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine/index';
-import { ask, createKeyStore, keepAnswer, leaveInDoubt, release, type KeyMode } from './index';
+import { nextState } from '../machine/index';
+import { ask, createKeyStore, keepAnswer, leaveInDoubt, release, type KeyStateName } from './index';
 import { compiled, machine, type KeyEvent } from './machine';
 
 const fact = fc.boolean();
@@ -20,10 +20,10 @@ describe('the machine of a key', () => {
     fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 20 }), (start, path) => {
         let snapshot = machine.resolveState({ value: start });
-        let mode: KeyMode = start;
+        let mode: KeyStateName = start;
         for (const event of path) {
           [snapshot] = transition(machine, snapshot, event);
-          mode = nextMode(compiled, mode, event).to;
+          mode = nextState(compiled, mode, event).to;
           expect(mode).toBe(snapshot.value);
         }
       }),
@@ -34,9 +34,9 @@ describe('the machine of a key', () => {
     fc.assert(
       fc.property(fc.array(events, { maxLength: 20 }), (path) => {
         const store = createKeyStore();
-        let mode: KeyMode = 'unknown';
+        let mode: KeyStateName = 'unknown';
         for (const event of path) {
-          mode = nextMode(compiled, mode, event).to;
+          mode = nextState(compiled, mode, event).to;
           const rules = { locks: event.type === 'request' && event.locks, compares: false, ttlUs: Infinity };
           if (event.type === 'request') ask(store, rules, 'a', 1, 0);
           else if (event.type === 'worked') keepAnswer(store, 'a', 1, null, 0);

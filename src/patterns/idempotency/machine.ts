@@ -3,7 +3,7 @@
  * with that key. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type KeyEvent =
   | {
@@ -65,7 +65,7 @@ export const machine = setup({
   },
 });
 
-export type KeyMode = ModeOf<typeof machine>;
+export type KeyStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine);

@@ -13,6 +13,6 @@ export {
 } from './lease';
 export type { Answer, Lease, LeaseVerdict } from './lease';
 export { leaseChart, machine as leaseMachine } from './machine';
-export type { LeaseEvent, LeaseMode } from './machine';
+export type { LeaseEvent, LeaseStateName } from './machine';
 export { acquire, createLockTable, lockAt, renew, unlock } from './table';
 export type { Grant, Lock, LockTable } from './table';

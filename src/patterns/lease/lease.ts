@@ -2,8 +2,8 @@
  * A lease from the view of its holder. A single lock server decides alone; with several servers a majority must
  * agree. All times are those of the holder's own clock. Rules [LE5] … in `SPEC.md`.
  */
-import { changeOf, nextMode, type Change } from '../machine/index';
-import { compiled, type LeaseEvent, type LeaseMode } from './machine';
+import { changeOf, nextState, type Change } from '../machine/index';
+import { compiled, type LeaseEvent, type LeaseStateName } from './machine';
 
 /** One request to all lock servers at the same time, to get or renew the lease. */
 export type Round = {
@@ -18,7 +18,7 @@ export type Round = {
 };
 
 export type Lease = {
-  mode: LeaseMode;
+  mode: LeaseStateName;
   /** The owner of the lock. It is new for each request, so a late release cannot free another holder's lock. */
   owner: string;
   /** Fencing token; null while there is none. */
@@ -40,7 +40,7 @@ export type LeaseVerdict = 'open' | 'granted' | 'renewed' | 'denied' | 'late' | 
 
 export type Answered = {
   verdict: LeaseVerdict;
-  /** The change of mode; null when there was none. */
+  /** The change of state; null when there was none. */
   change: Change | null;
 };
 
@@ -57,7 +57,7 @@ export function majorityOf(servers: number): number {
 }
 
 function step(lease: Lease, event: LeaseEvent): Change | null {
-  const [from, next] = [lease.mode, nextMode(compiled, lease.mode, event)];
+  const [from, next] = [lease.mode, nextState(compiled, lease.mode, event)];
   lease.mode = next.to;
   if (next.to === 'without') {
     lease.token = null;

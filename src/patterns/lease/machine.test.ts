@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine';
-import { leaseChart, leaseMachine, type LeaseEvent, type LeaseMode } from './index';
+import { nextState } from '../machine';
+import { leaseChart, leaseMachine, type LeaseEvent, type LeaseStateName } from './index';
 import { compiled } from './machine';
 
 const MODES = ['without', 'asking', 'holding'] as const;
@@ -17,10 +17,10 @@ describe('the machine of a lease', () => {
     fc.assert(
       fc.property(fc.constantFrom(...MODES), fc.array(events, { maxLength: 40 }), (start, path) => {
         let snapshot = leaseMachine.resolveState({ value: start });
-        let mode: LeaseMode = start;
+        let mode: LeaseStateName = start;
         for (const event of path) {
           [snapshot] = transition(leaseMachine, snapshot, event);
-          mode = nextMode(compiled, mode, event).to;
+          mode = nextState(compiled, mode, event).to;
           expect(mode).toBe(snapshot.value);
         }
       }),

@@ -3,7 +3,7 @@
  * with their events and guards. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type LeaseEvent =
   | { readonly type: 'ask' | 'letGo' | 'runOut' }
@@ -54,7 +54,7 @@ export const machine = setup({
   },
 });
 
-export type LeaseMode = ModeOf<typeof machine>;
+export type LeaseStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine);

@@ -4,9 +4,9 @@
  * answers in nanoseconds.
  */
 import { transition, type AnyStateMachine, type EventFromLogic } from 'xstate';
-import type { ChartEdge, ModeChart } from '../../kernel/contract';
+import type { ChartEdge, StateChart } from '../../kernel/contract';
 import { modesOf, readEdge, requireBare, requireFlat } from './support';
-import type { CompiledMachine, MachineEvent, ModeOf, Row, MachineStep } from './table';
+import type { CompiledMachine, MachineEvent, StateNameOf, Row, MachineStep } from './table';
 import { withWords, type ChartWords } from './words';
 
 type Guard = (ask: { context: object; event: MachineEvent }, params: undefined) => boolean;
@@ -31,7 +31,7 @@ const NO_CONTEXT = Object.freeze({});
 export function compileMachine<M extends AnyStateMachine>(
   machine: M,
   words?: ChartWords,
-): CompiledMachine<ModeOf<M>, EventFromLogic<M>> {
+): CompiledMachine<StateNameOf<M>, EventFromLogic<M>> {
   requireFlat(machine);
   const chart = chartOf(machine);
   const probed = withProbeGuards(machine);
@@ -78,7 +78,7 @@ function stepsOf(probed: AnyStateMachine, mode: string, type: string): MachineSt
 }
 
 /** The modes and edges as they are declared. @throws Error for an unsupported feature */
-function chartOf(machine: AnyStateMachine): ModeChart {
+function chartOf(machine: AnyStateMachine): StateChart {
   const edges = modesOf(machine).flatMap(([from, mode]): ChartEdge[] => {
     requireBare(machine, from, mode);
     return Object.entries(mode.on ?? {}).flatMap(([event, written]) =>

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { and, setup, transition, type AnyStateMachine } from 'xstate';
-import { changeOf, compileMachine, nextMode, type CompiledMachine } from './index';
+import { changeOf, compileMachine, nextState, type CompiledMachine } from './index';
 
 type DoorEvent =
   { type: 'push'; locked: boolean; strength: number } | { type: 'knock'; friend: boolean } | { type: 'slam' };
@@ -105,7 +105,7 @@ describe('nextMode', () => {
           let mode: 'shut' | 'open' | 'broken' = start;
           for (const event of events) {
             [snapshot] = transition(door, snapshot, event);
-            mode = nextMode(compiledDoor, mode, event).to;
+            mode = nextState(compiledDoor, mode, event).to;
             expect(mode).toBe(snapshot.value);
           }
         },
@@ -120,7 +120,7 @@ describe('nextMode', () => {
         let mode: 'off' | 'dim' | 'bright' = 'off';
         for (const event of events) {
           [snapshot] = transition(lamp, snapshot, event);
-          mode = nextMode(compiledLamp, mode, event).to;
+          mode = nextState(compiledLamp, mode, event).to;
           expect(mode).toBe(snapshot.value);
         }
       }),
@@ -128,17 +128,17 @@ describe('nextMode', () => {
   });
 
   it('[MA2] names the guard that agreed and those that refused before it', () => {
-    expect(nextMode(compiledDoor, 'shut', { type: 'push', locked: true, strength: 9 })).toEqual({
+    expect(nextState(compiledDoor, 'shut', { type: 'push', locked: true, strength: 9 })).toEqual({
       to: 'broken',
       taken: true,
       guard: 'veryStrong',
       refused: [{ guard: 'unlocked', to: 'open' }],
     });
-    expect(nextMode(compiledDoor, 'shut', { type: 'push', locked: false, strength: 9 }).refused).toEqual([]);
+    expect(nextState(compiledDoor, 'shut', { type: 'push', locked: false, strength: 9 }).refused).toEqual([]);
   });
 
   it('[MA3] tells a refusal, an unknown event and a self-transition apart', () => {
-    expect(nextMode(compiledDoor, 'shut', { type: 'push', locked: true, strength: 1 })).toEqual({
+    expect(nextState(compiledDoor, 'shut', { type: 'push', locked: true, strength: 1 })).toEqual({
       to: 'shut',
       taken: false,
       guard: '',
@@ -148,18 +148,18 @@ describe('nextMode', () => {
         { guard: 'strong', to: 'shut' },
       ],
     });
-    expect(nextMode(compiledDoor, 'shut', { type: 'slam' })).toEqual({
+    expect(nextState(compiledDoor, 'shut', { type: 'slam' })).toEqual({
       to: 'shut',
       taken: false,
       guard: '',
       refused: [],
     });
-    expect(nextMode(compiledDoor, 'shut', { type: 'push', locked: true, strength: 6 })).toMatchObject({
+    expect(nextState(compiledDoor, 'shut', { type: 'push', locked: true, strength: 6 })).toMatchObject({
       to: 'shut',
       taken: true,
       guard: 'strong',
     });
-    expect(nextMode(compiledDoor, 'open', { type: 'push', locked: true, strength: 6 })).toMatchObject({
+    expect(nextState(compiledDoor, 'open', { type: 'push', locked: true, strength: 6 })).toMatchObject({
       to: 'open',
       taken: true,
       guard: '',
@@ -168,8 +168,8 @@ describe('nextMode', () => {
 
   it('[MA4] hands the same step out again, and records that are their own', () => {
     const event = { type: 'push', locked: true, strength: 1 } as const;
-    const step = nextMode(compiledDoor, 'shut', event);
-    expect(nextMode(compiledDoor, 'shut', { ...event })).toBe(step);
+    const step = nextState(compiledDoor, 'shut', event);
+    expect(nextState(compiledDoor, 'shut', { ...event })).toBe(step);
     const change = changeOf('shut', event, step);
     expect(change).toEqual({ event: 'push', from: 'shut', to: 'shut', guard: '', refused: step.refused });
     expect(change.refused).not.toBe(step.refused);
@@ -177,7 +177,7 @@ describe('nextMode', () => {
   });
 
   it('[MA7] refuses a mode the machine does not have', () => {
-    expect(() => nextMode(compiledDoor, 'ajar' as 'open', { type: 'slam' })).toThrow(
+    expect(() => nextState(compiledDoor, 'ajar' as 'open', { type: 'slam' })).toThrow(
       'The machine door has no mode called ajar.',
     );
   });

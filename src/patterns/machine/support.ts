@@ -8,7 +8,7 @@ import type { AnyStateMachine } from 'xstate';
 export type Mode = NonNullable<AnyStateMachine['config']['states']>[string];
 
 const MACHINE_MAY_HAVE = ['id', 'initial', 'states', 'description', 'meta', 'version', 'schemas'];
-const MODE_MAY_HAVE = ['on', 'type', 'meta', 'description'];
+const STATE_MAY_HAVE = ['on', 'type', 'meta', 'description'];
 const EDGE_MAY_HAVE = ['guard', 'target'];
 
 function fail({ config }: AnyStateMachine, what: string): never {
@@ -38,7 +38,7 @@ export function requireFlat(machine: AnyStateMachine): void {
 /** Checks that a mode has only edges and texts. @throws Error otherwise */
 export function requireBare(machine: AnyStateMachine, name: string, mode: Mode): void {
   const { type = 'atomic', on, description } = mode;
-  requireOnly(machine, `the mode ${name}`, mode, MODE_MAY_HAVE);
+  requireOnly(machine, `the mode ${name}`, mode, STATE_MAY_HAVE);
   if (type !== 'atomic' && type !== 'final') fail(machine, `the mode ${name} is of type ${type}`);
   if (type === 'final' && on !== undefined) {
     fail(machine, `the mode ${name} is final and yet has edges; XState would never follow them`);

@@ -1,6 +1,6 @@
 /** The result of compiling a machine: for each mode and event, the edges to try, in order. */
 import type { AnyStateMachine, StateValueFrom } from 'xstate';
-import type { ModeChange, ModeChart } from '../../kernel/contract';
+import type { StateChange, StateChart } from '../../kernel/contract';
 
 /** An event of a machine. It must contain all data that the guards need; these fields are called facts. */
 export type MachineEvent = {
@@ -8,7 +8,7 @@ export type MachineEvent = {
 };
 
 /** Names of the modes of an XState machine. */
-export type ModeOf<M extends AnyStateMachine> = StateValueFrom<M> & string;
+export type StateNameOf<M extends AnyStateMachine> = StateValueFrom<M> & string;
 
 /**
  * The result of one event. Steps are made once, when the machine is compiled, and shared. So they never change and must
@@ -29,7 +29,7 @@ export type MachineStep<Mode extends string = string> = {
 };
 
 /** A step as a view shows it; the host adds the time. */
-export type Change = Omit<ModeChange, 'atUs'>;
+export type Change = Omit<StateChange, 'atUs'>;
 
 /** The edges of one mode for one event. */
 export interface Row<Mode extends string, Event extends MachineEvent> {
@@ -42,7 +42,7 @@ export interface Row<Mode extends string, Event extends MachineEvent> {
 /** A compiled machine. */
 export type CompiledMachine<Mode extends string = string, Event extends MachineEvent = MachineEvent> = {
   /** The machine as plain data, for drawing. */
-  readonly chart: ModeChart;
+  readonly chart: StateChart;
   /** For each mode, the rows by the type of the event. */
   readonly rows: ReadonlyMap<Mode, ReadonlyMap<string, Row<Mode, Event>>>;
   /** For each mode, the result of an event for which it has no edge. */

@@ -1,5 +1,5 @@
 /** Adds plain words to the chart of a machine, and marks the parts that belong to an option. */
-import type { ChartEdge, ModeChart } from '../../kernel/contract';
+import type { ChartEdge, StateChart } from '../../kernel/contract';
 
 /** An edge is named `event`, or `event guard`. With `mode: ` before it, the name is only for edges from that mode. */
 export interface ChartWords {
@@ -17,7 +17,7 @@ function namesOf({ from, event, guard }: ChartEdge): [string, string] {
 }
 
 /** @throws Error when an edge has no words, or a name means nothing */
-export function withWords(chart: ModeChart, { says, options = {}, start }: ChartWords): ModeChart {
+export function withWords(chart: StateChart, { says, options = {}, start }: ChartWords): StateChart {
   const known = [...chart.modes.map(({ id }) => id), ...chart.edges.flatMap(namesOf)];
   const unknown = [...Object.keys(says), ...Object.values(options).flat()].find(
     (one) => !known.includes(one),

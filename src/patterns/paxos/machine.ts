@@ -1,6 +1,6 @@
 /** The role of a server as a proposer. As acceptor and learner it works in every role but the first. */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type RoleEvent =
   | { readonly type: 'starts'; readonly isMember: boolean }
@@ -46,7 +46,7 @@ export const machine = setup({
   },
 });
 
-export type Role = ModeOf<typeof machine>;
+export type Role = StateNameOf<typeof machine>;
 
 export const compiled = compileMachine(machine, {
   start: 'starts',

@@ -1,6 +1,6 @@
 /** The handling of one event, and its effects. */
 import type { Shared } from '../../kernel/plain';
-import { changeOf, nextMode, type Change } from '../machine/index';
+import { changeOf, nextState, type Change } from '../machine/index';
 import type { Answer } from '../raft/index';
 import type { Fact } from './facts';
 import { compiled, type RoleEvent } from './machine';
@@ -69,7 +69,7 @@ export function keepPatient(server: PaxosServer, turn: Turn): void {
 
 export function changeRole(server: PaxosServer, event: RoleEvent, turn: Turn): void {
   const { role } = server;
-  const step = nextMode(compiled, role, event);
+  const step = nextState(compiled, role, event);
   if (!step.taken && step.refused.length === 0) return;
   turn.effects.push({ type: 'role', change: changeOf(role, event, step) });
   server.role = step.to;

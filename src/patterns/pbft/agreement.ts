@@ -1,5 +1,5 @@
 /** The three phases by which replicas agree on the request under a number: pre-prepare, prepare, commit. */
-import { changeOf, nextMode } from '../machine/index';
+import { changeOf, nextState } from '../machine/index';
 import { execute, reply } from './execution';
 import { confirmRival, noteSuccess } from './liars';
 import { phaseMachine, type PhaseEvent } from './machine';
@@ -68,7 +68,7 @@ function advance(replica: Replica, slot: Slot, turn: Turn): void {
 
 /** @returns whether the number has reached its next phase */
 function step(slot: Slot, proposal: Proposal, event: PhaseEvent, { effects }: Turn): boolean {
-  const next = nextMode(phaseMachine, slot.phase, event);
+  const next = nextState(phaseMachine, slot.phase, event);
   if (next.taken || next.refused.length > 0)
     effects.push({ type: 'phase', seq: proposal.seq, change: changeOf(slot.phase, event, next) });
   if (next.taken) effects.push({ $shared: true, type: 'reached', phase: next.to, proposal });

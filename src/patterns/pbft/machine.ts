@@ -1,6 +1,6 @@
 /** The phases of a sequence number at one replica, and the role of that replica. */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type PhaseEvent =
   { readonly type: 'prePrepare' } | { readonly type: 'prepares' | 'commits'; readonly hasQuorum: boolean };
@@ -71,8 +71,8 @@ export const roles = setup({
   },
 });
 
-export type Phase = ModeOf<typeof phases>;
-export type Role = ModeOf<typeof roles>;
+export type Phase = StateNameOf<typeof phases>;
+export type Role = StateNameOf<typeof roles>;
 
 export const phaseMachine = compileMachine(phases, {
   says: {

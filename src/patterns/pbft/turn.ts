@@ -1,6 +1,6 @@
 /** The handling of one event, and its effects. */
 import type { Shared } from '../../kernel/plain';
-import { changeOf, nextMode, type Change } from '../machine/index';
+import { changeOf, nextState, type Change } from '../machine/index';
 import type { Fact } from './facts';
 import { roleMachine, type Phase, type RoleEvent } from './machine';
 import type { PbftMessage, Proposal, Reply, Request } from './messages';
@@ -68,7 +68,7 @@ export function stopViewTimer({ running }: Replica, turn: Turn): void {
 }
 
 export function changeRole(replica: Replica, event: RoleEvent, turn: Turn): void {
-  const step = nextMode(roleMachine, replica.role, event);
+  const step = nextState(roleMachine, replica.role, event);
   turn.effects.push({ type: 'role', change: changeOf(replica.role, event, step) });
   replica.role = step.to;
 }

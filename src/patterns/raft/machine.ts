@@ -3,7 +3,7 @@
  * and guards. Guards only read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type RoleEvent =
   | { readonly type: 'starts'; readonly isMember: boolean }
@@ -87,7 +87,7 @@ export const machine = setup({
   },
 });
 
-export type Role = ModeOf<typeof machine>;
+export type Role = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine, {

@@ -1,5 +1,5 @@
 /** The handling of one event: the inputs from the host, and the resulting effects. */
-import { changeOf, nextMode, type Change, type MachineStep } from '../machine/index';
+import { changeOf, nextState, type Change, type MachineStep } from '../machine/index';
 import type { Fact } from './facts';
 import type { Entry } from './log';
 import { compiled, type Role, type RoleEvent } from './machine';
@@ -75,7 +75,7 @@ export function setElectionTimer(server: RaftServer, turn: Turn, afterUs: number
  */
 export function changeRole(server: RaftServer, event: RoleEvent, turn: Turn): MachineStep<Role> {
   const { role } = server;
-  const step = nextMode(compiled, role, event);
+  const step = nextState(compiled, role, event);
   if (!step.taken && step.refused.length === 0) return step;
   turn.effects.push({ type: 'role', change: changeOf(role, event, step) });
   if (step.to !== role) {

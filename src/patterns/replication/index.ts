@@ -31,7 +31,7 @@ export {
   failovers,
   roles,
   type FailoverEvent,
-  type FailoverMode,
+  type FailoverStateName,
   type Role,
   type RoleEvent,
 } from './machines';

@@ -3,7 +3,7 @@
  * the transitions between modes, with their events and guards. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type RoleEvent =
   | { readonly type: 'promoted' }
@@ -48,7 +48,7 @@ export const role = setup({
   },
 });
 
-export type Role = ModeOf<typeof role>;
+export type Role = StateNameOf<typeof role>;
 
 /** The role of a replica, as the engine runs it. */
 export const roles = compileMachine(role);
@@ -113,7 +113,7 @@ export const failover = setup({
   },
 });
 
-export type FailoverMode = ModeOf<typeof failover>;
+export type FailoverStateName = StateNameOf<typeof failover>;
 
 /** The machine of the witness, compiled for the engine. */
 export const failovers = compileMachine(failover);

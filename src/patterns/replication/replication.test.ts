@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition, type AnyStateMachine } from 'xstate';
-import { nextMode, type CompiledMachine } from '../machine/index';
+import { nextState, type CompiledMachine } from '../machine/index';
 import {
   applyNext,
   awaited,
@@ -21,7 +21,7 @@ import {
   termAt,
   write,
   type FailoverEvent,
-  type FailoverMode,
+  type FailoverStateName,
   type ReplicaStore,
   type Role,
   type RoleEvent,
@@ -185,13 +185,13 @@ describe('machines', () => {
     for (const { id } of compiled.chart.modes) {
       for (const event of events) {
         const [after] = transition(machine, machine.resolveState({ value: id, context: {} }), event);
-        expect(nextMode(compiled, id as Mode, event).to).toBe(after.value);
+        expect(nextState(compiled, id as Mode, event).to).toBe(after.value);
       }
     }
   }
 
   it("[MA1] the tables follow XState's transition in every mode", () => {
     compare<Role, RoleEvent>(role, roles, roleEvents);
-    compare<FailoverMode, FailoverEvent>(failover, failovers, failoverEvents);
+    compare<FailoverStateName, FailoverEvent>(failover, failovers, failoverEvents);
   });
 });

@@ -1,6 +1,6 @@
 /** The trial of a change as a statechart. It is the only definition of the transitions between its modes. */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type RolloutEvent =
   | { readonly type: 'start' | 'refused' }
@@ -40,7 +40,7 @@ export const machine = setup({
   },
 });
 
-export type RolloutMode = ModeOf<typeof machine>;
+export type RolloutStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine);

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine';
+import { nextState } from '../machine';
 import { check, createRollout, judge, refuse, start, type RolloutVerdict } from './index';
-import { compiled, machine, type RolloutEvent, type RolloutMode } from './machine';
+import { compiled, machine, type RolloutEvent, type RolloutStateName } from './machine';
 
 const RULES = { leastRequests: 10, errorLimitRatio: 0.05 };
 
@@ -22,7 +22,7 @@ describe('a check', () => {
 });
 
 describe('a trial', () => {
-  it.each<[RolloutVerdict[], RolloutMode]>([
+  it.each<[RolloutVerdict[], RolloutStateName]>([
     [['bad', 'unknown', 'bad'], 'rolledBack'],
     [['bad', 'good', 'bad'], 'onTrial'],
     [['good', 'unknown', 'unknown'], 'onTrial'],
@@ -48,11 +48,11 @@ describe('a trial', () => {
     );
     fc.assert(
       fc.property(fc.array(events, { maxLength: 40 }), (path) => {
-        let mode: RolloutMode = 'everywhere';
+        let mode: RolloutStateName = 'everywhere';
         let snapshot = machine.resolveState({ value: mode });
         for (const event of path) {
           [snapshot] = transition(machine, snapshot, event);
-          mode = nextMode(compiled, mode, event).to;
+          mode = nextState(compiled, mode, event).to;
           expect(mode).toBe(snapshot.value);
         }
       }),

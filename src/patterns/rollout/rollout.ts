@@ -1,12 +1,12 @@
 /** Checks of a canary, and what follows from them. Rules [RO1] … in `SPEC.md`. */
-import { changeOf, nextMode, type Change } from '../machine/index';
-import { compiled, type RolloutEvent, type RolloutMode } from './machine';
+import { changeOf, nextState, type Change } from '../machine/index';
+import { compiled, type RolloutEvent, type RolloutStateName } from './machine';
 import type { Tally } from './tally';
 
 export type RolloutVerdict = 'good' | 'bad' | 'unknown';
 
 export type Rollout = {
-  mode: RolloutMode;
+  mode: RolloutStateName;
   /** Null before the first check of a trial. */
   verdict: RolloutVerdict | null;
   /** Checks in a row. */
@@ -14,7 +14,7 @@ export type Rollout = {
   good: number;
 };
 
-export function createRollout(mode: RolloutMode): Rollout {
+export function createRollout(mode: RolloutStateName): Rollout {
   return { mode, verdict: null, bad: 0, good: 0 };
 }
 
@@ -62,7 +62,7 @@ export function refuse(rollout: Rollout): Change | null {
 /** [RO3] @returns null when the mode stays */
 function take(rollout: Rollout, event: RolloutEvent): Change | null {
   const { mode } = rollout;
-  const step = nextMode(compiled, mode, event);
+  const step = nextState(compiled, mode, event);
   rollout.mode = step.to;
   return step.to === mode ? null : changeOf(mode, event, step);
 }

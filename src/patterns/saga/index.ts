@@ -2,7 +2,7 @@
  * Sagas: controlled by an orchestrator with a log, or by events between participants; and the participants of both.
  */
 export { leftAfter, newsAfter, type SagaNews } from './choreography';
-export { sagaChart, type SagaEventType, type SagaMode } from './machine';
+export { sagaChart, type SagaEventType, type SagaStateName } from './machine';
 export {
   createBooks,
   isDirty,

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine/index';
-import { compiled, machine, sagaChart, type SagaEvent, type SagaMode } from './machine';
+import { nextState } from '../machine/index';
+import { compiled, machine, sagaChart, type SagaEvent, type SagaStateName } from './machine';
 
 const fact = fc.boolean();
 const type = <T extends string>(name: T) => fc.constant(name);
@@ -24,10 +24,10 @@ describe('the machine of a saga', () => {
         fc.array(events, { maxLength: 30, size: 'max' }),
         (start, path) => {
           let snapshot = machine.resolveState({ value: start });
-          let mode: SagaMode = start;
+          let mode: SagaStateName = start;
           for (const event of path) {
             [snapshot] = transition(machine, snapshot, event);
-            mode = nextMode(compiled, mode, event).to;
+            mode = nextState(compiled, mode, event).to;
             expect(mode).toBe(snapshot.value);
           }
         },

@@ -3,7 +3,7 @@
  * events and guards. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type SagaEvent =
   | { readonly type: 'stepDone'; readonly isLast: boolean; readonly onlyForward: boolean }
@@ -87,7 +87,7 @@ export const machine = setup({
   },
 });
 
-export type SagaMode = ModeOf<typeof machine>;
+export type SagaStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine, {

@@ -3,8 +3,8 @@
  * change its state, so a log of the entries contains the whole saga.
  */
 import type { AppendLog, Plain, Shared } from '../../kernel/plain';
-import { changeOf, nextMode } from '../machine/index';
-import { compiled, type SagaEvent, type SagaEventType, type SagaMode } from './machine';
+import { changeOf, nextState } from '../machine/index';
+import { compiled, type SagaEvent, type SagaEventType, type SagaStateName } from './machine';
 import type { SagaPlan } from './plan';
 
 /** `unknown`: the step was requested, and its result is unknown. `stuck`: all allowed attempts have failed. */
@@ -13,7 +13,7 @@ export type StepState =
 
 export type Saga = {
   id: number;
-  mode: SagaMode;
+  mode: SagaStateName;
   /** The next step, or the one that ended the forward direction. */
   at: number;
   steps: StepState[];
@@ -97,7 +97,7 @@ export function happen(
     mark(saga, step, failedState(type, isRetriable), nowUs);
   }
   const event = factsOf(saga, plan, type, attemptsLeft);
-  const taken = nextMode(compiled, saga.mode, event);
+  const taken = nextState(compiled, saga.mode, event);
   const change = changeOf(saga.mode, event, taken);
   saga.mode = taken.to;
   if (hasEnded(saga)) saga.endedAtUs = nowUs;

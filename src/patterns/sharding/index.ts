@@ -3,7 +3,7 @@
  * requests. See SPEC.md.
  */
 export { firstMap, transfersTo, upperPart, type LayoutRules, type Transfer } from './layout';
-export { moveChart, type MoveMode } from './machine';
+export { moveChart, type MoveStateName } from './machine';
 export {
   HASH_SLOTS,
   keepsOrder,

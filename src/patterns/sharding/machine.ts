@@ -3,7 +3,7 @@
  * the transitions between phases, with their events and guards. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type MoveEvent =
   | { readonly type: 'begun' }
@@ -77,7 +77,7 @@ export const machine = setup({
   },
 });
 
-export type MoveMode = ModeOf<typeof machine>;
+export type MoveStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */
 export const compiled = compileMachine(machine);

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine/index';
+import { nextState } from '../machine/index';
 import { hashOf } from '../consistent-hashing/index';
 import { firstMap, transfersTo, upperPart, type LayoutRules } from './layout';
-import { compiled, machine, type MoveEvent, type MoveMode } from './machine';
+import { compiled, machine, type MoveEvent, type MoveStateName } from './machine';
 import {
   CIRCLE,
   HASH_SLOTS,
@@ -179,10 +179,10 @@ describe('the machine of a move', () => {
     fc.assert(
       fc.property(fc.array(events, { maxLength: 40, size: 'max' }), (path) => {
         let snapshot = machine.resolveState({ value: 'idle' });
-        let mode: MoveMode = 'idle';
+        let mode: MoveStateName = 'idle';
         for (const event of path) {
           [snapshot] = transition(machine, snapshot, event);
-          mode = nextMode(compiled, mode, event).to;
+          mode = nextState(compiled, mode, event).to;
           expect(mode).toBe(snapshot.value);
         }
       }),

@@ -3,9 +3,9 @@
  * be repeated. So a crash of any node at any time only costs time.
  */
 import type { NodeId } from '../../kernel/message';
-import { changeOf, nextMode, type Change } from '../machine/index';
+import { changeOf, nextState, type Change } from '../machine/index';
 import type { Transfer } from './layout';
-import { compiled, type MoveEvent, type MoveMode } from './machine';
+import { compiled, type MoveEvent, type MoveStateName } from './machine';
 import type { ShardMap } from './map';
 import type { ChangesBatch, CopyBatch, Rows } from './store';
 
@@ -23,7 +23,7 @@ type InHand = {
 export type Move = {
   id: number;
   transfer: Transfer;
-  mode: MoveMode;
+  mode: MoveStateName;
   beganAtUs: number;
   /** Number of rows at the beginning. `copied` counts the transferred rows, including changes. */
   total: number;
@@ -110,7 +110,7 @@ export function askOf(
 /** Handles an event of a move. @returns the step of its machine, as a view shows it */
 export function happen(move: Move, event: MoveEvent): Change {
   const { mode } = move;
-  const taken = nextMode(compiled, mode, event);
+  const taken = nextState(compiled, mode, event);
   move.mode = taken.to;
   return changeOf(mode, event, taken);
 }

@@ -1,6 +1,6 @@
 /** The coordinator of one transaction as a statechart, with the transitions between its modes. */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type CoordinatorEvent =
   | { readonly type: 'votedYes'; readonly isLast: boolean; readonly threePhase: boolean }
@@ -92,7 +92,7 @@ export const coordinatorMachine = setup({
   },
 });
 
-export type CoordinatorMode = ModeOf<typeof coordinatorMachine>;
+export type CoordinatorStateName = StateNameOf<typeof coordinatorMachine>;
 
 /** The machine as the engine runs it. */
 export const compiledCoordinator = compileMachine(coordinatorMachine, {

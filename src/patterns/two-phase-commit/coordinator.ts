@@ -2,8 +2,8 @@
  * The coordinator of one transaction. It asks all participants to prepare, decides, and writes the decision to its
  * disk. Then it sends the decision until all have acknowledged it, and removes the transaction.
  */
-import { nextMode, type MachineStep } from '../machine/index';
-import { compiledCoordinator, type CoordinatorEvent, type CoordinatorMode } from './coordinator-machine';
+import { nextState, type MachineStep } from '../machine/index';
+import { compiledCoordinator, type CoordinatorEvent, type CoordinatorStateName } from './coordinator-machine';
 import {
   COORDINATOR,
   countOf,
@@ -17,7 +17,7 @@ import {
 } from './talk';
 
 export type Coordination = {
-  mode: CoordinatorMode;
+  mode: CoordinatorStateName;
   /** The coordinator only waits for its disk. */
   writing: boolean;
   /**
@@ -41,7 +41,7 @@ export type InputResult<Mode extends string, Event> = {
   readonly step: MachineStep<Mode> | null;
   readonly effects: readonly CommitEffect[];
 };
-export type CoordinatorResult = InputResult<CoordinatorMode, CoordinatorEvent>;
+export type CoordinatorResult = InputResult<CoordinatorStateName, CoordinatorEvent>;
 
 /**
  * [TC1] Begins a transaction. [TC14] If a participant has begun it, the coordinator does not ask that participant,
@@ -58,7 +58,7 @@ export function beginCoordination(
   return { coordination: coordinationIn('asking'), effects: sendAll(asked, 'prepare') };
 }
 
-function coordinationIn(mode: CoordinatorMode): Coordination {
+function coordinationIn(mode: CoordinatorStateName): Coordination {
   return { mode, writing: false, yes: 0, no: 0, answered: 0 };
 }
 
@@ -75,7 +75,7 @@ export function coordinate(
     return { from, event: null, step: null, effects };
   }
   const event = eventOf(one, rules, input);
-  const step = event === null ? null : nextMode(compiledCoordinator, from, event);
+  const step = event === null ? null : nextState(compiledCoordinator, from, event);
   if (step === null || !step.taken) return { from, event, step, effects: [] };
   if (step.to !== from) one.answered = one.no;
   one.mode = step.to;
@@ -143,7 +143,7 @@ function hasAnswered(one: Coordination, rules: CommitRules, who: number): boolea
 function effectsOf(
   one: Coordination,
   rules: CommitRules,
-  from: CoordinatorMode,
+  from: CoordinatorStateName,
   input: CoordinatorInput,
 ): readonly CommitEffect[] {
   const all = everyone(rules);

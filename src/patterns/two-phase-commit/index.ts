@@ -13,7 +13,7 @@ export {
   type CoordinatorInput,
   type InputResult,
 } from './coordinator';
-export { compiledCoordinator, type CoordinatorMode } from './coordinator-machine';
+export { compiledCoordinator, type CoordinatorStateName } from './coordinator-machine';
 export { lock, unlock, type Lock, type Locks } from './locks';
 export {
   hasEnded,
@@ -25,7 +25,7 @@ export {
   type ParticipantResult,
   type ParticipantInput,
 } from './participant';
-export { compiledParticipant, type ParticipantMode } from './participant-machine';
+export { compiledParticipant, type ParticipantStateName } from './participant-machine';
 export {
   beginnerOf,
   COORDINATOR,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { nextMode } from '../machine/index';
+import { nextState } from '../machine/index';
 import { compiledCoordinator, coordinatorMachine, type CoordinatorEvent } from './coordinator-machine';
 import { compiledParticipant, participantMachine, type ParticipantEvent } from './participant-machine';
 
@@ -42,7 +42,7 @@ describe('the machines', () => {
           let mode: keyof typeof coordinatorMachine.states = start;
           for (const event of path) {
             [snapshot] = transition(coordinatorMachine, snapshot, event);
-            mode = nextMode(compiledCoordinator, mode, event).to;
+            mode = nextState(compiledCoordinator, mode, event).to;
             expect(mode).toBe(snapshot.value);
           }
         },
@@ -60,7 +60,7 @@ describe('the machines', () => {
           let mode: keyof typeof participantMachine.states = start;
           for (const event of path) {
             [snapshot] = transition(participantMachine, snapshot, event);
-            mode = nextMode(compiledParticipant, mode, event).to;
+            mode = nextState(compiledParticipant, mode, event).to;
             expect(mode).toBe(snapshot.value);
           }
         },

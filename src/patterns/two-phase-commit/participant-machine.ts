@@ -1,6 +1,6 @@
 /** A participant of one transaction as a statechart, with the transitions between its modes. */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 export type ParticipantEvent =
   | { readonly type: 'worked'; readonly canCommit: boolean }
@@ -95,7 +95,7 @@ export const participantMachine = setup({
   },
 });
 
-export type ParticipantMode = ModeOf<typeof participantMachine>;
+export type ParticipantStateName = StateNameOf<typeof participantMachine>;
 
 /** The machine as the engine runs it. */
 export const compiledParticipant = compileMachine(participantMachine, {

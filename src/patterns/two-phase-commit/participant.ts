@@ -2,9 +2,9 @@
  * A participant of one transaction. It does its part under locks, votes, and then follows the decision. Between its
  * yes and the decision it is in doubt, and must not decide alone.
  */
-import { nextMode } from '../machine/index';
+import { nextState } from '../machine/index';
 import type { InputResult } from './coordinator';
-import { compiledParticipant, type ParticipantEvent, type ParticipantMode } from './participant-machine';
+import { compiledParticipant, type ParticipantEvent, type ParticipantStateName } from './participant-machine';
 import {
   COORDINATOR,
   everyone,
@@ -17,7 +17,7 @@ import {
 } from './talk';
 
 export type Participation = {
-  mode: ParticipantMode;
+  mode: ParticipantStateName;
   /** The participant only waits for its disk. */
   writing: boolean;
   /** Three-phase commit: it knows that all participants voted yes, or another participant knows it. */
@@ -44,11 +44,11 @@ export type ParticipantInput =
   /** A deliberate mistake: the participant decides alone. */
   | { readonly type: 'givesUp' };
 
-export type ParticipantResult = InputResult<ParticipantMode, ParticipantEvent>;
+export type ParticipantResult = InputResult<ParticipantStateName, ParticipantEvent>;
 
 const NOTHING: readonly CommitEffect[] = [];
 
-function participationIn(mode: ParticipantMode, lost = false): Participation {
+function participationIn(mode: ParticipantStateName, lost = false): Participation {
   return { mode, writing: false, ready: false, lost, owes: '' };
 }
 
@@ -87,7 +87,7 @@ export function takePart(
 ): ParticipantResult {
   const { mode: from } = one;
   const event = eventOf(one, rules, input);
-  const step = event === null ? null : nextMode(compiledParticipant, from, event);
+  const step = event === null ? null : nextState(compiledParticipant, from, event);
   if (step === null || !step.taken) return { from, event, step, effects: answerOf(one, rules, input) };
   one.mode = step.to;
   return { from, event, step, effects: effectsOf(one, rules, me, from, input) };
@@ -126,7 +126,7 @@ function effectsOf(
   one: Participation,
   rules: CommitRules,
   me: number,
-  from: ParticipantMode,
+  from: ParticipantStateName,
   input: ParticipantInput,
 ): readonly CommitEffect[] {
   const others = everyone(rules) & ~(1 << me);
@@ -161,7 +161,7 @@ function effectsOf(
 }
 
 /** The reason for the abort decides which nodes are told. */
-function owedBy(from: ParticipantMode, { type }: ParticipantInput): Participation['owes'] {
+function owedBy(from: ParticipantStateName, { type }: ParticipantInput): Participation['owes'] {
   if (from === 'working') return type === 'hears' ? 'done' : 'no';
   return type === 'hears' ? 'done' : type === 'timeout' ? 'news' : '';
 }

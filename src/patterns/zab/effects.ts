@@ -1,5 +1,5 @@
 /** What a server asks its host to do, and the steps that all phases share. */
-import { changeOf, nextMode, type Change as RoleChange } from '../machine/index';
+import { changeOf, nextState, type Change as RoleChange } from '../machine/index';
 import type { Result } from '../raft/store';
 import { applyWrite, lastZxid, type Write } from './history';
 import { compiled, type RoleEvent } from './machine';
@@ -32,7 +32,7 @@ export type Effect =
 /** @returns whether the machine has taken a step */
 export function changeRole(server: ZabServer, event: RoleEvent, effects: Effect[]): boolean {
   const { role } = server;
-  const step = nextMode(compiled, role, event);
+  const step = nextState(compiled, role, event);
   if (step.taken || step.refused.length > 0)
     effects.push({ type: 'role', change: changeOf(role, event, step), epoch: server.memory.currentEpoch });
   server.role = step.to;

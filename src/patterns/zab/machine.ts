@@ -3,7 +3,7 @@
  * broadcast, the last three for a follower and for a leader.
  */
 import { setup } from 'xstate';
-import { compileMachine, type ModeOf } from '../machine/index';
+import { compileMachine, type StateNameOf } from '../machine/index';
 
 /** The reasons for which a server gives its role up and looks for a leader. */
 export type Trouble =
@@ -79,7 +79,7 @@ export const machine = setup({
   },
 });
 
-export type Role = ModeOf<typeof machine>;
+export type Role = StateNameOf<typeof machine>;
 
 export const compiled = compileMachine(machine, {
   start: 'starts',

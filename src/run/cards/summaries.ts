@@ -253,7 +253,7 @@ export function machinesOf(sim: Simulation, node: SimNode): MachineView[] {
       const view = policyKind(sim, policy.id).machine?.(policy.state, policy.params);
       if (!view) return [];
       const id = `${key}/${policy.id}`;
-      return [{ ...view, id, last: policy.lastChange, sinceUs: policy.modeSinceUs }];
+      return [{ ...view, id, last: policy.lastChange, sinceUs: policy.stateSinceUs }];
     }),
   );
   return [...own, ...ofPolicies];

@@ -1,5 +1,5 @@
 /** The marks of the timeline: mode changes, crashes and restarts of nodes, broken invariants. Each branch has its own. */
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import type { LifeChange, LifeEntry } from '../../kernel/lifecycle';
 import { ENTRY, type Note, type Recorder } from '../../kernel/trace';
 import type { Model } from '../../kernel/model';
@@ -30,7 +30,7 @@ export interface Mark {
   /** For `life`: the node starts, stops, pauses or resumes. */
   life?: LifeTurn;
   /** For `mode`: the change, and the machine that changed, which is empty for the mode of the node itself. */
-  moved?: { machine: string; change: ModeChange };
+  moved?: { machine: string; change: StateChange };
   /** For `mode` and `epoch`: the term, ballot or epoch of the node from here on. */
   epoch?: number;
 }
@@ -102,7 +102,7 @@ type MarkContent = Omit<Mark, 'atUs' | 'event' | 'node'>;
 
 function markOf(code: number, subject: unknown, node: string, before: readonly Mark[]): MarkContent | null {
   if (code === ENTRY.mode) {
-    const { machine, change } = subject as { machine: string; change: ModeChange };
+    const { machine, change } = subject as { machine: string; change: StateChange };
     const { epoch } = change;
     if (change.from === change.to) return epoch === undefined ? null : epochMark(epoch, node, before);
     const name = machine.split('/')[0];

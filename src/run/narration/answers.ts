@@ -1,4 +1,4 @@
-/** The answers of the system to an action: declared changes of mode, and news in the log that there was none of before. */
+/** The answers of the system to an action: declared changes of state, and news in the log that there was none of before. */
 import type { KindNarration } from '../../kernel/narration';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
@@ -106,7 +106,7 @@ export function kindNarrationOf(look: Look, one: SimNode): KindNarration | undef
   return look.kindOf(one).narration;
 }
 
-/** A change of mode with its declared sentence, and the names in it. */
+/** A change of state with its declared sentence, and the names in it. */
 interface Turn {
   says: string;
   me: string;

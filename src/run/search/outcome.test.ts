@@ -29,7 +29,7 @@ const node = (...plan: Moment[]) => plannedKind(plan, { metrics: METRICS });
 const leads = (ms: number, mode = 'leader'): Moment => [
   ms,
   (ctx) => {
-    ctx.changeMode({ event: 'e', from: '', to: mode, guard: '', refused: [] });
+    ctx.changeState({ event: 'e', from: '', to: mode, guard: '', refused: [] });
   },
 ];
 const loses = (ms: number, count = 1): Moment => [

@@ -82,7 +82,7 @@ function metricProblem({ metric, above, below, overSec, onceHealed }: MetricCond
  */
 export function detectorOf(model: Model, { when }: Outcome, healedUs: number): Detector {
   if ('invariant' in when) return invariantDetector(model, when.invariant);
-  if ('mode' in when) return modeDetector(model.groups.get(when.of) ?? [], when.mode, when.atLeast);
+  if ('mode' in when) return stateDetector(model.groups.get(when.of) ?? [], when.mode, when.atLeast);
   const fromUs = when.onceHealed === true ? healedUs : 0;
   const place = model.catalog.places.get(when.metric);
   if (place?.type === 'gauge') return gaugeDetector(model, when, place.index, fromUs);
@@ -101,12 +101,12 @@ function invariantDetector(model: Model, id: string): Detector {
   return { atChanges: true, look: (sim) => sim.world.invariants[index].brokenAtUs, end: NEVER };
 }
 
-function modeDetector(members: readonly number[], mode: string, atLeast: number): Detector {
+function stateDetector(members: readonly number[], mode: string, atLeast: number): Detector {
   let changes = -1;
   const look = ({ happenings, world }: Simulation): number => {
     // A node that stops leaves its mode, but no node enters one.
-    if (happenings.modeChanges === changes) return -1;
-    changes = happenings.modeChanges;
+    if (happenings.stateChanges === changes) return -1;
+    changes = happenings.stateChanges;
     let count = 0;
     for (const index of members) {
       const node = world.nodes[index];

@@ -1,6 +1,6 @@
 /** Runs until something happens: a time is reached, an event occurs, or a chart passes a value. */
 import type { CallTimer } from '../../kernel/events';
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
 import { entryAt, type Recorder, type TraceEntry } from '../../kernel/trace';
 import type { SignalFigure } from '../../scenario/signal-figures';
@@ -13,7 +13,7 @@ import type { Session } from '../session';
 import { describe } from '../words';
 
 /**
- * Kinds of events that the user can wait for: a change of mode, a lost message, a refused request, a call that is
+ * Kinds of events that the user can wait for: a change of state, a lost message, a refused request, a call that is
  * given up, a node that stops or starts, an input.
  */
 export type Awaited = 'mode' | 'loss' | 'refusal' | 'timeout' | 'life' | 'input';
@@ -158,7 +158,7 @@ function isAwaited(session: Session, until: EventUntil, entry: TraceEntry): bool
       );
     case 'mode': {
       if (kind !== 'mode' || node !== until.node) return false;
-      const { machine, change } = subject as { machine: string; change: ModeChange };
+      const { machine, change } = subject as { machine: string; change: StateChange };
       const right = until.machine === null || machine === until.machine;
       return right && change.to === until.mode && change.from !== change.to;
     }
@@ -169,7 +169,7 @@ function isOfKind(what: Awaited, { kind, subject }: TraceEntry): boolean {
   switch (what) {
     case 'mode': {
       if (kind !== 'mode') return false;
-      const { from, to } = (subject as { change: ModeChange }).change;
+      const { from, to } = (subject as { change: StateChange }).change;
       return from !== to;
     }
     case 'loss':

@@ -1,6 +1,6 @@
 /** One event in words, for kinds that tell no steps of their own. Ids stand in braces. */
 import { seeksCase } from '../../kernel/invariant';
-import type { ModeChange } from '../../kernel/contract';
+import type { StateChange } from '../../kernel/contract';
 import type { CallTimer, NextEvent } from '../../kernel/events';
 import type { Edge } from '../../kernel/faults';
 import type { LostMessage, Message, Named } from '../../kernel/message';
@@ -59,12 +59,12 @@ function actionOf(model: Model, { input, ends }: Pick<Edge, 'input' | 'ends'>): 
 /** A machine that stays in its state has nothing to tell. */
 function isNews({ kind, subject }: TraceEntry): boolean {
   if (kind !== 'mode') return true;
-  const { from, to } = (subject as { change: ModeChange }).change;
+  const { from, to } = (subject as { change: StateChange }).change;
   return from !== to;
 }
 
 function effectWords(model: Model, effect: TraceEntry, { entries, modes }: Heard): string {
-  if (effect.kind === 'mode') return modeWords(model, effect, modes);
+  if (effect.kind === 'mode') return stateWords(model, effect, modes);
   const more = effect.kind === 'send' ? entries.filter(({ kind }) => kind === 'send').length - 1 : 0;
   const others = more > 0 ? `, and sends ${more} more ${more === 1 ? 'message' : 'messages'}` : '';
   return entryWords(model, effect) + others;
@@ -84,9 +84,9 @@ function entryWords(model: Model, entry: TraceEntry): string {
   return unlinked(describe(model, entry)?.text ?? '');
 }
 
-function modeWords(model: Model, { node, subject }: TraceEntry, modes: Heard['modes']): string {
+function stateWords(model: Model, { node, subject }: TraceEntry, modes: Heard['modes']): string {
   // `machine` is empty for the node itself, `key/policy` for a policy, and else what the machine is about.
-  const { machine, change } = subject as { machine: string; change: ModeChange };
+  const { machine, change } = subject as { machine: string; change: StateChange };
   const me = `{${model.nodes[node].id}}`;
   const [about, policy] = machine.split('/') as [string, string?];
   const [was, is] = [change.from, change.to].map(

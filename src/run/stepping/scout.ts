@@ -1,5 +1,5 @@
 /** A second run that goes ahead of the one on screen, or through its past, and listens to what its nodes tell. */
-import type { ModeChart } from '../../kernel/contract';
+import type { StateChart } from '../../kernel/contract';
 import type { NextEvent } from '../../kernel/events';
 import type { Simulation } from '../../kernel/simulation';
 import type { ProtocolStep } from '../../kernel/steps';
@@ -17,7 +17,7 @@ export interface Heard {
   steps: readonly ProtocolStep[];
   entries: readonly TraceEntry[];
   /** The modes of the machines that have moved, with their titles. */
-  modes: ModeChart['modes'];
+  modes: StateChart['modes'];
 }
 
 /** An event with more entries loses its first ones. */

@@ -126,7 +126,7 @@ export function touchesLink(action: string, target: string, from: string, to: st
   return (link.from === from && link.to === to) || (link.both && link.from === to && link.to === from);
 }
 
-/** The last change of mode of the policy that refused a call. */
+/** The last change of state of the policy that refused a call. */
 function reasonsOfRefusal(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { key, policy } = entry.subject as CallTimer;
   const { marks, model } = past.traced;

@@ -1,5 +1,5 @@
 /** The trace as rows of a log. */
-import type { ModeChange, Tone } from '../../kernel/contract';
+import type { StateChange, Tone } from '../../kernel/contract';
 import type { LossReason, LostMessage, Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import {
@@ -70,7 +70,7 @@ function messageOf({ kind, subject }: TraceEntry): EntryRow['message'] {
 function rowKind({ kind, subject }: TraceEntry): RowKind {
   if (kind === 'log') return (subject as Note).detail ? 'detail' : 'log';
   if (kind !== 'mode') return kind;
-  const { from, to } = (subject as { change: ModeChange }).change;
+  const { from, to } = (subject as { change: StateChange }).change;
   return from === to ? 'refusal' : 'mode';
 }
 

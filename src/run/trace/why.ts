@@ -23,7 +23,7 @@ export type EntryName = { later: number } | { link: number; number: number; sent
 
 /** The subject of the question. */
 export type WhyAsk =
-  /** An event. `entry` selects the entry; otherwise the change of mode of `node` is meant. */
+  /** An event. `entry` selects the entry; otherwise the change of state of `node` is meant. */
   | { about: 'event'; event: number; entry?: EntryName; node?: string }
   /** A message in flight. */
   | { about: 'message'; link: number; number: number }

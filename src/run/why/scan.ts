@@ -223,7 +223,7 @@ class Reader {
   private lostWrite(index: number, { event, node }: Moment): Followed | undefined {
     const { model, world } = this.sim;
     const { group } = model.nodes[index];
-    const { state, modeSinceUs } = world.nodes[index];
+    const { state, stateSinceUs: modeSinceUs } = world.nodes[index];
     const { durable } = state as { durable?: { primary?: string } };
     const tookOver = durable?.primary === node && modeSinceUs === world.nowUs;
     let [newest, found]: [number, Followed | undefined] = [-1, undefined];

@@ -47,7 +47,7 @@ function lossOf({ losses }: Scan, { input }: Clip, untilUs: number): Caption[] {
   return [caption({ ...loss, node: from }, 'lost', `A message from {${from}} no longer reaches {${to}}.`)];
 }
 
-/** Notes and changes of mode of a sort that did not occur just before the act, each sort once. */
+/** Notes and changes of state of a sort that did not occur just before the act, each sort once. */
 function newsOf({ traced: { marks, model }, fromUs }: Scan, sinceUs: number, untilUs: number): Caption[] {
   const sortOf = ({ text }: Mark): string => text.replace(/\d+/g, '#');
   const seen = new Set(marks.filter(({ atUs }) => atUs >= fromUs && atUs < sinceUs).map(sortOf));

@@ -23,7 +23,7 @@ export function drawSpaceTime(pen: Pen, lens: Lens, picture: Picture): void {
   drawTicks(pen, lens, picture);
   drawBands(pen, lens, picture);
   drawLifelines(pen, lens, picture);
-  drawModes(pen, lens, picture);
+  drawStates(pen, lens, picture);
   if (picture.data) {
     drawFlights(pen, lens, picture, picture.data);
     drawPoints(pen, lens, picture, picture.data);
@@ -89,7 +89,7 @@ function drawLifelines(pen: Pen, lens: Lens, { lives, palette, nowUs, focus }: P
 }
 
 /** Draws a bar on the lifeline while a node is not in its initial mode. Each further mode has a stronger fill. */
-function drawModes(pen: Pen, lens: Lens, { modes, palette, nowUs }: Picture): void {
+function drawStates(pen: Pen, lens: Lens, { modes, palette, nowUs }: Picture): void {
   const { fromUs, toUs } = sight(lens);
   for (const [node, spans] of modes.entries()) {
     const x = lens.xs[node] ?? NaN;

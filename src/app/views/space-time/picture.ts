@@ -2,7 +2,7 @@ import type { Clip } from '../../../protocol/messages';
 import type { SpaceTimeData } from '../../../protocol/space-time';
 import type { Lit } from '../../state/why/lit';
 import type { Ink } from './colours';
-import type { Filter, LifeSpan, ModeSpan, Stop } from './rows';
+import type { Filter, LifeSpan, StateSpan, Stop } from './rows';
 
 /** The content of the diagram. */
 export interface Picture {
@@ -12,7 +12,7 @@ export interface Picture {
   nodes: readonly { id: string }[];
   /** The times at which each node was down or paused, by the index of the node. */
   lives: readonly (readonly LifeSpan[])[];
-  modes: readonly (readonly ModeSpan[])[];
+  modes: readonly (readonly StateSpan[])[];
   clips: readonly Clip[];
   filter: Filter;
   lit: Lit | null;

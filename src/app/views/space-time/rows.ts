@@ -301,7 +301,7 @@ export function lifeOf(marks: readonly Mark[], node: string, present: boolean): 
 }
 
 /** A time range in which a node was not in its initial mode. */
-export interface ModeSpan {
+export interface StateSpan {
   /** 1 for the first such mode of the run, 2 for the second, and so on. */
   rank: number;
   fromUs: number;
@@ -311,10 +311,10 @@ export interface ModeSpan {
 /**
  * The time ranges of a node's own modes, from the marks of the branch. The modes of its other machines are left out.
  */
-export function modesOf(marks: readonly Mark[], node: string): ModeSpan[] {
-  const spans: ModeSpan[] = [];
+export function modesOf(marks: readonly Mark[], node: string): StateSpan[] {
+  const spans: StateSpan[] = [];
   const ranks = new Map<string, number>();
-  let open: ModeSpan | null = null;
+  let open: StateSpan | null = null;
   for (const { node: at, moved, life, atUs } of marks) {
     if (at !== node) continue;
     const ends = life === 'ends';

@@ -19,7 +19,7 @@ import {
   type Lens,
 } from './geometry';
 import type { Picture } from './picture';
-import { lifeOf, longestFlightUs, modesOf, type LifeSpan, type ModeSpan, type Stop } from './rows';
+import { lifeOf, longestFlightUs, modesOf, type LifeSpan, type StateSpan, type Stop } from './rows';
 
 interface Stage {
   labId: string;
@@ -92,7 +92,7 @@ let told: {
   marks: readonly Mark[];
   opened: LabState['opened'];
   lives: LifeSpan[][];
-  modes: ModeSpan[][];
+  modes: StateSpan[][];
   named: Set<string>;
 } = {
   marks: NONE,

@@ -1,6 +1,6 @@
-import type { ChartEdge, ModeChart } from '../../../protocol/messages';
+import type { ChartEdge, StateChart } from '../../../protocol/messages';
 import { edgeKey } from './parts';
-import { modeWord, sayEdge } from './last-change';
+import { stateWord, sayEdge } from './last-change';
 import styles from './statechart.module.css';
 
 /**
@@ -12,7 +12,7 @@ export function ChartInWords({
   mode,
   visible,
 }: {
-  chart: ModeChart;
+  chart: StateChart;
   mode: string | null;
   visible: boolean;
 }) {
@@ -41,12 +41,12 @@ function Exits({
   edges,
   visible,
 }: {
-  chart: ModeChart;
+  chart: StateChart;
   mode: string;
   edges: readonly ChartEdge[];
   visible: boolean;
 }) {
-  const title = `Possible events while ${modeWord(chart, mode)}`;
+  const title = `Possible events while ${stateWord(chart, mode)}`;
   const list = (
     <ul aria-label={title}>
       {edges.map((edge) => (

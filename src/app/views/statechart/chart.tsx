@@ -1,9 +1,9 @@
-import type { ModeChart } from '../../../protocol/messages';
+import type { StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import styles from './chart.module.css';
 import type { Box, Route } from './geometry';
 import { LABEL_PX, PAD_PX, ROW_PX, textBesideMark, type LabelRow } from './labels';
-import { modeWord, sayEdge, type Lit } from './last-change';
+import { stateWord, sayEdge, type Lit } from './last-change';
 import { TITLE_PX, type ChartLayout, type DrawnPart } from './layout';
 import { edgeKey } from './parts';
 
@@ -15,7 +15,7 @@ export interface Flash {
 }
 
 interface ChartProps {
-  chart: ModeChart;
+  chart: StateChart;
   layout: ChartLayout;
   /** The current mode and its duration in words; null when the machine is not running. */
   now: { mode: string; since: string } | null;
@@ -75,7 +75,7 @@ function Card({
   now,
 }: {
   box: Box;
-  mode: ModeChart['modes'][number] | undefined;
+  mode: StateChart['modes'][number] | undefined;
   now: ChartProps['now'];
 }) {
   if (!mode) return null;
@@ -105,7 +105,7 @@ function toneOf({ edges }: DrawnPart, { taken, refused }: Lit): 'taken' | 'refus
   return keys.some((key) => refused.has(key)) ? 'refused' : null;
 }
 
-function Arrow({ part, chart, lit }: { part: DrawnPart; chart: ModeChart; lit: Lit }) {
+function Arrow({ part, chart, lit }: { part: DrawnPart; chart: StateChart; lit: Lit }) {
   const tone = toneOf(part, lit);
   const { route, kind } = part;
   const [from] = route.points;
@@ -139,12 +139,12 @@ function Ways({ part, lit }: { part: DrawnPart; lit: Lit }) {
   return way ? <path d={way.route.d} className={styles.way} /> : null;
 }
 
-function titleOf(part: DrawnPart, chart: ModeChart): string {
-  const says = part.edges.map((edge) => `${modeWord(chart, edge.from)}: ${sayEdge(chart, edge)}`);
+function titleOf(part: DrawnPart, chart: StateChart): string {
+  const says = part.edges.map((edge) => `${stateWord(chart, edge.from)}: ${sayEdge(chart, edge)}`);
   return says.join('\n');
 }
 
-function Label({ part, chart, lit }: { part: DrawnPart; chart: ModeChart; lit: Lit }) {
+function Label({ part, chart, lit }: { part: DrawnPart; chart: StateChart; lit: Lit }) {
   const { label, form } = part;
   return (
     <g className={styles.label}>

@@ -52,7 +52,7 @@ export function chooseMachine(
   );
 }
 
-/** The machine with the latest change of mode within a number of events. */
+/** The machine with the latest change of state within a number of events. */
 export function lastMoved(all: readonly Found[], marks: readonly Mark[], events: number): Found | undefined {
   const last = marks.findLast(({ event, moved }) => moved !== undefined && event <= events);
   if (!last) return undefined;

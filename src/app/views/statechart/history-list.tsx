@@ -1,17 +1,17 @@
 import { memo } from 'react';
-import type { ModeChart } from '../../../protocol/messages';
+import type { StateChart } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
 import { WhyButton } from '../why-button';
 import { rowsAround, type PastChange } from './history';
-import { modeWord } from './last-change';
+import { stateWord } from './last-change';
 import styles from './statechart.module.css';
 
 const MOST_ROWS = 60;
 
 /**
- * The changes of mode of the machine, newest first. A click on a row goes to its time. The last change before the
+ * The changes of state of the machine, newest first. A click on a row goes to its time. The last change before the
  * playhead is highlighted.
  */
 export const History = memo(function History({
@@ -22,7 +22,7 @@ export const History = memo(function History({
   moved,
 }: {
   node: string;
-  chart: ModeChart;
+  chart: StateChart;
   changes: readonly PastChange[];
   standing: number;
   /** The machine has changed its mode, perhaps only through routine changes. */
@@ -57,13 +57,13 @@ export const History = memo(function History({
             >
               <span className={styles.moment}>{formatMoment(change.atUs)}</span>
               <span>
-                {modeWord(chart, change.from)} → {modeWord(chart, change.to)}
+                {stateWord(chart, change.from)} → {stateWord(chart, change.to)}
               </span>
             </button>
             <WhyButton
               className={styles.whyPast}
               ask={{ about: 'event', event, node }}
-              about={`${modeWord(chart, change.from)} to ${modeWord(chart, change.to)}`}
+              about={`${stateWord(chart, change.from)} to ${stateWord(chart, change.to)}`}
             />
           </li>
         ))}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
-import type { Mark, ModeChange } from '../../../protocol/messages';
+import type { Mark, StateChange } from '../../../protocol/messages';
 import { historyOf, rowsAround, standingAt } from './history';
 
 const mark = (event: number, machine: string, from: string, to: string, node = 'lb'): Mark => ({
@@ -12,7 +12,7 @@ const mark = (event: number, machine: string, from: string, to: string, node = '
   text: '',
   moved: { machine, change: move(event, from, to) },
 });
-const move = (event: number, from: string, to: string): ModeChange => ({
+const move = (event: number, from: string, to: string): StateChange => ({
   atUs: event * 1_000,
   event: 'e',
   from,

@@ -1,11 +1,11 @@
-/** The changes of mode of one machine, read from the marks of the run. */
-import type { Mark, ModeChange, ModeChart } from '../../../protocol/messages';
+/** The changes of state of one machine, read from the marks of the run. */
+import type { Mark, StateChange, StateChart } from '../../../protocol/messages';
 
-/** A change of mode, before or after the playhead. */
+/** A change of state, before or after the playhead. */
 export interface PastChange {
   /** The number of the event that caused it. */
   event: number;
-  change: ModeChange;
+  change: StateChange;
 }
 
 /** The owner of the history. */
@@ -13,7 +13,7 @@ interface Owner {
   node: string;
   /** The machine's id. */
   machine: string;
-  chart: ModeChart;
+  chart: StateChart;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { Ban } from 'lucide-react';
-import type { ModeChange, ModeChart } from '../../../protocol/messages';
+import type { StateChange, StateChart } from '../../../protocol/messages';
 import { mostRefusals, sayChange, sayRefusals } from './last-change';
 import styles from './statechart.module.css';
 
@@ -9,9 +9,9 @@ export function LastChange({
   shown,
   last,
 }: {
-  chart: ModeChart;
-  shown: ModeChart;
-  last: ModeChange | null;
+  chart: StateChart;
+  shown: StateChart;
+  last: StateChange | null;
 }) {
   const refusals = sayRefusals(shown, last);
   return (

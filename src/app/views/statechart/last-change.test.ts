@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
-import type { ModeChange } from '../../../protocol/messages';
-import { litBy, lowerFirst, modeWord, mostRefusals, sayChange, sayEdge, sayRefusals } from './last-change';
+import type { StateChange } from '../../../protocol/messages';
+import { litBy, lowerFirst, stateWord, mostRefusals, sayChange, sayEdge, sayRefusals } from './last-change';
 
-const change = (rest: Partial<ModeChange>): ModeChange => ({
+const change = (rest: Partial<StateChange>): StateChange => ({
   atUs: 8_412_000,
   event: 'callEnds',
   from: 'closed',
@@ -36,7 +36,7 @@ describe('the last change of a machine', () => {
     expect(sayRefusals(breakerChart, opened)).toEqual(['not: too few calls to judge']);
   });
 
-  it('keeps the last change of mode lit while guards refuse', () => {
+  it('keeps the last change of state lit while guards refuse', () => {
     const { taken, refused: keys } = litBy(breakerChart, opened, refused);
     expect(taken?.to).toBe('open');
     expect(keys.size).toBe(3);
@@ -73,8 +73,8 @@ describe('the last change of a machine', () => {
   });
 
   it('names modes and edges as in a sentence', () => {
-    expect(modeWord(breakerChart, 'halfOpen')).toBe('half-open');
-    expect(modeWord(breakerChart, 'unheard')).toBe('unheard');
+    expect(stateWord(breakerChart, 'halfOpen')).toBe('half-open');
+    expect(stateWord(breakerChart, 'unheard')).toBe('unheard');
     expect(lowerFirst('TCP state')).toBe('TCP state');
     const [counts, opens] = breakerChart.edges;
     expect(sayEdge(breakerChart, counts)).toBe('too few calls to judge: stays closed');

@@ -1,11 +1,11 @@
 /** The last event of a machine: its effect on the drawing, and its words. Pure. */
-import type { ChartEdge, ModeChange, ModeChart } from '../../../protocol/messages';
+import type { ChartEdge, StateChange, StateChart } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { edgeKey } from './parts';
 
 /** The highlighted edges. */
 export interface Lit {
-  /** The edge of the last change of mode; null when there was none. */
+  /** The edge of the last change of state; null when there was none. */
   taken: ChartEdge | null;
   /** The keys of the edges whose guards refused. */
   refused: ReadonlySet<string>;
@@ -13,8 +13,8 @@ export interface Lit {
 
 const NOTHING: Lit = { taken: null, refused: new Set() };
 
-/** The edge of the last change of mode, and the refused edges of the last event, which may have happened later. */
-export function litBy(chart: ModeChart, moved: ModeChange | null, last: ModeChange | null): Lit {
+/** The edge of the last change of state, and the refused edges of the last event, which may have happened later. */
+export function litBy(chart: StateChart, moved: StateChange | null, last: StateChange | null): Lit {
   const taken = moved && takenEdge(chart, moved);
   if (!last) return { ...NOTHING, taken };
   const { event, from } = last;
@@ -28,7 +28,7 @@ export function litBy(chart: ModeChart, moved: ModeChange | null, last: ModeChan
  * The edge of a change. If guards refused and the mode stayed the same, there is no edge, unless the mode has an edge
  * to itself without a guard.
  */
-export function takenEdge({ edges }: ModeChart, { from, event, guard, to }: ChartEdge): ChartEdge | null {
+export function takenEdge({ edges }: StateChart, { from, event, guard, to }: ChartEdge): ChartEdge | null {
   return (
     edges.find(
       (edge) => edge.from === from && edge.event === event && edge.guard === guard && edge.to === to,
@@ -37,7 +37,7 @@ export function takenEdge({ edges }: ModeChart, { from, event, guard, to }: Char
 }
 
 /** The title of a mode for use within a sentence. */
-export function modeWord(chart: ModeChart, id: string): string {
+export function stateWord(chart: StateChart, id: string): string {
   const title = chart.modes.find((mode) => mode.id === id)?.title ?? id;
   return lowerFirst(title);
 }
@@ -48,21 +48,21 @@ export function lowerFirst(text: string): string {
 }
 
 /** The last change in one sentence. */
-export function sayChange(chart: ModeChart, last: ModeChange | null): string {
-  if (!last) return `Nothing has happened yet: ${modeWord(chart, chart.initial)}.`;
+export function sayChange(chart: StateChart, last: StateChange | null): string {
+  if (!last) return `Nothing has happened yet: ${stateWord(chart, chart.initial)}.`;
   const { from, to, event, guard, atUs } = last;
   const moment = formatMoment(atUs);
   const cause = takenEdge(chart, last)?.says ?? (guard === '' ? event : `${event}, ${guard}`);
-  if (from !== to) return `${modeWord(chart, from)} → ${modeWord(chart, to)} at ${moment}: ${cause}`;
+  if (from !== to) return `${stateWord(chart, from)} → ${stateWord(chart, to)} at ${moment}: ${cause}`;
   const isTaken = takenEdge(chart, last) !== null;
   if (!isTaken && chart.edges.some(({ says }) => says !== undefined))
-    return `still ${modeWord(chart, to)} at ${moment}`;
+    return `still ${stateWord(chart, to)} at ${moment}`;
   const refused = !isTaken && last.refused.length > 0;
-  return `still ${modeWord(chart, to)} at ${moment}: ${refused ? `${event}, but no guard agreed` : cause}`;
+  return `still ${stateWord(chart, to)} at ${moment}: ${refused ? `${event}, but no guard agreed` : cause}`;
 }
 
 /** The guards that refused the last event, each in words. */
-export function sayRefusals(chart: ModeChart, last: ModeChange | null): string[] {
+export function sayRefusals(chart: StateChart, last: StateChange | null): string[] {
   if (!last) return [];
   const texts = last.refused.flatMap((refused) => {
     const edge = takenEdge(chart, { ...last, ...refused });
@@ -74,7 +74,7 @@ export function sayRefusals(chart: ModeChart, last: ModeChange | null): string[]
 }
 
 /** The maximum number of guards for one event, which is also the maximum number of refusals. */
-export function mostRefusals({ edges }: ModeChart): number {
+export function mostRefusals({ edges }: StateChart): number {
   const asked = new Map<string, Set<string>>();
   for (const { from, event, guard } of edges) {
     if (guard === '') continue;
@@ -85,8 +85,8 @@ export function mostRefusals({ edges }: ModeChart): number {
 }
 
 /** An edge in words, beginning with its event. */
-export function sayEdge(chart: ModeChart, { from, event, guard, to, says }: ChartEdge): string {
-  const where = from === to ? `stays ${modeWord(chart, to)}` : `to ${modeWord(chart, to)}`;
+export function sayEdge(chart: StateChart, { from, event, guard, to, says }: ChartEdge): string {
+  const where = from === to ? `stays ${stateWord(chart, to)}` : `to ${stateWord(chart, to)}`;
   if (says !== undefined) return `${says}: ${where}`;
   return `${guard === '' ? event : `${event} [${guard}]`} ${where}`;
 }

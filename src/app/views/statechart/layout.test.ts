@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
-import type { ModeChart } from '../../../protocol/messages';
+import type { StateChart } from '../../../protocol/messages';
 import { isInside, pointsInside, sharedArea, type Box } from './geometry';
 import type { Measure } from './labels';
 import { layoutChart, type ChartLayout } from './layout';
@@ -19,7 +19,7 @@ const ROOMS = [
 ];
 
 /** A machine whose modes form a ring, with edges to the next mode, to the previous one, and to the mode itself. */
-function ringChart(count: number): ModeChart {
+function ringChart(count: number): StateChart {
   const ids = Array.from({ length: count }, (_, i) => `mode${i + 1}`);
   return {
     id: 'ring',
@@ -129,7 +129,7 @@ describe('layoutChart', () => {
   });
 
   it('draws a machine without edges', () => {
-    const chart: ModeChart = {
+    const chart: StateChart = {
       id: 'still',
       initial: 'on',
       modes: [{ id: 'on', title: 'On', help: '' }],

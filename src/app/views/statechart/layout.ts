@@ -2,12 +2,12 @@
  * Computes the drawing of a machine, in which cards, arrows and labels do not overlap. The result depends only on the
  * machine, the available space and the widths of the texts.
  */
-import type { ModeChart } from '../../../protocol/messages';
+import type { StateChart } from '../../../protocol/messages';
 import { CLASH, type Candidate, type Stage } from './candidates';
 import { boundsOf, boxAround, curveBetween, pointsInside, type Box, type Route } from './geometry';
 import { labelForms, type LabelForm, type Measure } from './labels';
 import { partsOf, type Part } from './parts';
-import { APART_Y, placeModes, type Place } from './places';
+import { APART_Y, placeStates, type Place } from './places';
 import { settle } from './settle';
 
 /** An arrow with its route and label. */
@@ -62,9 +62,9 @@ const FINE = 5;
 const HOPELESS = 80;
 
 /** Draws a machine. */
-export function layoutChart(chart: ModeChart, room: Room, measure: Measure): ChartLayout {
+export function layoutChart(chart: StateChart, room: Room, measure: Measure): ChartLayout {
   const chartParts = partsOf(chart);
-  const places = placeModes(chartParts);
+  const places = placeStates(chartParts);
   const titles = chart.modes.map(({ title }) => measure(title, TITLE_PX));
   const cardW = Math.max(CARD_LEAST_W, Math.ceil(Math.max(...titles, 0)) + 2 * CARD_PAD);
   const width = Math.min(WIDEST, Math.max(NARROWEST, room.width));
@@ -143,7 +143,7 @@ function stageOf(
   return { width, height, cards, obstacles };
 }
 
-function drawing({ stage, candidates }: Attempt, chart: ModeChart): ChartLayout {
+function drawing({ stage, candidates }: Attempt, chart: StateChart): ChartLayout {
   const { width, cards, obstacles } = stage;
   const parts = candidates.map(({ part, route, form, label, align }): DrawnPart => ({
     ...part,

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { MachineView, ModeChart, NodeDetails } from '../../../protocol/messages';
+import type { MachineView, StateChart, NodeDetails } from '../../../protocol/messages';
 import { useSize } from '../../../ui/use-size';
 import { formatSince, formatSpan } from '../../../ui/format';
 import { useInspection } from '../../state/run/use-inspection';
@@ -10,7 +10,7 @@ import type { Found } from './choose';
 import { History } from './history-list';
 import { historyOf, standingAt, type PastChange } from './history';
 import { LastChange } from './last-change-text';
-import { litBy, modeWord } from './last-change';
+import { litBy, stateWord } from './last-change';
 import { layoutChart, type ChartLayout, type Room } from './layout';
 import { shownChart, usedOptions } from './shown';
 import styles from './statechart.module.css';
@@ -23,7 +23,7 @@ const PAD = 12;
 /** The height of the words below the chart that should be visible without scrolling. */
 const WORDS_H = 120;
 
-/** One machine: its chart, its last event, and all its changes of mode. */
+/** One machine: its chart, its last event, and all its changes of state. */
 export function MachineBody({ found, all, name }: { found: Found; all: readonly Found[]; name: string }) {
   const { node, machine } = found;
   const body = useRef<HTMLDivElement>(null);
@@ -75,7 +75,7 @@ export function MachineBody({ found, all, name }: { found: Found; all: readonly 
 }
 
 /** The options that any node has used in this run. Routine changes leave no mark, so those that were seen are kept. */
-function useUsedOptions(chart: ModeChart, live: MachineView | null): string[] {
+function useUsedOptions(chart: StateChart, live: MachineView | null): string[] {
   const marks = useLab((state) => state.marks);
   const opened = useLab((state) => state.opened);
   const marked = useMemo(
@@ -95,8 +95,8 @@ function useUsedOptions(chart: ModeChart, live: MachineView | null): string[] {
   return [...marked, ...known, ...fresh];
 }
 
-function standsNow(chart: ModeChart, live: MachineView | null): string {
-  return live ? `It is ${modeWord(chart, live.mode)}.` : 'It is not running.';
+function standsNow(chart: StateChart, live: MachineView | null): string {
+  return live ? `It is ${stateWord(chart, live.mode)}.` : 'It is not running.';
 }
 
 /** The reason why a node does not have this machine now. */
@@ -105,7 +105,7 @@ function absence({ id, summary }: NodeDetails): string {
   return `${id} does not have this machine at the moment.`;
 }
 
-/** The time since the last change of mode, in words. It is updated with each change of the playhead in the store. */
+/** The time since the last change of state, in words. It is updated with each change of the playhead in the store. */
 function useSinceWords(sinceUs: number): string {
   const us = useLab((state) => state.position.us);
   const forUs = us - sinceUs;
@@ -149,10 +149,10 @@ function useSettled(room: Room | null): Room | null {
  * The drawing of a machine for the available space. Every answer contains a new copy of the machine. If it is equal
  * to the old one, the old one is kept.
  */
-function useLayout(latest: ModeChart, room: Room | null): { chart: ModeChart; layout: ChartLayout | null } {
+function useLayout(latest: StateChart, room: Room | null): { chart: StateChart; layout: ChartLayout | null } {
   const measure = useMeasure();
   const text = JSON.stringify(latest);
-  const chart = useMemo(() => JSON.parse(text) as ModeChart, [text]);
+  const chart = useMemo(() => JSON.parse(text) as StateChart, [text]);
   const width = room?.width ?? 0;
   const height = room?.height ?? 0;
   const layout = useMemo(

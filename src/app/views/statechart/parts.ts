@@ -1,5 +1,5 @@
 /** Combines the many edges of a machine into few arrows with the same meaning. */
-import type { ChartEdge, ModeChart } from '../../../protocol/messages';
+import type { ChartEdge, StateChart } from '../../../protocol/messages';
 
 /**
  * One arrow with its edges. A `bundle` leads from one mode to another, and a `loop` from a mode to itself. An arrow
@@ -30,7 +30,7 @@ export function edgeKey({ from, event, guard, to }: ChartEdge): string {
 }
 
 /** The arrows of a chart, and its modes in two groups. */
-export function partsOf(chart: ModeChart): ChartParts {
+export function partsOf(chart: StateChart): ChartParts {
   const everywhere = chart.edges.filter((edge) => leadsFromAnywhere(chart, edge));
   const rest = chart.edges.filter((edge) => !everywhere.includes(edge));
   const ids = chart.modes.map(({ id }) => id);
@@ -52,7 +52,7 @@ export function partsOf(chart: ModeChart): ChartParts {
 }
 
 /** Tells whether the same event, without a guard, leads from every other mode to this one. */
-function leadsFromAnywhere({ modes, edges }: ModeChart, { event, guard, to }: ChartEdge): boolean {
+function leadsFromAnywhere({ modes, edges }: StateChart, { event, guard, to }: ChartEdge): boolean {
   const others = modes.filter(({ id }) => id !== to);
   return (
     guard === '' &&

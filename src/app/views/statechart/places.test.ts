@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
 import { partsOf } from './parts';
-import { APART_Y, placeModes } from './places';
+import { APART_Y, placeStates } from './places';
 
 describe('placeModes', () => {
   it('puts the main cycle of the breaker into a triangle and the modes by hand below', () => {
-    const at = new Map(placeModes(partsOf(breakerChart)).map(({ id, x, y }) => [id, [x, y]]));
+    const at = new Map(placeStates(partsOf(breakerChart)).map(({ id, x, y }) => [id, [x, y]]));
     expect([...at]).toEqual([
       ['closed', [-1, -1]],
       ['open', [1, -1]],
@@ -17,7 +17,7 @@ describe('placeModes', () => {
   });
 
   it('orders the ring so that connected modes are near, also to those below', () => {
-    const places = placeModes(partsOf(healthChart));
+    const places = placeStates(partsOf(healthChart));
     const draining = places.find(({ id }) => id === 'draining');
     const near = places.filter(({ y }) => y === 1).map(({ id }) => id);
     expect(draining).toEqual({ id: 'draining', x: 0, y: APART_Y });
@@ -27,7 +27,7 @@ describe('placeModes', () => {
 
   it('gives every mode of a large machine its own place, down one side and up the other', () => {
     const main = Array.from({ length: 12 }, (_, i) => `m${i}`);
-    const places = placeModes({ main, apart: [], parts: [] });
+    const places = placeStates({ main, apart: [], parts: [] });
     expect(places.map(({ id }) => id)).toEqual(main);
     expect(places.map(({ x }) => x)).toEqual(main.map((_, i) => (i < 6 ? -1 : 1)));
     expect(new Set(places.map(({ x, y }) => `${x.toFixed(6)} ${y.toFixed(6)}`)).size).toBe(12);

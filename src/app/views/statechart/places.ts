@@ -17,7 +17,7 @@ const TRIED = 8;
  * Arranges the main modes in a ring, clockwise from the upper left, so that connected modes are near each other. The
  * other modes are below.
  */
-export function placeModes({ main, apart, parts }: ChartParts): Place[] {
+export function placeStates({ main, apart, parts }: ChartParts): Place[] {
   const ring = ringOf(main.length);
   const row = apart.map((id, i) => ({
     id,

@@ -1,6 +1,6 @@
 /** The statecharts of the protocols: their words, their options, and that they hold all that a run does. */
 import { describe, expect, it } from 'vitest';
-import type { ModeChange, ModeChart } from '../../../kernel/contract';
+import type { StateChange, StateChart } from '../../../kernel/contract';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { runFor } from '../../../labs/testing/runs';
 import { roleChart } from '../../../patterns/raft/index';
@@ -17,7 +17,7 @@ const labs = await Promise.all(
   testedLabs.filter(({ id }) => PROTOCOLS.includes(id)).map(({ id }) => openLab(id)),
 );
 
-const modesOf = ({ modes }: ModeChart): string[] => modes.map(({ id }) => id);
+const modesOf = ({ modes }: StateChart): string[] => modes.map(({ id }) => id);
 
 describe('the statechart of Raft', () => {
   it('has the three states of the paper, and begins as a follower', () => {
@@ -93,8 +93,8 @@ describe.each(labs)('in $id', ({ lab }) => {
 
   it('every transition that a run takes is drawn', () => {
     session.act(breaksOf(lab)[0]);
-    const changes = new Map<string, ModeChange>();
-    const note = (change: ModeChange | null): void => {
+    const changes = new Map<string, StateChange>();
+    const note = (change: StateChange | null): void => {
       if (change && change.from !== change.to)
         changes.set(`${change.from} ${change.event} ${change.guard}`, change);
     };

@@ -1,14 +1,18 @@
 /** Leaves out the modes and edges of options that are off, and that the run has not used. Pure. */
-import type { ChartEdge, ModeChange, ModeChart } from '../../../protocol/messages';
+import type { ChartEdge, StateChange, StateChart } from '../../../protocol/messages';
 import { takenEdge } from './last-change';
 
 /** A node that starts leaves the initial mode at once. The mark of the start stands for that edge. */
-function isStart({ initial, start }: ModeChart, { from, event }: ChartEdge): boolean {
+function isStart({ initial, start }: StateChart, { from, event }: ChartEdge): boolean {
   return from === initial && event.startsWith(start ?? '\0');
 }
 
 /** The options that these changes have used, and that a node in this mode uses. */
-export function usedOptions(chart: ModeChart, changes: readonly ModeChange[], mode: string | null): string[] {
+export function usedOptions(
+  chart: StateChart,
+  changes: readonly StateChange[],
+  mode: string | null,
+): string[] {
   const edges = changes.flatMap((change) => takenEdge(chart, change) ?? []);
   const used = [
     ...edges.filter((edge) => !isStart(chart, edge)),
@@ -18,7 +22,7 @@ export function usedOptions(chart: ModeChart, changes: readonly ModeChange[], mo
 }
 
 /** The chart with these options. @param first the first change of the node, which tells where it has started */
-export function shownChart(chart: ModeChart, options: readonly string[], first?: ModeChange): ModeChart {
+export function shownChart(chart: StateChart, options: readonly string[], first?: StateChange): StateChart {
   const isOn = ({ needs = [] }: Pick<ChartEdge, 'needs'>): boolean =>
     needs.every((one) => options.includes(one));
   const modes = chart.modes.filter(isOn);

@@ -1,5 +1,5 @@
 /** The servers of a balancer: its knowledge about each of them, which it keeps while members join and leave. */
-import { NO_EVENT, US_PER_MS, type Context, type EventHandle, type ModeChange } from '../../../kernel/index';
+import { NO_EVENT, US_PER_MS, type Context, type EventHandle, type StateChange } from '../../../kernel/index';
 import type { Candidate } from '../../../patterns/balancing/index';
 import {
   checkTime,
@@ -27,7 +27,7 @@ export type BalancerContext = Context<typeof balancerParams, BalancerMessages>;
 export type FleetServer = InFlight &
   Watched & {
     reportedLoad: number;
-    lastChange: ModeChange | null;
+    lastChange: StateChange | null;
     /** The server has answered without a report, and an autoscaler needs one. */
     owesReport: boolean;
     /** For separate probe intervals: the timer of the next probe, and whether a probe is open now. */
@@ -209,7 +209,7 @@ export function noteHealth(
   if (change === null) return;
   const { id } = fleet.candidates[index];
   const health = fleet.health[index];
-  fleet.servers[index].lastChange = ctx.changeMode(change, id);
+  fleet.servers[index].lastChange = ctx.changeState(change, id);
   if (change.from === change.to) return;
   const wasUsable = change.from === 'healthy' || change.from === 'warming';
   if (change.to === 'unhealthy') {

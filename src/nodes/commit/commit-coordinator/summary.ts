@@ -5,7 +5,7 @@ import {
   compiledCoordinator,
   countOf,
   votesNeeded,
-  type CoordinatorMode,
+  type CoordinatorStateName,
 } from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
 import { lastEntries, machineOf, type CommitDisk } from '../committing';
@@ -23,9 +23,9 @@ export const coordinatorMetrics = {
   undecided: gauge('transactions', 'transactions without a decision', 'less', 'knowledge'),
 };
 
-const DECIDED: ReadonlySet<CoordinatorMode> = new Set(['committed', 'aborted', 'forgotten']);
+const DECIDED: ReadonlySet<CoordinatorStateName> = new Set(['committed', 'aborted', 'forgotten']);
 
-export function isDecided(mode: CoordinatorMode): boolean {
+export function isDecided(mode: CoordinatorStateName): boolean {
   return DECIDED.has(mode);
 }
 

@@ -2,7 +2,7 @@
  * The state of a participant: its log, and in memory its transactions, the locks, and the requests that wait for
  * them.
  */
-import type { Context, EventHandle, ModeChange, Shared } from '../../../kernel/index';
+import type { Context, EventHandle, StateChange, Shared } from '../../../kernel/index';
 import type { Locks, Participation } from '../../../patterns/two-phase-commit/index';
 import { followNothing, type CommitDisk, type Committer, type Followed } from '../committing';
 import type { ClientRequest, CommitMessages, CommitTerms } from '../messages';
@@ -26,7 +26,7 @@ export type Part = {
   asked: number;
   patience: EventHandle;
   /** The last step of its machine. */
-  last: ModeChange | null;
+  last: StateChange | null;
   /** The request of the client if the transaction began here; null for none, and after a crash. */
   client: ClientRequest | null;
 };

@@ -1,4 +1,4 @@
-import { defineInvariant, type Message, type ModeChange } from '../../../kernel/index';
+import { defineInvariant, type Message, type StateChange } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
 import { conditionOf, lookupOf } from '../parties';
 import { newsUs, slowestWith } from './support/delays';
@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
     // The last thing that the registry has done to its list or its answer is the reason.
     if (!lookup) mark(memo.trail, world, caller.id);
     if (!lookup || kind !== 'mode') return;
-    const { machine, change } = subject as { machine: string; change: ModeChange };
+    const { machine, change } = subject as { machine: string; change: StateChange };
     const instance = world.nodes.find(({ id }) => id === machine);
     if (change.to !== 'unlisted' || !instance || conditionOf(instance) !== 'runs') return;
     const changedUs = memo.changedUs.get(instance.index) ?? -Infinity;

@@ -66,7 +66,7 @@ function noteChange(
   const { event, from, to } = change;
   // Each piece of news changes every list. Only its origin is worth a mark on the timeline.
   const routine = event !== 'probeFailed' && event !== 'timeIsUp';
-  state.last = { about, change: ctx.changeMode({ ...change, routine }, about) };
+  state.last = { about, change: ctx.changeState({ ...change, routine }, about) };
   if (from === 'suspected' || to === 'suspected') noteSuspicion(ctx, about, to === 'suspected');
   if (from === to) return;
   if (to === 'suspected') ctx.count('turnedSuspected');

@@ -1,4 +1,4 @@
-import type { Context, ModeChange, Received } from '../../../kernel/index';
+import type { Context, StateChange, Received } from '../../../kernel/index';
 import type { Member } from '../../../patterns/gossip/index';
 import type { Station } from '../../serving/station';
 import type { GossipMessages } from '../messages';
@@ -13,7 +13,7 @@ export type MemberState = Member & {
   /** Gossip and requests wait here for the member's one worker. */
   inbox: Station<Received<GossipMessages>>;
   /** The entry of its list that changed last, for the statechart. */
-  last: { about: string; change: ModeChange } | null;
+  last: { about: string; change: StateChange } | null;
   /** A bit will flip in the next accusation that it sends. */
   flipsBit: boolean;
 };

@@ -10,7 +10,7 @@ export type CheckedContext = Context<typeof checkedServiceParams, HealthMessages
 export type HealthCheck = Asked<HealthMessages, 'live' | 'ready' | 'probe'>;
 
 /** The state of the process. A running process can still be unable to serve requests. */
-export type ProcessMode = 'starting' | 'running' | 'stuck';
+export type ProcessStateName = 'starting' | 'running' | 'stuck';
 
 /** A request that waits for dependencies. */
 export type Pending = {
@@ -29,7 +29,7 @@ export type Round = {
 };
 
 export type CheckedServiceState = {
-  process: ProcessMode;
+  process: ProcessStateName;
   /** The time since which the service cannot serve requests; −1 while it can, according to its newest report. */
   unreadySinceUs: number;
   station: Station;

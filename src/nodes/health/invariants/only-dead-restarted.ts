@@ -1,4 +1,4 @@
-import { defineInvariant, type ModeChange } from '../../../kernel/index';
+import { defineInvariant, type StateChange } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { supervisorsOf } from './support/supervised';
 
@@ -11,7 +11,7 @@ export const invariant = defineInvariant<{ doomed: number }>({
   on: ['mode'],
   init: () => ({ doomed: 0 }),
   observe: (memo, entry, world) => {
-    const { machine, change } = entry.subject as { machine: string; change: ModeChange };
+    const { machine, change } = entry.subject as { machine: string; change: StateChange };
     if (change.to !== 'doomed') return;
     const supervisor = supervisorsOf(world).find(({ node }) => node.index === entry.node);
     const server = supervisor?.watched.find(({ id }) => id === machine);

@@ -1,6 +1,6 @@
 /** The detail of an orchestrator: the last probes of each server, and what it makes of them. */
 import { US_PER_MS } from '../../../kernel/index';
-import { doubtsItself, type SupervisionMode } from '../../../patterns/health-checks/index';
+import { doubtsItself, type SupervisionStateName } from '../../../patterns/health-checks/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/details/notes';
 import { triesOf, type Lanes } from '../../serving/details/tries';
@@ -13,7 +13,12 @@ type Orchestrator = Seen<OrchestratorState, OrchestratorContext['params']>;
 
 const SPAN_SEC = 10;
 
-function noteOf({ node, world }: Orchestrator, id: string, mode: SupervisionMode, isKept: boolean): Remark {
+function noteOf(
+  { node, world }: Orchestrator,
+  id: string,
+  mode: SupervisionStateName,
+  isKept: boolean,
+): Remark {
   if (mode === 'ready') return remark('calm', 'answers its probes', 'ready');
   if (isKept) return remark('hurts', 'fails its probes, but stays in use', 'stays in use');
   const server = world.nodes.find((one) => one.id === id);

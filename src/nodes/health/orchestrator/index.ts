@@ -13,7 +13,7 @@ import {
   readinessEnded,
   restart,
   supervisionChart,
-  type SupervisionMode,
+  type SupervisionStateName,
   type SupervisionRules,
 } from '../../../patterns/health-checks/index';
 import type { Change } from '../../../patterns/machine/index';
@@ -99,7 +99,7 @@ function restartDue(ctx: OrchestratorContext, state: OrchestratorState): void {
   }
 }
 
-const WORDS: Readonly<Record<SupervisionMode, string>> = {
+const WORDS: Readonly<Record<SupervisionStateName, string>> = {
   ready: 'is ready and gets requests',
   unready: 'is not ready and gets no requests',
   doomed: 'does not answer liveness probes',
@@ -115,7 +115,7 @@ function note(
 ): void {
   if (change === null) return;
   const { id, known } = server;
-  server.lastChange = ctx.changeMode(change, id);
+  server.lastChange = ctx.changeState(change, id);
   if (change.from === change.to) return;
   ctx.log(
     `${id} ${change.from === 'starting' && known.mode === 'unready' ? 'lives again' : WORDS[known.mode]}`,
@@ -151,7 +151,7 @@ function onMembers(ctx: OrchestratorContext, state: OrchestratorState): void {
   tellBalancer(ctx, state);
 }
 
-const TONES: Readonly<Record<SupervisionMode, Tone>> = {
+const TONES: Readonly<Record<SupervisionStateName, Tone>> = {
   ready: 'good',
   unready: 'warn',
   doomed: 'bad',

@@ -1,12 +1,12 @@
 /** The state of an orchestrator. */
-import type { ModeChange, Plain } from '../../../kernel/index';
+import type { StateChange, Plain } from '../../../kernel/index';
 import type { Supervised } from '../../../patterns/health-checks/index';
 
 /** The orchestrator's knowledge about a server. */
 export type Watched = {
   id: string;
   known: Supervised;
-  lastChange: ModeChange | null;
+  lastChange: StateChange | null;
   /** The last answer of the readiness endpoint: code, status and the list of checks. */
   report: Plain;
 };

@@ -44,7 +44,7 @@ function foundMesh(ctx: ControlContext): Mesh {
   const begun = start(canary);
   const sinceUs = ctx.nowUs;
   const trials = {
-    canary: { ...canary, sinceUs, last: begun && ctx.changeMode(begun, 'canary trial') },
+    canary: { ...canary, sinceUs, last: begun && ctx.changeState(begun, 'canary trial') },
     file: { ...createRollout('everywhere'), sinceUs, last: null },
   };
   const file: RuleFile = { $shared: true, version: 1, rules: USUAL_RULES };

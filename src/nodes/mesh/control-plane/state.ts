@@ -1,4 +1,4 @@
-import type { Context, EventHandle, ModeChange } from '../../../kernel/index';
+import type { Context, EventHandle, StateChange } from '../../../kernel/index';
 import type { Listing } from '../../../patterns/registry/index';
 import type { Rollout, Tally } from '../../../patterns/rollout/index';
 import type { MeshMessages, Routes, RuleFile } from '../../serving/messages';
@@ -8,7 +8,7 @@ export type ControlContext = Context<typeof controlParams, MeshMessages>;
 export type ControlParams = ControlContext['params'];
 
 /** A rollout, with what the statechart shows of it. */
-export type Trial = Rollout & { sinceUs: number; last: ModeChange | null };
+export type Trial = Rollout & { sinceUs: number; last: StateChange | null };
 
 /** What the control plane keeps in its store. */
 export type Mesh = {

@@ -88,11 +88,11 @@ function endFileTrial(ctx: ControlContext, mesh: Mesh, change: Change | null): v
   push(ctx, mesh);
 }
 
-/** Records a change of mode. @returns whether there was one */
+/** Records a change of state. @returns whether there was one */
 function note(ctx: ControlContext, mesh: Mesh, name: keyof Mesh['trials'], change: Change | null): boolean {
   if (!change) return false;
   const trial = mesh.trials[name];
-  trial.last = ctx.changeMode(change, `${name} trial`);
+  trial.last = ctx.changeState(change, `${name} trial`);
   trial.sinceUs = ctx.nowUs;
   if (change.to === 'rolledBack') ctx.count('rollbacks');
   return true;

@@ -55,7 +55,7 @@ export function carryOut(ctx: Ctx, state: OwnState, effect: Effect): void {
       break;
     case 'take role':
       if (effect.text === state.role) break;
-      ctx.changeMode({
+      ctx.changeState({
         event: 'role',
         from: state.role || 'no role',
         to: effect.text || 'no role',

@@ -65,7 +65,7 @@ export function carryOut(ctx: PaxosContext, state: PaxosNodeState, effect: Effec
     }
     case 'role': {
       const { from, to } = effect.change;
-      state.lastChange = ctx.changeMode(effect.change, '', state.highest.round);
+      state.lastChange = ctx.changeState(effect.change, '', state.highest.round);
       if (from !== to) state.sinceUs = ctx.nowUs;
       if (to === 'leader') ctx.count('ballotsWon');
       break;

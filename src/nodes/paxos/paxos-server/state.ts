@@ -1,5 +1,5 @@
 /** The state of a Paxos server node: the server of the pattern, and the data of its host. */
-import type { Context, Dial, ModeChange } from '../../../kernel/index';
+import type { Context, Dial, StateChange } from '../../../kernel/index';
 import type { Effect, News, PaxosServer, TimerName, Vote } from '../../../patterns/paxos/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { Disk } from '../../serving/disk';
@@ -13,7 +13,7 @@ export type PaxosNodeState = PaxosServer &
     timers: Record<TimerName, Dial>;
     disk: Disk<Effect>;
     sinceUs: number;
-    lastChange: ModeChange | null;
+    lastChange: StateChange | null;
     /** What it did in its last event, for promises. */
     news: News[];
     /** The first value that it had to take over in its last ballot. */

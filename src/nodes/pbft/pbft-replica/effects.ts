@@ -53,7 +53,7 @@ function carryOut(ctx: ReplicaContext, state: ReplicaState, effect: Effect, fire
       break;
     case 'role': {
       const { change } = effect;
-      state.roleStep = { sinceUs: ctx.nowUs, last: ctx.changeMode(change, '', state.durable.view) };
+      state.roleStep = { sinceUs: ctx.nowUs, last: ctx.changeState(change, '', state.durable.view) };
       ctx.gauge('view', state.durable.view);
       if (change.event === 'newView' && change.to === 'primary') ctx.count('viewsBegun');
       break;

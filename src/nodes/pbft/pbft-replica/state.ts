@@ -1,5 +1,5 @@
 /** The state of a replica node: the replica of the pattern, and the data of its host. */
-import type { Asked, Context, Dial, ModeChange } from '../../../kernel/index';
+import type { Asked, Context, Dial, StateChange } from '../../../kernel/index';
 import type { News, Replica, TimerName } from '../../../patterns/pbft/index';
 import type { PbftMessages } from '../messages';
 import type { params } from './params';
@@ -7,7 +7,7 @@ import type { params } from './params';
 export type ReplicaContext = Context<typeof params, PbftMessages>;
 
 /** The last step of a machine, and since when it is in its mode. */
-export type Stepped = { sinceUs: number; last: ModeChange | null };
+export type Stepped = { sinceUs: number; last: StateChange | null };
 
 export type ReplicaState = Replica & {
   /** The last call of each session that has no answer yet. */

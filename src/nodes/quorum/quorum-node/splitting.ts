@@ -60,7 +60,7 @@ function look(ctx: QuorumContext, split: Split): void {
   ctx.log(others.length === 0 ? 'reaches all nodes again' : `cannot reach ${others.join(' and ')}`, {
     about: others.length === 1 ? others[0] : undefined,
   });
-  ctx.changeMode({ event: 'reach', from: before, to: split.standing, guard: '', refused: [] });
+  ctx.changeState({ event: 'reach', from: before, to: split.standing, guard: '', refused: [] });
 }
 
 /** The operations that this side of a partition accepts. */

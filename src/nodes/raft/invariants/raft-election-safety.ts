@@ -1,4 +1,4 @@
-import { defineInvariant, type ModeChange } from '../../../kernel/index';
+import { defineInvariant, type StateChange } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
 import { serverOf } from './support/raft';
 
@@ -16,7 +16,7 @@ export const invariant = defineInvariant<Memo>({
   on: ['mode'],
   init: () => ({ leaders: new Map<number, string>(), trail: createTrail() }),
   observe: (memo, entry, world) => {
-    const { change } = entry.subject as { change: ModeChange };
+    const { change } = entry.subject as { change: StateChange };
     if (change.to !== 'leader' || change.from === 'leader') return;
     const server = serverOf(world.nodes[entry.node]);
     if (server === null) return;

@@ -1,5 +1,5 @@
 import { defineInvariant } from '../../../kernel/index';
-import type { LinkRule, ModeChange, SeenNode, SeenWorld } from '../../../kernel/index';
+import type { LinkRule, StateChange, SeenNode, SeenWorld } from '../../../kernel/index';
 import { quorumOf } from '../../../patterns/raft/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/invariants/support/trail';
 import type { RaftNodeState } from '../raft-server/index';
@@ -39,7 +39,7 @@ export const invariant = defineInvariant<Memo>({
   observe: (memo, entry) => {
     if (entry.kind === 'timer') return;
     // Only changes to and from the role of leader matter here.
-    const { change } = entry.subject as { change?: ModeChange };
+    const { change } = entry.subject as { change?: StateChange };
     memo.stirred ||= entry.kind !== 'mode' || change?.to === 'leader' || change?.from === 'leader';
   },
   check: (memo, world) => {

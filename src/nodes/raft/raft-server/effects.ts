@@ -3,7 +3,7 @@
  * write.
  */
 import { DEFAULT_BYTES, NO_EVENT } from '../../../kernel/index';
-import type { ModeChange, Sent, Timer, ReceivedNote } from '../../../kernel/index';
+import type { StateChange, Sent, Timer, ReceivedNote } from '../../../kernel/index';
 import {
   entryAt,
   handle,
@@ -105,7 +105,7 @@ function carryOut(ctx: RaftContext, state: RaftNodeState, effect: Effect, fired:
       stopTimer(ctx, state, effect.timer);
       break;
     case 'role':
-      state.lastChange = ctx.changeMode(effect.change, '', state.durable.term);
+      state.lastChange = ctx.changeState(effect.change, '', state.durable.term);
       countChange(ctx, effect.change);
       if (effect.change.to === 'leader' && effect.change.from !== 'leader')
         noteReign(ctx.observer, state.id, { epoch: state.durable.term, voters: [...state.votes] });
@@ -140,7 +140,7 @@ function stopTimer(ctx: RaftContext, state: RaftNodeState, timer: TimerName): vo
   else state.heartbeat = NO_EVENT;
 }
 
-function countChange(ctx: RaftContext, { event, from, to }: Omit<ModeChange, 'atUs'>): void {
+function countChange(ctx: RaftContext, { event, from, to }: Omit<StateChange, 'atUs'>): void {
   if (event === 'electionTimeout' && from === 'candidate') ctx.count('splitVotes');
   if (to === 'candidate' && (from !== to || event === 'electionTimeout')) ctx.count('elections');
   if (from === to) return;

@@ -1,5 +1,5 @@
 /** The state of a Raft server node: the server of the pattern, and the data of its host. */
-import type { Asked as Question, Context, EventHandle, ModeChange } from '../../../kernel/index';
+import type { Asked as Question, Context, EventHandle, StateChange } from '../../../kernel/index';
 import type { Effect, RaftServer } from '../../../patterns/raft/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { Disk } from '../../serving/disk';
@@ -16,5 +16,5 @@ export type RaftNodeState = RaftServer &
     election: EventHandle;
     heartbeat: EventHandle;
     disk: Disk<Effect>;
-    lastChange: ModeChange | null;
+    lastChange: StateChange | null;
   };

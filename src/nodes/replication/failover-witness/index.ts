@@ -8,19 +8,19 @@ import type {
   Ended,
   EventHandle,
   NodeSummary,
-  ModeChange,
+  StateChange,
   NodeId,
   Received,
   SeenNode,
   Tone,
 } from '../../../kernel/index';
-import { changeOf, nextMode } from '../../../patterns/machine/index';
+import { changeOf, nextState } from '../../../patterns/machine/index';
 import {
   choose,
   failovers,
   type Candidate,
   type FailoverEvent,
-  type FailoverMode,
+  type FailoverStateName,
 } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
@@ -34,9 +34,9 @@ type WitnessContext = Context<typeof witnessParams, ReplicationMessages>;
 export type WitnessState = {
   /** Primary of the newest term; empty while it is not decided. */
   durable: Lead & { term: number; primary: string };
-  mode: FailoverMode;
-  modeSinceUs: number;
-  lastChange: ModeChange | null;
+  mode: FailoverStateName;
+  stateSinceUs: number;
+  lastChange: StateChange | null;
   /** Runs out with the lease, by its own clock. */
   lease: EventHandle;
   /** When the last primary was given up. */
@@ -63,7 +63,7 @@ function createState(ctx: WitnessContext, durable: WitnessState['durable']): Wit
   return {
     durable,
     mode: 'watching',
-    modeSinceUs: ctx.nowUs,
+    stateSinceUs: ctx.nowUs,
     lastChange: null,
     lease: NO_EVENT,
     lostAtUs: 0,
@@ -86,14 +86,14 @@ function watchLease(ctx: WitnessContext, state: WitnessState): void {
 
 function happen(ctx: WitnessContext, state: WitnessState, event: FailoverEvent): boolean {
   const { mode } = state;
-  const step = nextMode(failovers, mode, event);
+  const step = nextState(failovers, mode, event);
   if (!step.taken) return false;
   const change = changeOf(mode, event, step);
   state.mode = step.to;
   if (step.to === mode) state.lastChange = { ...change, atUs: ctx.nowUs };
   else {
-    state.modeSinceUs = ctx.nowUs;
-    state.lastChange = ctx.changeMode(change, '', state.durable.term);
+    state.stateSinceUs = ctx.nowUs;
+    state.lastChange = ctx.changeState(change, '', state.durable.term);
   }
   return true;
 }
@@ -228,7 +228,7 @@ function notePromotion(ctx: WitnessContext, state: WitnessState, id: string, goo
   if (!good) say(ctx, state, `${id} did not answer`, id);
 }
 
-const TONES: Readonly<Record<FailoverMode, Tone>> = {
+const TONES: Readonly<Record<FailoverStateName, Tone>> = {
   watching: 'good',
   leaderless: 'bad',
   handingOver: 'warn',
@@ -327,7 +327,7 @@ export const kind = defineNode({
     answers: Object.fromEntries(candidates.map(({ id, position }) => [id, position.index])),
     lastFailover: outage && { ...outage },
   }),
-  machines: ({ mode, modeSinceUs, lastChange }: WitnessState) => [
+  machines: ({ mode, stateSinceUs: modeSinceUs, lastChange }: WitnessState) => [
     {
       id: 'failover',
       title: 'Failover',

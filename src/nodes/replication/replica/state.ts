@@ -1,6 +1,6 @@
 import { NO_EVENT } from '../../../kernel/index';
-import type { Context, EventHandle, Message, ModeChange } from '../../../kernel/index';
-import { changeOf, nextMode } from '../../../patterns/machine/index';
+import type { Context, EventHandle, Message, StateChange } from '../../../kernel/index';
+import { changeOf, nextState } from '../../../patterns/machine/index';
 import {
   createReplicaStore,
   lastIndex,
@@ -42,7 +42,7 @@ export type ReplicaState = {
   durable: ReplicaDisk;
   role: Role;
   roleSinceUs: number;
-  lastChange: ModeChange | null;
+  lastChange: StateChange | null;
   station: Station<ClientRequest>;
   /** Until when it may acknowledge, by its own clock, and the timer for it. */
   leaseUntilUs: number;
@@ -109,7 +109,7 @@ export function othersOf(ctx: ReplicaContext): string[] {
 
 /** Its role changes, or a guard refuses. @returns whether it changed */
 export function become(ctx: ReplicaContext, state: ReplicaState, event: RoleEvent): boolean {
-  const step = nextMode(roles, state.role, event);
+  const step = nextState(roles, state.role, event);
   const change = changeOf(state.role, event, step);
   if (!step.taken) {
     if (step.refused.length > 0) state.lastChange = { ...change, atUs: ctx.nowUs };
@@ -117,7 +117,7 @@ export function become(ctx: ReplicaContext, state: ReplicaState, event: RoleEven
   }
   state.role = step.to;
   state.roleSinceUs = ctx.nowUs;
-  state.lastChange = ctx.changeMode(change, '', state.durable.term);
+  state.lastChange = ctx.changeState(change, '', state.durable.term);
   return true;
 }
 

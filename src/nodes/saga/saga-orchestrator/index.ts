@@ -153,7 +153,7 @@ function showChange(
     state.lastChange = { ...change, refused: change.refused.map((one) => ({ ...one })), atUs: ctx.nowUs };
     return;
   }
-  state.lastChange = ctx.changeMode(change, 'saga');
+  state.lastChange = ctx.changeState(change, 'saga');
 }
 
 /** Tells whether a mode belongs to the normal course, which is not worth a mark. */

@@ -1,5 +1,11 @@
 /** The state of an orchestrator: its log, and in memory the sagas that result from it. */
-import { appendToLog, createLog, type AppendLog, type Context, type ModeChange } from '../../../kernel/index';
+import {
+  appendToLog,
+  createLog,
+  type AppendLog,
+  type Context,
+  type StateChange,
+} from '../../../kernel/index';
 import {
   createSaga,
   happen,
@@ -33,7 +39,7 @@ export type OrchestratorState = {
   followed: number;
   followedMode: Saga['mode'];
   followedSinceUs: number;
-  lastChange: ModeChange | null;
+  lastChange: StateChange | null;
   note: string;
 };
 

@@ -1,7 +1,7 @@
 /** Tests circuit breaker and timeout on the kernel: one node calls another, according to a plan. */
 import { describe, expect, it } from 'vitest';
 import { defineNode } from '../../../kernel/define-node';
-import type { AnyNodeKind, Context, ModeChange, PolicyUse } from '../../../kernel/contract';
+import type { AnyNodeKind, Context, StateChange, PolicyUse } from '../../../kernel/contract';
 import type { Message, Status } from '../../../kernel/message';
 import { createModel, type ModelLink, type ModelNode } from '../../../kernel/model';
 import { conditionsOf, defaultParams, paramProblem, type ParamValues } from '../../../kernel/params';
@@ -123,7 +123,7 @@ function runPlan(uses: readonly PolicyUse[], plan: readonly Step[], untilMs = 10
     Array.from({ length: entryCount(recorder) }, (_, index) => entryAt(recorder, index))
       .filter(({ kind }) => kind === wanted)
       .map(({ subject }) => subject);
-  const changes = entries('mode').map((subject) => (subject as { change: ModeChange }).change);
+  const changes = entries('mode').map((subject) => (subject as { change: StateChange }).change);
   const policies = nodeOf(sim.world, 'caller')?.policies.get('callee') ?? [];
   const breaker = policies.find(({ id }) => id === 'circuit-breaker');
   return { ...notes, changes, breaker, logs: entries('log'), world: sim.world };
@@ -145,7 +145,7 @@ const breakerUse = (params: ParamValues = {}): PolicyUse[] => [
 ];
 const timeoutUse = (timeoutMs: number): PolicyUse[] => [{ id: 'timeout', params: { timeoutMs } }];
 
-const moves = (changes: readonly ModeChange[]) =>
+const moves = (changes: readonly StateChange[]) =>
   changes.filter(({ from, to }) => from !== to).map(({ atUs, from, to }) => `${atUs / MS} ${from} ${to}`);
 const stateOf = (policy: PolicyState | undefined): BreakerPolicyState => policy?.state as BreakerPolicyState;
 const viewOf = (policy: PolicyState | undefined): BreakerView => viewBreaker(stateOf(policy).breaker);
@@ -354,7 +354,10 @@ describe('circuit breaker', () => {
       slots: ['failed', 'failed'],
       ignored: 0,
     });
-    expect(breaker).toMatchObject({ modeSinceUs: 11 * MS, lastChange: { event: 'callArrives', to: 'open' } });
+    expect(breaker).toMatchObject({
+      stateSinceUs: 11 * MS,
+      lastChange: { event: 'callArrives', to: 'open' },
+    });
     expect(findImpurities(world.nodes)).toEqual([]);
   });
 });

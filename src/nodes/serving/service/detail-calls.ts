@@ -1,6 +1,6 @@
 /** The circuit breaker of a service, with the window of calls by which it decides. */
 import { policyStateOf } from '../../../kernel/index';
-import { viewBreaker, type Breaker, type BreakerMode } from '../../../patterns/circuit-breaker/index';
+import { viewBreaker, type Breaker, type BreakerStateName } from '../../../patterns/circuit-breaker/index';
 import type { Seen } from '../details/contract';
 import type { Item, LabelledValue } from '../details/widgets';
 import { hasFaultyLink, isWell, remark, type Remark } from '../details/notes';
@@ -12,7 +12,7 @@ import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-const MODES: Readonly<Record<BreakerMode, LabelledValue>> = {
+const MODES: Readonly<Record<BreakerStateName, LabelledValue>> = {
   closed: { value: 'closed', says: '' },
   open: { value: 'open', says: '', stress: 'hurts' },
   halfOpen: { value: 'half-open', says: '', stress: 'warns' },
@@ -38,7 +38,7 @@ function windowOf(guard: Breaker): Omit<Vessel, 'is' | 'name' | 'holds'> {
   return { level: failed, limit, items, calls, state: MODES[mode], ...(isJudged && { mark }) };
 }
 
-function breakerNote({ params, named, world, node }: Service, to: string, mode: BreakerMode): Remark {
+function breakerNote({ params, named, world, node }: Service, to: string, mode: BreakerStateName): Remark {
   if (mode === 'halfOpen') return remark('warns', 'a few trial calls go through');
   if (mode === 'closed' || mode === 'disabled') return remark('calm', 'calls go through');
   if (named(to).every((callee) => isWell(callee) && !hasFaultyLink(world, node, callee)))

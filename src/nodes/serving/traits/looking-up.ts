@@ -55,7 +55,7 @@ type LookupContext = Pick<
   | 'members'
   | 'places'
   | 'gauge'
-  | 'changeMode'
+  | 'changeState'
 >;
 
 export type Lookup = {

@@ -119,6 +119,6 @@ function show(ctx: PlannerContext, state: PlannerState, move: Move, change: Chan
     state.lastChange = { ...change, refused: change.refused.map((one) => ({ ...one })), atUs: ctx.nowUs };
     return;
   }
-  state.modeSinceUs = ctx.nowUs;
-  state.lastChange = ctx.changeMode(change, '', state.durable.map.version);
+  state.stateSinceUs = ctx.nowUs;
+  state.lastChange = ctx.changeState(change, '', state.durable.map.version);
 }

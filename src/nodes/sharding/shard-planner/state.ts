@@ -1,5 +1,11 @@
 /** The state of a planner of shards: the map and the move under way on its disk, and how busy shards are. */
-import { US_PER_MS, type Context, type ModeChange, type NodeId, type NoteFacts } from '../../../kernel/index';
+import {
+  US_PER_MS,
+  type Context,
+  type StateChange,
+  type NodeId,
+  type NoteFacts,
+} from '../../../kernel/index';
 import { firstMap, type Move, type MoveRules, type ShardMap } from '../../../patterns/sharding/index';
 import type { ShardMessages } from '../messages';
 import type { plannerParams } from './params';
@@ -30,8 +36,8 @@ export type PlannerState = {
   isAsking: boolean;
   /** The end of the last move, or the reason why there was none. */
   note: string;
-  modeSinceUs: number;
-  lastChange: ModeChange | null;
+  stateSinceUs: number;
+  lastChange: StateChange | null;
   durable: {
     map: ShardMap;
     /** Shards that are to have keys: all that ever joined and were not retired. */
@@ -50,7 +56,7 @@ export function createState(ctx: PlannerContext, durable: PlannerState['durable'
     loads: new Map(),
     isAsking: false,
     note: '',
-    modeSinceUs: ctx.nowUs,
+    stateSinceUs: ctx.nowUs,
     lastChange: null,
     durable,
   };

@@ -1,11 +1,17 @@
 /** The summary of a planner: the map, and the progress of a move. */
 import { counter, gauge, histogram } from '../../../kernel/index';
 import type { NodeSummary, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
-import { moveChart, sayPart, shardsOfKeys, type Move, type MoveMode } from '../../../patterns/sharding/index';
+import {
+  moveChart,
+  sayPart,
+  shardsOfKeys,
+  type Move,
+  type MoveStateName,
+} from '../../../patterns/sharding/index';
 import type { ShardMap, ShardMapPicture } from '../view';
 import type { PlannerState } from './state';
 
-const TONES: Readonly<Record<MoveMode, Tone>> = {
+const TONES: Readonly<Record<MoveStateName, Tone>> = {
   idle: 'muted',
   copying: 'calm',
   catchingUp: 'calm',
@@ -137,7 +143,7 @@ function drawMap(state: PlannerDisk): ShardMapPicture {
   };
 }
 
-export function machines({ durable, modeSinceUs, lastChange }: PlannerState): MachineView[] {
+export function machines({ durable, stateSinceUs: modeSinceUs, lastChange }: PlannerState): MachineView[] {
   const mode = durable.move?.mode ?? 'idle';
   return [
     { id: 'move', title: 'Move of keys', chart: moveChart, mode, sinceUs: modeSinceUs, last: lastChange },

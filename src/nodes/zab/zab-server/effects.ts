@@ -124,7 +124,7 @@ function changeRole(
   state: ZabNodeState,
   { change, epoch }: Extract<Effect, { type: 'role' }>,
 ): void {
-  state.lastChange = ctx.changeMode(change, '', epoch);
+  state.lastChange = ctx.changeState(change, '', epoch);
   if (change.from === change.to) return;
   state.sinceUs = ctx.nowUs;
   ctx.gauge('epoch', epoch);

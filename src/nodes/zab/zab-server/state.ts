@@ -1,5 +1,5 @@
 /** The state of a Zab server node: the server of the pattern, and the data of its host. */
-import type { Context, EventHandle, ModeChange } from '../../../kernel/index';
+import type { Context, EventHandle, StateChange } from '../../../kernel/index';
 import type { TimerName, ZabServer } from '../../../patterns/zab/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { ZabMessages } from '../messages';
@@ -15,5 +15,5 @@ export type ZabNodeState = ZabServer &
     timerUs: number;
     settling: EventHandle;
     sinceUs: number;
-    lastChange: ModeChange | null;
+    lastChange: StateChange | null;
   };

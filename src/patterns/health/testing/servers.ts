@@ -4,7 +4,7 @@ import {
   drain,
   probeEnded,
   requestEnded,
-  type HealthMode,
+  type HealthStateName,
   type HealthRules,
   type ServerHealth,
 } from '../index';
@@ -53,7 +53,7 @@ export function requests(fleet: readonly ServerHealth[], letters: string, rules 
 }
 
 /** A fleet of four servers. The first one entered this mode at time 0. */
-export function fleetIn(mode: HealthMode, rules = RULES): ServerHealth[] {
+export function fleetIn(mode: HealthStateName, rules = RULES): ServerHealth[] {
   const fleet = fleetOf(4);
   const [server] = fleet;
   if (mode === 'unhealthy') probes(server, 'F'.repeat(rules.unhealthyThreshold), rules);

@@ -1,5 +1,5 @@
 import { transition, type AnyStateMachine } from 'xstate';
-import { nextMode, type CompiledMachine, type MachineEvent } from '../index';
+import { nextState, type CompiledMachine, type MachineEvent } from '../index';
 
 /** Each mode and event for which the compiled table and XState go to different modes. */
 export function differences<Mode extends string, Event extends MachineEvent>(
@@ -13,7 +13,7 @@ export function differences<Mode extends string, Event extends MachineEvent>(
         { value: unknown },
         unknown,
       ];
-      return value === nextMode(compiled, mode, event).to ? [] : [`${mode} ${JSON.stringify(event)}`];
+      return value === nextState(compiled, mode, event).to ? [] : [`${mode} ${JSON.stringify(event)}`];
     }),
   );
 }

@@ -40,7 +40,7 @@ export function standingOf({ node, fleet }: Dispatcher, id: string): Standing {
   if (index < 0 || (mode !== 'closed' && mode !== 'disabled')) return OUT;
   const health = fleet.health[index];
   if (!isUsable(health)) return OUT;
-  const trustedSinceUs = guard?.modeSinceUs ?? 0;
+  const trustedSinceUs = guard?.stateSinceUs ?? 0;
   return {
     inServiceSinceUs: Math.max(health.inServiceSinceUs, trustedSinceUs),
     fullSinceUs: health.mode === 'healthy' ? Math.max(health.sinceUs, trustedSinceUs) : Infinity,

@@ -1,5 +1,5 @@
 /** Changes in the lists of members, as promises read them from the trace. */
-import { stateOf, type ModeChange, type SeenWorld, type TraceEntry } from '../../../../kernel/index';
+import { stateOf, type StateChange, type SeenWorld, type TraceEntry } from '../../../../kernel/index';
 import { GOSSIP_MEMBER } from '../../kinds';
 
 export interface ListChange {
@@ -8,7 +8,7 @@ export interface ListChange {
   about: string;
   /** Both, as a key. */
   pair: string;
-  change: ModeChange;
+  change: StateChange;
   /** After the change; −1 when the entry is gone. */
   incarnation: number;
 }
@@ -17,7 +17,7 @@ export interface ListChange {
 export function listChangeIn({ kind, node, subject }: TraceEntry, world: SeenWorld): ListChange | null {
   const state = kind === 'mode' ? stateOf(world.nodes[node], GOSSIP_MEMBER) : null;
   if (!state) return null;
-  const { machine: about, change } = subject as { machine: string; change: ModeChange };
+  const { machine: about, change } = subject as { machine: string; change: StateChange };
   const incarnation = state.list.get(about)?.incarnation ?? -1;
   return { observer: state.id, about, pair: pairOf(state.id, about), change, incarnation };
 }

@@ -18,7 +18,7 @@ import {
   reset,
   viewBreaker,
   type Breaker,
-  type BreakerMode,
+  type BreakerStateName,
 } from '../../../../patterns/circuit-breaker/index';
 import { optionsOn, type Change } from '../../../../patterns/machine/index';
 import { CIRCUIT_BREAKER } from '../../kinds';
@@ -34,10 +34,10 @@ export type BreakerPolicyState = {
   modeTimer: EventHandle;
 };
 
-/** Records a step of the machine. A change of mode may need a timer, or make one unnecessary. */
+/** Records a step of the machine. A change of state may need a timer, or make one unnecessary. */
 function show(ctx: BreakerContext, state: BreakerPolicyState, change: Change | null): void {
   if (change === null) return;
-  ctx.changeMode(change);
+  ctx.changeState(change);
   if (change.from !== change.to) setModeTimer(ctx, state);
 }
 
@@ -66,7 +66,7 @@ function byHand(title: string, help: string, act: typeof forceOpen) {
   };
 }
 
-function titleOf(mode: BreakerMode): string {
+function titleOf(mode: BreakerStateName): string {
   return breakerChart.modes.find(({ id }) => id === mode)?.title.toLowerCase() ?? mode;
 }
 

@@ -14,7 +14,7 @@ export interface ChartEdge {
 }
 
 /** A machine as plain data, taken from the machine that runs. */
-export interface ModeChart {
+export interface StateChart {
   id: string;
   initial: string;
   /** The event with which a node leaves the initial mode as soon as it starts. */

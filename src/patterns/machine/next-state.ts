@@ -4,7 +4,7 @@ import type { Change, CompiledMachine, MachineEvent, MachineStep } from './table
  * The step of a machine from a mode on an event. It follows the first edge whose guard agrees, as in XState. The
  * function creates no new objects. @throws Error when the machine has no such mode
  */
-export function nextMode<Mode extends string, Event extends MachineEvent>(
+export function nextState<Mode extends string, Event extends MachineEvent>(
   machine: CompiledMachine<Mode, Event>,
   mode: Mode,
   event: Event,
