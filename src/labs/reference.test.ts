@@ -31,10 +31,10 @@ it(
     await loadKinds(kindNames);
     const labs = await Promise.all(labEntries.map(async ({ id }) => ({ id, lab: await loadLab(id) })));
     const all = Object.entries(sources).flatMap(([path, source]): Described[] => {
-      const [room, name] = path.split('/').slice(2);
+      const [moduleName, name] = path.split('/').slice(2);
       const kind = nodeKinds.get(name);
       const users = labs.filter(({ lab }) => lab?.scenario.nodes.some((node) => node.kind === name));
-      return kind ? [{ kind, room, summary: summaryOf(source), labs: users.map(({ id }) => id) }] : [];
+      return kind ? [{ kind, moduleName, summary: summaryOf(source), labs: users.map(({ id }) => id) }] : [];
     });
     expect(all.map(({ kind }) => kind.kind).sort()).toEqual([...kindNames].sort());
     const pages = referencePages(all, tablePages());

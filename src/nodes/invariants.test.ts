@@ -18,8 +18,8 @@ const tables = new Map(
 );
 const places = Object.keys(import.meta.glob(['./*/invariants/*.ts', '!./*/invariants/*.test.ts'])).map(
   (path) => {
-    const [, room, , file] = path.split('/');
-    return { room, id: file.replace(/\.ts$/, '') };
+    const [, moduleName, , file] = path.split('/');
+    return { moduleName, id: file.replace(/\.ts$/, '') };
   },
 );
 
@@ -51,16 +51,16 @@ function blamedIn(session: Session): { blamed: number[]; told: number[] } {
 
 describe('every promise can break', () => {
   it('rooms name runs for their own invariants only', () => {
-    const known = new Set(places.map(({ room, id }) => `${room} ${id}`));
+    const known = new Set(places.map(({ moduleName, id }) => `${moduleName} ${id}`));
     const named = [...tables].flatMap(([path, breaks]) =>
       Object.keys(breaks).map((id) => `${path.split('/')[1]} ${id}`),
     );
     expect(named.filter((one) => !known.has(one))).toEqual([]);
   });
 
-  it.each(places)('$id', { timeout: 60_000 }, async ({ room, id }) => {
-    const file = `src/nodes/${room}/testing/breaks.ts`;
-    const how = tables.get(`./${room}/testing/breaks.ts`)?.[id];
+  it.each(places)('$id', { timeout: 60_000 }, async ({ moduleName, id }) => {
+    const file = `src/nodes/${moduleName}/testing/breaks.ts`;
+    const how = tables.get(`./${moduleName}/testing/breaks.ts`)?.[id];
     if (how === undefined)
       throw new Error(
         `Nothing shows that the promise ${id} can break. Name a run in ${file} in which it does: an experiment of a lab that breaks its rule, or a run of its own.`,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FLOORS, LAYERS, PURE, ROOMS } from './testing/layers';
+import { APP_LAYERS, LAYERS, PURE, MODULES } from './testing/layers';
 import { importsOf, sources, type Import, type Source } from './testing/sources';
 
 /** Files that find modules by glob. All others import modules by name. */
@@ -76,13 +76,13 @@ describe('layers', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('a floor of the page imports only from those below, also types and what it loads later', () => {
-    const floorOf = (path: string): string => path.split('/')[1];
-    const heightOf = (path: string): number => FLOORS[floorOf(path)] ?? Infinity;
+  it('a layer of the page imports only from those below, also types and what it loads later', () => {
+    const appLayerOf = (path: string): string => path.split('/')[1];
+    const heightOf = (path: string): number => APP_LAYERS[appLayerOf(path)] ?? Infinity;
     const files = sources.filter(({ isTest, layer }) => !isTest && layer === 'app');
     const wrong = files.flatMap((source) =>
       importsOf(source)
-        .filter(({ target }) => target.startsWith('app/') && floorOf(target) !== floorOf(source.path))
+        .filter(({ target }) => target.startsWith('app/') && appLayerOf(target) !== appLayerOf(source.path))
         .filter(({ target }) => heightOf(target) >= heightOf(source.path))
         .map(({ target }) => `${source.path} imports ${target}`),
     );
@@ -106,14 +106,14 @@ describe('layers', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('a room imports from the base of all rooms, and seldom from another', () => {
-    const roomOf = (path: string): string => path.split('/')[1];
+  it('a module imports from the base of all modules, and seldom from another', () => {
+    const moduleNameOf = (path: string): string => path.split('/')[1];
     const wrong = sources
       .filter(({ isTest, path }) => !isTest && /^nodes\/.+\//.test(path))
       .flatMap((source) => {
-        const open = [roomOf(source.path), 'serving', ...(ROOMS[roomOf(source.path)] ?? [])];
+        const open = [moduleNameOf(source.path), 'serving', ...(MODULES[moduleNameOf(source.path)] ?? [])];
         return importsOf(source)
-          .filter(({ target }) => target.startsWith('nodes/') && !open.includes(roomOf(target)))
+          .filter(({ target }) => target.startsWith('nodes/') && !open.includes(moduleNameOf(target)))
           .map(({ target }) => `${source.path} imports ${target}`);
       });
     expect(wrong).toEqual([]);

@@ -8,7 +8,7 @@ const COMMON_WORDS =
   );
 
 describe('shared code knows no single system', () => {
-  it('run imports no room but the base of all', () => {
+  it('run imports no module but the base of all', () => {
     const wrong = sources
       .filter(({ isTest, layer }) => !isTest && layer === 'run')
       .flatMap((source) =>

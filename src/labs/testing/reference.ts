@@ -5,14 +5,14 @@ import type { Condition, ParamSpec } from '../../kernel/params';
 export interface Described {
   kind: AnyNodeKind;
   /** The folder of its system. */
-  room: string;
+  moduleName: string;
   /** The comment at the head of its file. */
   summary: string;
   /** Ids of the labs that have such a node. */
   labs: readonly string[];
 }
 
-/** A page that is not about the kinds of one room. */
+/** A page that is not about the kinds of one module. */
 export interface Page {
   name: string;
   title: string;
@@ -107,17 +107,21 @@ const MADE = 'This page is made from the code.';
 
 /** The text of each page, by the name of its file. */
 export function referencePages(all: readonly Described[], others: readonly Page[]): Map<string, string> {
-  const rooms = [...new Set(all.map(({ room }) => room))];
+  const modules = [...new Set(all.map(({ moduleName }) => moduleName))];
   const index = table(
     ['Kind', 'Title', 'System'],
-    all.map(({ kind, room }) => [`[${code(kind.kind)}](${room}.md#${kind.kind})`, kind.title, room]),
+    all.map(({ kind, moduleName }) => [
+      `[${code(kind.kind)}](${moduleName}.md#${kind.kind})`,
+      kind.title,
+      moduleName,
+    ]),
   );
-  const pages = rooms.map((room): [string, string[]] => [
-    `${room}.md`,
+  const pages = modules.map((moduleName): [string, string[]] => [
+    `${moduleName}.md`,
     [
-      `# Kinds: ${room}`,
+      `# Kinds: ${moduleName}`,
       `${MADE} [All kinds](README.md).`,
-      ...all.filter((one) => one.room === room).flatMap(section),
+      ...all.filter((one) => one.moduleName === moduleName).flatMap(section),
     ],
   ]);
   for (const { name, title, blocks } of others) pages.push([name, [`# ${title}`, MADE, ...blocks]]);

@@ -2,7 +2,7 @@
 import type { Shared } from '../../kernel/index';
 
 /**
- * The body of every note in this room. `json` is a message of Maelstrom, `{ src, dest, body }`. It stays text in the
+ * The body of every note in this module. `json` is a message of Maelstrom, `{ src, dest, body }`. It stays text in the
  * engine: a learner's fields must not reach the code that copies and hashes worlds.
  */
 export type Envelope = Shared & {

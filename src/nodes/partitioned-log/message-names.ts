@@ -1,4 +1,4 @@
-/** The messages of this room in a sentence, where their type is no noun. */
+/** The messages of this module in a sentence, where their type is no noun. */
 export const MESSAGE_NAMES = {
   produce: 'batch of records',
   fetch: 'request for records',

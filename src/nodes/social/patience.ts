@@ -1,4 +1,4 @@
-/** The timeout of all calls in this room. */
+/** The timeout of all calls in this module. */
 import { timeout } from '../serving/traits/timeout';
 
 /** Key of the policies. */

@@ -1,4 +1,4 @@
-/** The data of this room that views may read. This file has only types. */
+/** The data of this module that views may read. This file has only types. */
 
 /** Follows by how often their authors post and their readers look. */
 export type FollowPlane = { name: 'follow-plane'; ask: null; picture: FollowPlanePicture };

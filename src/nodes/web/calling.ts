@@ -1,4 +1,4 @@
-/** The timeout that all nodes of this room give their calls. */
+/** The timeout that all nodes of this module give their calls. */
 import { real, type NumberSpec } from '../../kernel/index';
 
 /** The key of the policies. */

@@ -219,7 +219,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'worker/main',
     'types:offline',
   ],
-  // Views may import the types of node data from the `view.ts` of a room, and nothing else of that room.
+  // Views may import the types of node data from the `view.ts` of a module, and nothing else of that module.
   'app/views': ['types:nodes/*/view'],
   // The page leads a check, and workers make its runs.
   'app/pages/exercise': [
@@ -234,12 +234,12 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'app/diagram/layout': ['kernel/input'],
   'app/diagram/sketch': ['types:nodes/own-code/view'],
   'app/state/programs': ['nodes/own-code/guest/watchdog'],
-  // Widgets know no system: only the data that all rooms share.
+  // Widgets know no system: only the data that all modules share.
   'app/diagram/widgets': ['types:nodes/serving/view'],
 };
 
-/** The floors of `app/`, from the lowest. A floor imports only from lower ones, so equal ones not from each other. */
-export const FLOORS: Readonly<Partial<Record<string, number>>> = {
+/** The layers of `app/`, from the lowest. A layer imports only from lower ones, so equal ones not from each other. */
+export const APP_LAYERS: Readonly<Partial<Record<string, number>>> = {
   state: 1,
   charts: 2,
   diagram: 2,
@@ -248,8 +248,8 @@ export const FLOORS: Readonly<Partial<Record<string, number>>> = {
   pages: 5,
 };
 
-/** The rooms of `nodes/` that each room may import, in addition to `serving`, which is the base of all. */
-export const ROOMS: Readonly<Record<string, readonly string[]>> = {
+/** The modules of `nodes/` that each module may import, in addition to `serving`, which is the base of all. */
+export const MODULES: Readonly<Record<string, readonly string[]>> = {
   // A hash router can stand in front of caches.
   placement: ['caching'],
   // A registry shows the lists of the balancers that it feeds.

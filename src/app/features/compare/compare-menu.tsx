@@ -1,17 +1,17 @@
 import { Columns2 } from 'lucide-react';
 import { MenuButton } from '../../state/loading/menus';
-import { Door } from '../panels/door';
+import { Trigger } from '../panels/trigger';
 import { useLab } from '../../state/run/store';
 import { compareCommands } from './compare-commands';
 
 /** The menu of everything that compares runs. */
-export function CompareDoor() {
+export function CompareTrigger() {
   return (
     <MenuButton
       button={
-        <Door title="Compare" icon={<Columns2 size={18} />}>
+        <Trigger title="Compare" icon={<Columns2 size={18} />}>
           the same run with another setting
-        </Door>
+        </Trigger>
       }
       align="end"
       groups={() => [

@@ -21,7 +21,7 @@ import { Chip } from '../../../ui/chip';
 import { openBreaking, openHelp, openPalette, openTrouble } from '../../state/dialogs';
 import { shortcutOf } from '../../state/actions/keys';
 import { headlineWords } from '../../diagram/canvas/card-words';
-import { CompareDoor } from '../compare/compare-menu';
+import { CompareTrigger } from '../compare/compare-menu';
 import { formatNumber, formatSpeed, formatWithUnit } from '../../../ui/format';
 import { themeInForce, toggleTheme, usePrefs } from '../../state/storage/prefs';
 import { controller } from '../../state/run/controller';
@@ -32,7 +32,7 @@ import { showPanel, WIDE, type SheetId } from '../../state/sheet';
 import { useMedia } from '../../../ui/use-media';
 import { SPEED_STOPS } from '../timeline/speed';
 import { showBeside } from '../../state/open-views';
-import { Door } from './door';
+import { Trigger } from './trigger';
 import styles from './more.module.css';
 import { useInspection } from '../../state/run/use-inspection';
 
@@ -55,8 +55,8 @@ export function More() {
         <p className={styles.none}>Select a node in the picture: its values appear here.</p>
       )}
       <nav className={styles.doors} aria-label="Further tools">
-        {!wide && <NarrowDoors hasStory={isLab} />}
-        <Door
+        {!wide && <NarrowTriggers hasStory={isLab} />}
+        <Trigger
           title="Break it for me"
           icon={<Zap size={18} />}
           onClick={() => {
@@ -64,20 +64,20 @@ export function More() {
           }}
         >
           find the weakest part
-        </Door>
-        <ToolDoor id="inspect" title="Inspect" icon={<Search size={18} />}>
+        </Trigger>
+        <ToolTrigger id="inspect" title="Inspect" icon={<Search size={18} />}>
           all values, settings and actions
-        </ToolDoor>
+        </ToolTrigger>
         {isLab && (
-          <ToolDoor id="code" title="Code" icon={<Code size={18} />}>
+          <ToolTrigger id="code" title="Code" icon={<Code size={18} />}>
             the algorithms that run here
-          </ToolDoor>
+          </ToolTrigger>
         )}
-        <ToolDoor id="log" title="Log" icon={<ScrollText size={18} />}>
+        <ToolTrigger id="log" title="Log" icon={<ScrollText size={18} />}>
           every event{marks > 0 && `; ${formatNumber(marks)} marked as important`}
-        </ToolDoor>
+        </ToolTrigger>
         {spaceTime && (
-          <Door
+          <Trigger
             title="Space-time"
             icon={<Waypoints size={18} />}
             onClick={() => {
@@ -85,10 +85,10 @@ export function More() {
             }}
           >
             every message as a line
-          </Door>
+          </Trigger>
         )}
-        <CompareDoor />
-        <Door
+        <CompareTrigger />
+        <Trigger
           title="Find a failure"
           icon={<SearchCheck size={18} />}
           onClick={() => {
@@ -98,16 +98,16 @@ export function More() {
           {outcomes > 0
             ? `${outcomes} ${outcomes === 1 ? 'outcome' : 'outcomes'} worth finding`
             : 'search for a broken promise'}
-        </Door>
+        </Trigger>
         {isLab && (
-          <ToolDoor id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
+          <ToolTrigger id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
             answer a question, then run it
-          </ToolDoor>
+          </ToolTrigger>
         )}
         {isLab && (
-          <Door title="Edit a copy" icon={<Pencil size={18} />} onClick={editCopy}>
+          <Trigger title="Edit a copy" icon={<Pencil size={18} />} onClick={editCopy}>
             add and remove parts in the builder
-          </Door>
+          </Trigger>
         )}
       </nav>
       <Speed />
@@ -117,34 +117,34 @@ export function More() {
 }
 
 /** Tools that have buttons of their own on a wide screen. */
-function NarrowDoors({ hasStory }: { hasStory: boolean }) {
+function NarrowTriggers({ hasStory }: { hasStory: boolean }) {
   return (
     <>
       {hasStory && (
-        <ToolDoor id="story" title="Story" icon={<BookOpen size={18} />}>
+        <ToolTrigger id="story" title="Story" icon={<BookOpen size={18} />}>
           what this system is, and what to try
-        </ToolDoor>
+        </ToolTrigger>
       )}
-      <ToolDoor id="controls" title="Knobs" icon={<SlidersHorizontal size={18} />}>
+      <ToolTrigger id="controls" title="Knobs" icon={<SlidersHorizontal size={18} />}>
         change the system while it runs
-      </ToolDoor>
-      <ToolDoor id="charts" title="Charts" icon={<ChartLine size={18} />}>
+      </ToolTrigger>
+      <ToolTrigger id="charts" title="Charts" icon={<ChartLine size={18} />}>
         every figure over time
-      </ToolDoor>
+      </ToolTrigger>
     </>
   );
 }
 
-interface ToolDoorProps {
+interface ToolTriggerProps {
   id: SheetId;
   title: string;
   icon: ReactNode;
   children: ReactNode;
 }
 
-function ToolDoor({ id, ...door }: ToolDoorProps) {
+function ToolTrigger({ id, ...door }: ToolTriggerProps) {
   return (
-    <Door
+    <Trigger
       {...door}
       onClick={() => {
         showPanel(id);

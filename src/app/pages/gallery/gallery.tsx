@@ -6,7 +6,7 @@ import { Missing } from '../../state/loading/missing';
 import { part } from '../../state/loading/part';
 import { useLoaded } from '../../features/panels/use-loaded';
 import { useMedia } from '../../../ui/use-media';
-import { Doors } from './doors';
+import { EntryPoints } from './entry-points';
 import styles from './gallery.module.css';
 import { Head } from './head';
 import { Drop, ProgressBar } from './later';
@@ -107,7 +107,7 @@ export function Gallery({ notice }: { notice?: string }) {
           }}
         />
         <OutageRow />
-        <Doors />
+        <EntryPoints />
         <div className={styles.progress}>
           <ProgressBar />
         </div>

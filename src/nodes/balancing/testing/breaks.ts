@@ -1,4 +1,4 @@
-/** Runs in which the invariants of this room break. */
+/** Runs in which the invariants of this module break. */
 import { invariant } from '../invariants/no-request-to-removed';
 import { judge, sendTo, worldAfter } from './dispatch';
 import type { Breaks } from '../../testing/breaks';

@@ -1,4 +1,4 @@
-/** Runs in which the invariants of this room break. */
+/** Runs in which the invariants of this module break. */
 import { Simulation } from '../../../kernel/simulation';
 import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';

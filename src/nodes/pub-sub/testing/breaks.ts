@@ -1,4 +1,4 @@
-/** Runs in which the invariants of this room break. */
+/** Runs in which the invariants of this module break. */
 import { standings } from '../../../kernel/invariant';
 import { stateOf } from '../../../kernel/kinds';
 import { US_PER_S } from '../../../kernel/time';

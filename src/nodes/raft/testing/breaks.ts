@@ -1,4 +1,4 @@
-/** Runs in which the invariants of this room break. */
+/** Runs in which the invariants of this module break. */
 import { invariant } from '../invariants/raft-leader-append-only';
 import { searchSchedules } from './invariants';
 import type { Breaks } from '../../testing/breaks';

@@ -20,7 +20,7 @@ import { serviceActions, shutDown, STOP } from './actions';
 import { handOutCores } from './cores';
 import { useDependencies } from './dependencies';
 import { callingOthers, giveUp, onOutcome } from './steps';
-import { cancelWaiting, onPatience, onProbe, onRequest } from './door';
+import { cancelWaiting, onPatience, onProbe, onRequest } from './admission';
 import { summary } from './summary';
 import { isFetched, loseTopic, takingMessages } from './feed';
 import { loading } from './loading';

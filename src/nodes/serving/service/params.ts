@@ -5,7 +5,7 @@ import { lookupParams } from '../traits/looking-up';
 import { registeringParams } from '../traits/registering';
 import { stationParams } from '../station-params';
 import { dependencyParams } from './dependency-params';
-import { doorParams } from './door-params';
+import { admissionParams } from './admission-params';
 import { loadingParams } from './loading';
 import { orderParams } from './orders';
 import { telemetryParams } from './telemetry';
@@ -109,7 +109,7 @@ export const serviceParams = {
   }),
   ...orderParams,
   ...telemetryParams,
-  ...doorParams,
+  ...admissionParams,
   ...dependencyParams,
   ...lookupParams,
   ...registeringParams,

@@ -8,11 +8,11 @@ import {
   Target,
 } from 'lucide-react';
 import { Link } from 'wouter';
-import { CodeDoor } from './code-door';
-import styles from './doors.module.css';
+import { CodeEntryPoint } from './code-entry-point';
+import styles from './entry-points.module.css';
 import { FIRST_LAB } from './still';
 
-const DOORS = [
+const ENTRY_POINTS = [
   { Icon: Blocks, title: 'Build your own', says: 'Draw a system, then break it', to: '/build' },
   { Icon: Target, title: 'Challenges', says: 'Design a system that holds', to: '/challenges' },
   {
@@ -32,11 +32,11 @@ const DOORS = [
 ];
 
 /** Ways into the labs for a designer, a newcomer, a speaker, a student and a teacher. */
-export function Doors() {
+export function EntryPoints() {
   return (
     <div className={styles.doors}>
-      <CodeDoor />
-      {DOORS.map(({ Icon, title, says, to }) => (
+      <CodeEntryPoint />
+      {ENTRY_POINTS.map(({ Icon, title, says, to }) => (
         <Link key={to} href={to}>
           <Icon size={22} aria-hidden="true" />
           <span>

@@ -2,7 +2,7 @@ import { ChevronRight } from 'lucide-react';
 import type { ButtonHTMLAttributes, ReactNode } from 'react';
 import styles from './more.module.css';
 
-interface DoorProps extends ButtonHTMLAttributes<HTMLButtonElement> {
+interface TriggerProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   title: string;
   icon: ReactNode;
   /** The tool behind the door, in a few words. */
@@ -10,7 +10,7 @@ interface DoorProps extends ButtonHTMLAttributes<HTMLButtonElement> {
 }
 
 /** A wide button that leads to a further tool. */
-export function Door({ title, icon, children, ...rest }: DoorProps) {
+export function Trigger({ title, icon, children, ...rest }: TriggerProps) {
   return (
     <button type="button" className={styles.door} aria-label={title} {...rest}>
       {icon}

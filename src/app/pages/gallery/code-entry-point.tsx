@@ -1,10 +1,10 @@
 import { Check, Code } from 'lucide-react';
 import { TITLES } from '../../../exercises/titles';
 import { doneLabs, exerciseTick, useProgress } from '../../features/progress/store';
-import styles from './doors.module.css';
+import styles from './entry-points.module.css';
 
 /** The door to the exercises, with a stop for each. */
-export function CodeDoor() {
+export function CodeEntryPoint() {
   useProgress();
   const done = doneLabs();
   return (

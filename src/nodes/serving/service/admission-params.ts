@@ -4,7 +4,7 @@ import { choice, int, onOff, real } from '../../../kernel/index';
 const shedding = { param: 'sheds', is: [true] };
 const adapting = { param: 'adaptive', is: [true] };
 
-export const doorParams = {
+export const admissionParams = {
   sheds: onOff({
     title: 'Priorities',
     help: 'Important requests are handled first. When the queue is full, the least important request is refused.',
