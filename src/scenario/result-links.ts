@@ -29,7 +29,7 @@ export interface FoundLink {
   answers: string | null;
 }
 
-export interface Found {
+export interface FoundLinks {
   links: FoundLink[];
   /** Results that were copied as words, without a link. */
   worded: Pick<FoundLink, 'line' | 'near'>[];
@@ -42,7 +42,7 @@ const LINK =
   /(?:#\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})|\/((?:(?:code|outages)\/)?[a-z][\w-]{0,39})(?=\/g\/\d|\/guide\/|\/r\/\d\.)|(?=\/g\/\d{1,3}\.|\/r\/2\.))(?:\/stage)?(?:\/g\/(\d{1,3})\.([\w-]*)(?:\.e)?|\/guide\/(tour|talk))?(?:\/r\/(?:(\d{1,3})\.([\w-]*)|([\dyn]{0,130}(?:\.[\da-f]{8})?)))?/g;
 const SCORE = /\d+ of \d+ (predictions? right|tasks? done|goals? met)/;
 
-export function findLinks(text: string): Found {
+export function findLinks(text: string): FoundLinks {
   const lines = decodedLines(text);
   const flat = plain(lines.map(([one]) => one).join('\n')).split('\n');
   const joined = flat.join('');

@@ -4,7 +4,7 @@ import type { Decision, LimiterSettings } from '../../patterns/rate-limiting/ind
 import { senderOf } from '../serving/senders';
 
 /** The decision about one request. */
-export type Verdict = Shared & {
+export type LimitDecision = Shared & {
   /** The request, by the name of the message that brought it to the gateway: `lb->g1#17`. */
   readonly request: string;
   readonly key: number;
@@ -18,9 +18,9 @@ export type Verdict = Shared & {
 };
 
 export type Deciding = {
-  latest: Verdict | null;
+  latest: LimitDecision | null;
   /** The verdict to show: the one with the fewest remaining requests in the last second. */
-  tightest: Verdict | null;
+  tightest: LimitDecision | null;
 };
 
 /** The state before the first verdict. */
@@ -32,7 +32,7 @@ export function createDeciding(): Deciding {
 const SHOWN_US = 1_000_000;
 
 /** Notes a verdict. Each event has at most one verdict, so promises see all of them. */
-export function noteVerdict(deciding: Deciding, verdict: Verdict): void {
+export function noteVerdict(deciding: Deciding, verdict: LimitDecision): void {
   deciding.latest = verdict;
   const { tightest } = deciding;
   const gives =
@@ -50,7 +50,7 @@ export function verdictOf(
   key: number,
   atUs: number,
   settings: LimiterSettings,
-): Verdict {
+): LimitDecision {
   return { $shared: true, request, key, atUs, allowed, by: 'limiter', settings, remaining };
 }
 

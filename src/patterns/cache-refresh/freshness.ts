@@ -91,7 +91,7 @@ export function refreshesEarly(
 export type Loader = 'nobody' | 'asker' | 'another';
 
 /** The result of reading a key. */
-export type Found =
+export type Lookup =
   /** There is no copy that may be served. */
   | { copy: false }
   /** A copy, and the data about it. */
@@ -104,7 +104,7 @@ export type Found =
 export function loaderOf(
   state: RefreshState,
   key: CacheKey,
-  found: Found,
+  found: Lookup,
   rules: RefreshRules,
   lockUs: number,
   nowUs: number,

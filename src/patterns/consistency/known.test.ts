@@ -6,7 +6,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { judge, PROMISES, tell, type Entry, type Guarantee, type Model } from '.';
-import { entriesOf, inTurn, operationOf, type Step } from './testing/histories';
+import { entriesOf, inTurn, operationOf, type HistoryStep } from './testing/histories';
 
 const BOUND_US = 1_000_000;
 
@@ -15,7 +15,7 @@ function brokenIn(history: readonly Entry[], boundUs = BOUND_US): Guarantee[] {
   return [...new Set(found.map(({ guarantee }) => guarantee))].sort();
 }
 
-const KNOWN: readonly { title: string; steps: readonly Step[]; broken: readonly Guarantee[] }[] = [
+const KNOWN: readonly { title: string; steps: readonly HistoryStep[]; broken: readonly Guarantee[] }[] = [
   {
     title: '[CM5] a new password is not known where its owner logs in',
     steps: [

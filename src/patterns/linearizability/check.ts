@@ -3,7 +3,7 @@ import { describeGivingUp, describeMisfit } from './explain';
 import { lineUp, type Lineup } from './lineup';
 import type { Model } from './model';
 import type { Operation, Value } from './operation';
-import { findOrder, type Found } from './search';
+import { findOrder, type SearchResult } from './search';
 
 /** The result of checking a history. Operations are named by their index in the given list. */
 export type LinearizabilityVerdict =
@@ -41,7 +41,7 @@ const MAX_CONFIGURATIONS = 200_000;
 type Part<S, C> = {
   readonly shard: Value;
   readonly lineup: Lineup<S, C>;
-  readonly found: Found<S>;
+  readonly found: SearchResult<S>;
 };
 
 /**

@@ -1,7 +1,7 @@
 import { lineUp, type Lineup } from './lineup';
 import type { Model } from './model';
 import type { Operation } from './operation';
-import { findOrder, type Found } from './search';
+import { findOrder, type SearchResult } from './search';
 
 /** The point where a history stops being linearizable. Operations are named by their index. */
 export type Diagnosis<S> = {
@@ -20,7 +20,7 @@ export function diagnose<S, C>(
   model: Model<S, C>,
   operations: readonly Operation<C>[],
   lineup: Lineup<S, C>,
-  found: Found<S>,
+  found: SearchResult<S>,
   maxConfigurations: number,
 ): Diagnosis<S> {
   const { indexes, returnedAt, returnedCount } = lineup;
@@ -31,7 +31,7 @@ export function diagnose<S, C>(
     .map((index, place) => ({ index, at: returnedAt[place] }))
     .sort((a, b) => a.at - b.at);
   const order = returns.map(({ index }) => index);
-  const cutAt = (count: number): { lineup: Lineup<S, C>; found: Found<S> } => {
+  const cutAt = (count: number): { lineup: Lineup<S, C>; found: SearchResult<S> } => {
     const cut = cutAfter(operations, indexes, order, count);
     const lined = lineUp(model, cut.operations, cut.indexes);
     return { lineup: lined, found: findOrder(model, lined, maxConfigurations) };
@@ -50,7 +50,7 @@ export function diagnose<S, C>(
 
 function diagnosisOf<S, C>(
   lineup: Lineup<S, C>,
-  found: Found<S>,
+  found: SearchResult<S>,
   misfit: number,
   isEveryEnding: boolean,
 ): Diagnosis<S> {

@@ -16,7 +16,7 @@ import { addSeen, createSeen, type Seen } from './seen';
 const NOWHERE = -1;
 
 /** The result of a search. */
-export type Found<S> = {
+export type SearchResult<S> = {
   readonly verdict: 'found' | 'none' | 'gaveUp';
   /** Places in the order found. Without a linearization, the shortest order that gets as far as any other. */
   readonly order: readonly number[];
@@ -71,7 +71,7 @@ export function findOrder<S, C>(
   model: Model<S, C>,
   lineup: Lineup<S, C>,
   maxConfigurations: number,
-): Found<S> {
+): SearchResult<S> {
   const search = startSearch(model, lineup);
   takeLookers(search);
   noteProgress(search);
@@ -261,7 +261,7 @@ function compareReturns<S, C>({ returnedAt }: Lineup<S, C>, first: number, secon
   return returnedAt[first] - returnedAt[second] || first - second;
 }
 
-function ended<S, C>(search: Search<S, C>, verdict: Found<S>['verdict']): Found<S> {
+function ended<S, C>(search: Search<S, C>, verdict: SearchResult<S>['verdict']): SearchResult<S> {
   const { furthest, states, order, length, seen } = search;
   const isFound = verdict === 'found';
   return {

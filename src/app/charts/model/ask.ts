@@ -3,7 +3,7 @@ import type { Opened, RowAsk } from '../../../protocol/messages';
 import { currentChartId, gridAt, PLAIN_GRID, scopeOf } from '../../../scenario/signals';
 import type { ChartSpec, Lab } from '../../../scenario/types';
 import type { Range } from '../time-axis';
-import type { Step, Subject } from './subject';
+import type { ChartedStep, Subject } from './subject';
 
 /** What the charts depend on besides the data of the run. */
 export interface RowSetting {
@@ -89,6 +89,6 @@ export function rowAsk(setting: RowSetting, range: Range, playheadUs: number, is
 }
 
 /** Of the run with which a step is compared, the row needs only the signals of the whole step. */
-export function firstRunAsk(ask: RowAsk, { staged: { now, endUs } }: Step): RowAsk {
+export function firstRunAsk(ask: RowAsk, { staged: { now, endUs } }: ChartedStep): RowAsk {
   return { ...ask, range: { fromUs: now.atUs, toUs: endUs }, lesson: null, specs: [], node: undefined };
 }

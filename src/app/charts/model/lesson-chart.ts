@@ -7,7 +7,7 @@ import { written } from '../../state/lesson/line';
 import { formatTime } from '../time-axis';
 import type { Chart, Frame, Point, Reading, Series } from './chart';
 import { dots, highest, pairsOf, topOf, valueAt } from './shapes';
-import { stepAt, type Step, type Subject } from './subject';
+import { stepAt, type ChartedStep, type Subject } from './subject';
 
 export interface LessonInput {
   subject: Subject;
@@ -44,7 +44,7 @@ function trackPoints(
     .filter(({ us }) => us <= untilUs);
 }
 
-function coursesInStep({ data, atUs }: LessonInput, step: Step, figure: Counted): [Course, Course?] {
+function coursesInStep({ data, atUs }: LessonInput, step: ChartedStep, figure: Counted): [Course, Course?] {
   const { staged, firstRun } = step;
   const recovery = atUs >= staged.toldUs ? step.recovery : undefined;
   const isCount = figure.stat === 'count';
@@ -84,7 +84,7 @@ function subtitleOf({ stat }: Counted, { member, sinceUs }: LessonData, { foreca
 }
 
 function inksOf(
-  step: Step | null,
+  step: ChartedStep | null,
   { value, points }: Course,
   isCaused: boolean,
   atUs: number,

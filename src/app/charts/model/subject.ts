@@ -18,10 +18,10 @@ export interface Subject {
   /** The chart shows the roles of a protocol's servers in place of a figure. */
   showsRoles: boolean;
   /** The guided step on screen. */
-  step: Step | null;
+  step: ChartedStep | null;
 }
 
-export interface Step {
+export interface ChartedStep {
   staged: StagedLessonStep;
   grid: StepGrid;
   /** The fault in a few words. */
@@ -59,7 +59,7 @@ export function subjectOf(
     names: namesOf(lesson, lessonStep),
   };
   const isFix = fix !== null && lessonStep.id === 'cure';
-  const step: Step = {
+  const step: ChartedStep = {
     staged,
     grid: stepGridOf(lab, lesson, staged.now.atUs, staged.endUs),
     fault: troubleOf(lesson, staged),
@@ -71,6 +71,6 @@ export function subjectOf(
 }
 
 /** The step, unless the playhead has passed its end. */
-export function stepAt({ step }: Subject, us: number): Step | null {
+export function stepAt({ step }: Subject, us: number): ChartedStep | null {
   return step && us <= step.staged.endUs ? step : null;
 }

@@ -4,7 +4,7 @@ import type { Groups } from './groups';
 import type { Lanes } from './lanes';
 import { LEVELS, type Detail } from './sizes';
 import type { Slot, Slots } from './slots';
-import type { Step } from './steps';
+import type { LayoutStep } from './steps';
 import type { Body } from './things';
 import type { PictureNode, Room } from './types';
 
@@ -15,7 +15,7 @@ export interface Attempt {
   groups: Groups;
   lanes: Lanes;
   slots: Slots;
-  step: Step;
+  step: LayoutStep;
 }
 
 /** A slot with its body, and its box in the picture. */

@@ -4,7 +4,7 @@ import { cardBody, ringAngles, type Arrangement, type Attempt, type Fit, type St
 import { BAR } from './bars';
 import { SOURCE_HEIGHTS, cardSize, type Detail } from './sizes';
 import { areLinked, type Route, type Slot } from './slots';
-import type { Step } from './steps';
+import type { LayoutStep } from './steps';
 import { gridBody, openBody, ringBody, teamBody, type Body } from './things';
 import type { PictureNode } from './types';
 
@@ -40,7 +40,7 @@ const LEAST_LINK = { full: 80, other: 44 };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-const detailOf = ({ detail, sourceDetail }: Step, { isSource }: PictureNode): Detail =>
+const detailOf = ({ detail, sourceDetail }: LayoutStep, { isSource }: PictureNode): Detail =>
   isSource ? sourceDetail : detail;
 
 const isPassing = ({ members }: Slot): boolean => members.length === 0;

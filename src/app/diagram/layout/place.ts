@@ -18,7 +18,7 @@ import { openedColumns, openedRows, type Small } from './opened';
 import { fitRows } from './rows';
 import { findSlots, type Slots } from './slots';
 import { placeStacks } from './stacks';
-import { stepsFor, type Step } from './steps';
+import { stepsFor, type LayoutStep } from './steps';
 import type { Card, Frame, Picture, PictureLink, PictureNode, Room } from './types';
 
 /** Rounding must not push a card out of the room. */
@@ -137,7 +137,7 @@ function placeLanes(
   const groups = findGroups(nodes, neighboursOf(nodes, links), open);
   const lanes = lanesOf(nodes, links, room, groups);
   let best: { slots: Slots; fit: Fit } | null = null;
-  let last: { slots: Slots; step: Step } | null = null;
+  let last: { slots: Slots; step: LayoutStep } | null = null;
   for (const step of stepsFor(present, groups, room.isPhone)) {
     const isSame = last?.step.folds === step.folds && last.step.breaksRows === step.breaksRows;
     const slots: Slots =

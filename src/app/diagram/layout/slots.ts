@@ -2,7 +2,7 @@
 import type { Groups } from './groups';
 import type { Lanes } from './lanes';
 import { cardSize } from './sizes';
-import type { Step } from './steps';
+import type { LayoutStep } from './steps';
 import type { Fold } from './things';
 import type { PictureLink, PictureNode } from './types';
 
@@ -58,7 +58,7 @@ function collect(
   present: readonly PictureNode[],
   lanes: Lanes,
   groups: Groups,
-  step: Pick<Step, 'folds'>,
+  step: Pick<LayoutStep, 'folds'>,
 ): Slot[] {
   const members = new Map<string, { fold: Fold | null; nodes: PictureNode[] }>();
   const ringOrTeam = (group: string): Fold =>
@@ -142,7 +142,7 @@ export function findSlots(
   links: readonly PictureLink[],
   lanes: Lanes,
   groups: Groups,
-  step: Pick<Step, 'folds' | 'breaksRows'>,
+  step: Pick<LayoutStep, 'folds' | 'breaksRows'>,
   width: number,
 ): Slots {
   const found = collect(present, lanes, groups, step);

@@ -3,7 +3,7 @@ import type { Groups } from './groups';
 import type { Detail } from './sizes';
 import type { PictureNode } from './types';
 
-export interface Step {
+export interface LayoutStep {
   detail: Detail;
   /** That of sources, which keep both their large numbers when all others are tiles already. */
   sourceDetail: Detail;
@@ -15,7 +15,7 @@ export interface Step {
   breaksRows: boolean;
 }
 
-type Look = Pick<Step, 'detail' | 'sourceDetail'>;
+type Look = Pick<LayoutStep, 'detail' | 'sourceDetail'>;
 
 const alike = (detail: Detail): Look => ({ detail, sourceDetail: detail });
 const [FULL, PLAIN, SLIM, LINE, TILE] = [
@@ -27,7 +27,7 @@ const [FULL, PLAIN, SLIM, LINE, TILE] = [
 ];
 const TILE_BESIDE_SOURCES: Look = { detail: 'tile', sourceDetail: 'slim' };
 
-const NONE: Step['folds'] = new Map();
+const NONE: LayoutStep['folds'] = new Map();
 /** A grid of fewer saves nothing. */
 const LEAST_GRID = 4;
 
@@ -35,7 +35,7 @@ const LEAST_GRID = 4;
  * Meters first, then the word at the right, then one line or a tile, and only then the gaps. After that teams are
  * folded, the largest first, while all others stay as small as they had become.
  */
-export function stepsFor(present: readonly PictureNode[], groups: Groups, isPhone: boolean): Step[] {
+export function stepsFor(present: readonly PictureNode[], groups: Groups, isPhone: boolean): LayoutStep[] {
   const sizes = new Map<string, number>();
   for (const { group } of present) if (group) sizes.set(group, (sizes.get(group) ?? 0) + 1);
   const foldable = [...sizes]
@@ -43,9 +43,9 @@ export function stepsFor(present: readonly PictureNode[], groups: Groups, isPhon
     .sort((a, b) => b[1] - a[1])
     .map(([group]) => group);
   const grids = foldable.filter((group) => groups.teams.has(group) && (sizes.get(group) ?? 0) >= LEAST_GRID);
-  const folded = (fold: 'grid' | 'team', names: readonly string[]): Step['folds'][] =>
+  const folded = (fold: 'grid' | 'team', names: readonly string[]): LayoutStep['folds'][] =>
     names.map((_, i) => new Map(names.slice(0, i + 1).map((name) => [name, fold])));
-  const step = (look: Look, hasBars: boolean, folds = NONE, breaksRows = false): Step => ({
+  const step = (look: Look, hasBars: boolean, folds = NONE, breaksRows = false): LayoutStep => ({
     ...look,
     hasBars,
     folds,

@@ -6,17 +6,17 @@ import { labelledKnobs } from './fair-knobs';
 
 type Marked = Pick<GuideState, 'guesses' | 'done' | 'tries' | 'right' | 'judged' | 'acts'>;
 
-export interface Verdict {
+export interface GuideVerdict {
   /** The question or the task. */
   about: string;
   outcome: 'good' | 'bad' | 'skipped';
   says: string;
   /** The same in several lines, where each has an outcome of its own. */
-  lines?: readonly Verdict[];
+  lines?: readonly GuideVerdict[];
 }
 
 /** The verdict on the question of a stop; null until the run has given one. */
-export function verdictOf({ stops }: Guide, index: number, { guesses, right }: Marked): Verdict | null {
+export function verdictOf({ stops }: Guide, index: number, { guesses, right }: Marked): GuideVerdict | null {
   const [question, held, guess] = [stops[index]?.question, right[index], guesses[index]];
   if (!question || !held) return null;
   const about = question.asks;
@@ -31,11 +31,11 @@ export function verdictOf({ stops }: Guide, index: number, { guesses, right }: M
   return { about, outcome: 'bad', says: `You guessed ${quoted(guess)}. ${truth}` };
 }
 
-function actsVerdict({ acts }: OnCall, { acts: tried = [], right }: Marked): Verdict {
+function actsVerdict({ acts }: OnCall, { acts: tried = [], right }: Marked): GuideVerdict {
   const [about, ending] = ['End the outage.', right[ENDING] ?? []];
   if (tried.length === 0) return { about, outcome: 'skipped', says: 'Not tried.' };
   const outcome = tried.some((i) => ending.includes(i)) ? 'good' : 'bad';
-  const lines = tried.map((i): Verdict => ({
+  const lines = tried.map((i): GuideVerdict => ({
     about,
     outcome: ending.includes(i) ? 'good' : 'bad',
     says: triedWords(acts, [i], ending),
@@ -44,9 +44,9 @@ function actsVerdict({ acts }: OnCall, { acts: tried = [], right }: Marked): Ver
 }
 
 /** A verdict for each question, task and goal, and for the acts of an outage. */
-export function verdictsOf(guide: Guide, work: Marked): Verdict[] {
+export function verdictsOf(guide: Guide, work: Marked): GuideVerdict[] {
   return guide.stops.flatMap(({ question, task, goal, onCall }, i) => {
-    const verdicts: Verdict[] = [];
+    const verdicts: GuideVerdict[] = [];
     if (question)
       verdicts.push(
         verdictOf(guide, i, work) ?? { about: question.asks, outcome: 'skipped', says: 'Skipped.' },

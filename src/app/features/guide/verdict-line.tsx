@@ -1,11 +1,11 @@
 import { Check, Minus, X } from 'lucide-react';
 import { classes } from '../../../ui/classes';
 import styles from './guide-card.module.css';
-import type { Verdict } from './result';
+import type { GuideVerdict } from './result';
 
 const ICONS = { good: Check, bad: X, skipped: Minus };
 
-export function VerdictLine({ verdict: { outcome, says } }: { verdict: Verdict }) {
+export function VerdictLine({ verdict: { outcome, says } }: { verdict: GuideVerdict }) {
   const Icon = ICONS[outcome];
   return (
     <p className={classes(styles.verdict, styles[outcome])}>

@@ -9,7 +9,7 @@ import { useGuide, type ActOutcome, type AtStop } from '../../state/guide';
 import { useLab } from '../../state/run/store';
 import { awaitsCause } from '../guide/on-call';
 import { goToStop, guess, tryAct } from '../guide/player';
-import { verdictOf, type Verdict } from '../guide/result';
+import { verdictOf, type GuideVerdict } from '../guide/result';
 import { VerdictLine } from '../guide/verdict-line';
 import { RATE_SEC } from './figures';
 import { Way } from './way';
@@ -47,11 +47,11 @@ export function CallWords({ guide, index, stop, onCall }: Props) {
 }
 
 /** A hall has made its guess without a click. */
-function predicted(verdict: Verdict | null): Verdict | null {
+function predicted(verdict: GuideVerdict | null): GuideVerdict | null {
   return verdict && { ...verdict, says: verdict.says.replace(/^No guess\. /, '') };
 }
 
-function causeVerdict({ question }: Stop, guessed: number | undefined): Verdict | null {
+function causeVerdict({ question }: Stop, guessed: number | undefined): GuideVerdict | null {
   const right = question?.answers.findIndex(({ when }) =>
     when.some((fact) => 'isRight' in fact && fact.isRight),
   );

@@ -4,7 +4,7 @@ import type { InputLog } from '../../../protocol/messages';
 import type { RunPlace } from './store';
 
 /** A step for undo or redo. */
-export interface Step {
+export interface UndoStep {
   /** The change in a few words: `s2 crash`. */
   words: string;
   /** The log to return to. */
@@ -14,8 +14,8 @@ export interface Step {
 }
 
 interface History {
-  past: readonly Step[];
-  future: readonly Step[];
+  past: readonly UndoStep[];
+  future: readonly UndoStep[];
   /** Changes with the same name in quick succession are one step. */
   joins: { name: string; atMs: number } | null;
 }
@@ -30,7 +30,7 @@ export const useHistory = create<History>(() => EMPTY);
  * Notes a change.
  * @param join a name for the changed thing; quick changes with the same name are one step
  */
-export function remember(step: Step, join = ''): void {
+export function remember(step: UndoStep, join = ''): void {
   const nowMs = performance.now();
   useHistory.setState(({ past, joins }) => {
     const joined = join !== '' && joins?.name === join && nowMs - joins.atMs < JOIN_MS;
@@ -74,7 +74,7 @@ export function endJourney(labId: string): Journey | null {
 }
 
 /** Notes an undone step. `again` repeats it. */
-export function noteUndone(again: Step): void {
+export function noteUndone(again: UndoStep): void {
   useHistory.setState(({ past, future }) => ({
     past: past.slice(0, -1),
     future: [...future, again],
@@ -83,7 +83,7 @@ export function noteUndone(again: Step): void {
 }
 
 /** Notes a repeated step. `back` undoes it. */
-export function noteRedone(back: Step): void {
+export function noteRedone(back: UndoStep): void {
   useHistory.setState(({ past, future }) => ({
     past: [...past, back],
     future: future.slice(0, -1),

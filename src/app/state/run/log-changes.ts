@@ -3,7 +3,7 @@ import { navigate } from 'wouter/use-hash-location';
 import type { LogEdit } from '../../../protocol/messages';
 import { controller } from './controller';
 import { takeUp } from './experiments';
-import { noteRedone, noteUndone, remember, setOff, useHistory, type Step } from './history';
+import { noteRedone, noteUndone, remember, setOff, useHistory, type UndoStep } from './history';
 import { ABOUT_STORAGE, notify, useLab, type Notice } from './store';
 
 /** Edits that do not change the run itself. */
@@ -71,7 +71,7 @@ function tell(text: string, action?: Notice['action']): void {
 }
 
 /** Takes a step. If it was possible, `taken` gets the opposite step. */
-async function take({ words, log, place }: Step, taken: (back: Step) => void): Promise<void> {
+async function take({ words, log, place }: UndoStep, taken: (back: UndoStep) => void): Promise<void> {
   const here = controller.place();
   if (!here) return;
   if (!place) {

@@ -24,7 +24,7 @@ import { leaderOf, shownLog, type NodeLog } from './logs';
 import { measure } from './measure';
 import { Tail } from './tail';
 import { useLogs, type LogsView } from './use-logs';
-import { verdictOf, type Verdict } from './verdict';
+import { verdictOf, type LogVerdict } from './verdict';
 import { Counts } from './votes';
 
 /** From this width on, the leader's match and next are always shown. Below it, while one of its servers is selected. */
@@ -70,7 +70,7 @@ function Header({
   title,
   children,
 }: {
-  verdict: Verdict | null;
+  verdict: LogVerdict | null;
   title: string;
   children: ReactNode;
 }) {

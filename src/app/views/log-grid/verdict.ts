@@ -4,7 +4,7 @@ import type { ElectionPicture } from '../../../nodes/serving/view';
 import type { NodeClash } from '../cluster/use-clashes';
 import { entryOf, leaderOf, rivalOf, type NodeLog } from './logs';
 
-export interface Verdict {
+export interface LogVerdict {
   text: string;
   tone: 'good' | 'warn' | 'bad';
 }
@@ -36,7 +36,7 @@ export function verdictOf(
   election: ElectionPicture | null,
   shown: readonly number[],
   clash?: NodeClash,
-): Verdict | null {
+): LogVerdict | null {
   if (!election) return null;
   if (clash?.skipped) {
     const { late, count } = clash.skipped;

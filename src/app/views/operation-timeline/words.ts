@@ -49,9 +49,9 @@ export function sayWhole(one: OperationView): string {
   ].join(', ');
 }
 
-export type Step = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
+export type ArrowKey = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown';
 
-export function isStep(key: string): key is Step {
+export function isStep(key: string): key is ArrowKey {
   return key === 'ArrowLeft' || key === 'ArrowRight' || key === 'ArrowUp' || key === 'ArrowDown';
 }
 
@@ -63,7 +63,7 @@ export function beside(
   operations: readonly OperationView[],
   lanes: readonly string[],
   from: OperationView,
-  step: Step,
+  step: ArrowKey,
 ): OperationView | null {
   const inLane = (lane: string | undefined): OperationView[] =>
     operations.filter(({ client }) => client === lane);

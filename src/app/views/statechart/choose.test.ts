@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Mark } from '../../../protocol/messages';
 import { breakerChart } from '../../../patterns/circuit-breaker/index';
 import { healthChart } from '../../../patterns/health/index';
-import { chooseMachine, lastMoved, nameOf, type Found } from './choose';
+import { chooseMachine, lastMoved, nameOf, type MachineOfNode } from './choose';
 
-const found = (node: string, id: string, title: string, chart = breakerChart): Found => ({
+const found = (node: string, id: string, title: string, chart = breakerChart): MachineOfNode => ({
   node,
   machine: { id, title, chart, mode: chart.initial, sinceUs: 0, last: null },
 });

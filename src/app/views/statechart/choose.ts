@@ -4,7 +4,7 @@ import { historyOf } from './history';
 import { lowerFirst } from './last-change';
 
 /** A machine and the node it belongs to. */
-export interface Found {
+export interface MachineOfNode {
   node: string;
   machine: MachineView;
 }
@@ -13,7 +13,7 @@ export interface Found {
  * The name of a machine in the list. If a node has several machines with the same title, the name includes their
  * purpose.
  */
-export function nameOf({ node, machine }: Found, all: readonly Found[]): string {
+export function nameOf({ node, machine }: MachineOfNode, all: readonly MachineOfNode[]): string {
   const title = lowerFirst(machine.title);
   const alike = all.filter((one) => one.node === node && one.machine.title === machine.title);
   const key = machine.id.split('/')[0] ?? '';
@@ -30,21 +30,21 @@ export interface MachineRef {
  * Tells whether a machine belongs to a node or describes it, such as the health of the node as a load balancer sees
  * it.
  */
-export function concerns({ node, machine }: Found, id: string | null): boolean {
+export function concerns({ node, machine }: MachineOfNode, id: string | null): boolean {
   return node === id || machine.id.split('/')[0] === id;
 }
 
 /** The first machine of a node, or otherwise the first one that describes it. */
-export function firstOf(all: readonly Found[], id: string | null): Found | undefined {
+export function firstOf(all: readonly MachineOfNode[], id: string | null): MachineOfNode | undefined {
   return all.find(({ node }) => node === id) ?? all.find((found) => concerns(found, id));
 }
 
 /** The selected machine, or else the first one for the selected node, or else the first one of all. */
 export function chooseMachine(
-  all: readonly Found[],
+  all: readonly MachineOfNode[],
   place: MachineRef | null,
   selected: string | null,
-): Found | undefined {
+): MachineOfNode | undefined {
   return (
     all.find(({ node, machine }) => node === place?.node && machine.id === place.machine) ??
     firstOf(all, selected) ??
@@ -53,7 +53,11 @@ export function chooseMachine(
 }
 
 /** The machine with the latest change of state within a number of events. */
-export function lastMoved(all: readonly Found[], marks: readonly Mark[], events: number): Found | undefined {
+export function lastMoved(
+  all: readonly MachineOfNode[],
+  marks: readonly Mark[],
+  events: number,
+): MachineOfNode | undefined {
   const last = marks.findLast(({ event, moved }) => moved !== undefined && event <= events);
   if (!last) return undefined;
   return all.find(

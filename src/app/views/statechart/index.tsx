@@ -1,6 +1,14 @@
 import { useState } from 'react';
 import { NONE, useLab } from '../../state/run/store';
-import { chooseMachine, concerns, firstOf, lastMoved, nameOf, type Found, type MachineRef } from './choose';
+import {
+  chooseMachine,
+  concerns,
+  firstOf,
+  lastMoved,
+  nameOf,
+  type MachineOfNode,
+  type MachineRef,
+} from './choose';
 import { MachineBody } from './machine-body';
 import { useMachines } from './machines';
 import { Empty, Loading } from '../frame';
@@ -37,7 +45,7 @@ export function View() {
   );
 }
 
-function placeOf({ node, machine }: Found): MachineRef {
+function placeOf({ node, machine }: MachineOfNode): MachineRef {
   return { node, machine: machine.id };
 }
 
@@ -55,8 +63,8 @@ function MachineSelect({
   shown,
   onChoose,
 }: {
-  all: readonly Found[];
-  shown: Found;
+  all: readonly MachineOfNode[];
+  shown: MachineOfNode;
   onChoose: (place: MachineRef) => void;
 }) {
   const at = all.findIndex(({ node, machine }) => node === shown.node && machine.id === shown.machine.id);

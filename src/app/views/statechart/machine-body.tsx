@@ -6,7 +6,7 @@ import { useInspection } from '../../state/run/use-inspection';
 import { useLab } from '../../state/run/store';
 import { Chart, type Flash } from './chart';
 import { ChartInWords } from './chart-in-words';
-import type { Found } from './choose';
+import type { MachineOfNode } from './choose';
 import { History } from './history-list';
 import { historyOf, standingAt, type PastChange } from './history';
 import { LastChange } from './last-change-text';
@@ -24,7 +24,15 @@ const PAD = 12;
 const WORDS_H = 120;
 
 /** One machine: its chart, its last event, and all its changes of state. */
-export function MachineBody({ found, all, name }: { found: Found; all: readonly Found[]; name: string }) {
+export function MachineBody({
+  found,
+  all,
+  name,
+}: {
+  found: MachineOfNode;
+  all: readonly MachineOfNode[];
+  name: string;
+}) {
   const { node, machine } = found;
   const body = useRef<HTMLDivElement>(null);
   const size = useSize(body);

@@ -4,13 +4,13 @@ import { create } from 'zustand';
 import type { Opened } from '../../../protocol/messages';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab, type LabState } from '../../state/run/store';
-import type { Found } from './choose';
+import type { MachineOfNode } from './choose';
 
 interface Survey {
   /** The run that was searched, and the conditions at that time; null before the first search. */
   of: Opened | null;
   when: string;
-  found: readonly Found[];
+  found: readonly MachineOfNode[];
 }
 
 const useSurvey = create<Survey>(() => ({ of: null, when: '', found: [] }));
@@ -31,7 +31,7 @@ function whenOf({ log, position, summaries }: LabState): string {
 }
 
 /** All machines of the run, in the order of its nodes; null until they are known. */
-export function useMachines(): readonly Found[] | null {
+export function useMachines(): readonly MachineOfNode[] | null {
   const opened = useLab((state) => state.opened);
   const when = useLab(whenOf);
   const survey = useSurvey();
@@ -40,7 +40,7 @@ export function useMachines(): readonly Found[] | null {
     if (!opened || (known.of === opened && known.when === when)) return;
     let ended = false;
     const look = async (): Promise<void> => {
-      const found: Found[] = [];
+      const found: MachineOfNode[] = [];
       for (const { id } of opened.nodes) {
         const details = await controller.look('inspect', { node: id });
         if (ended) return;

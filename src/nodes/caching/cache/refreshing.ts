@@ -10,7 +10,7 @@ import {
   type RefreshRules,
 } from '../../../patterns/cache-refresh/index';
 import type { GetBody } from '../messages';
-import { ttlUsOf, type CacheContext, type CacheNodeState, type Found } from './state';
+import { ttlUsOf, type CacheContext, type CacheNodeState, type LookupResult } from './state';
 
 function rulesOf(ctx: CacheContext): RefreshRules {
   const { ttlJitterRatio, graceMs, earlyRefresh, missingTtlMs, forgetsMissing } = ctx.params;
@@ -28,7 +28,7 @@ export function whoLoads(
   ctx: CacheContext,
   state: CacheNodeState,
   key: number,
-  found: Found | null,
+  found: LookupResult | null,
   { lockMs = 0, looksFirst = false }: Pick<GetBody, 'lockMs' | 'looksFirst'> = {},
 ): Loader {
   const { refresh } = state;

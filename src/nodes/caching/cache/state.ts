@@ -102,7 +102,7 @@ export function randomOf(ctx: CacheContext): () => number {
 }
 
 /** The result of a lookup: the value for the answer, and the entry when there is one. */
-export type Found = Versioned & {
+export type LookupResult = Versioned & {
   entry: CacheEntry<number> | null;
   facts: CopyFacts | null;
 };
@@ -111,7 +111,7 @@ export type Found = Versioned & {
  * Looks a key up and counts the lookup. A write that waits for a flush is the newest value of its key, and is found even
  * when its entry was evicted.
  */
-export function find(ctx: CacheContext, state: CacheNodeState, key: number): Found | null {
+export function find(ctx: CacheContext, state: CacheNodeState, key: number): LookupResult | null {
   ctx.count('lookups');
   const found = lookup(state.cache, key, ctx.nowUs);
   if (ctx.params.capacity <= SHELF_PLACES) noteLookup(ctx, state);

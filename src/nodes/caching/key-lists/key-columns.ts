@@ -13,7 +13,7 @@ export const WHOLE_LINE = -1;
 export const EVERY_CELL = -2;
 
 /** The result of the analysis of a list. */
-export interface Found {
+export interface ListAnalysis {
   /** Null for a list that contains only keys. */
   columns: KeyColumns | null;
   kinds: readonly ColumnKind[];
@@ -77,7 +77,7 @@ const VALUES_SHOWN = 3;
 type Cells = readonly string[];
 
 /** Analyses the first rows of a list. */
-export function findKeys(form: Form): Found {
+export function findKeys(form: Form): ListAnalysis {
   const first = firstOf(form);
   const rows = first
     .filter(({ text }) => !isMark(text))

@@ -4,7 +4,7 @@ import { createKeyReader, nextKey } from '../../../patterns/key-order/index';
 import { readText } from '../../../patterns/reading/text';
 import type { DrawnStream, KeyColumns } from '../view';
 import type { Form, Row } from './form';
-import { EVERY_CELL, findKeys, WHOLE_LINE, type Found } from './key-columns';
+import { EVERY_CELL, findKeys, WHOLE_LINE, type ListAnalysis } from './key-columns';
 import { formOf, isMark } from './key-rows';
 import { ListWriter, MOST_READS, type Reason } from './list-writer';
 import { keysOfCommand, MONITOR_KEY } from './redis-monitor';
@@ -60,7 +60,7 @@ const TOTAL = /^\s*(grand |sub)?totals?:?\s*$/i;
 
 function readRows(
   form: Form,
-  { kinds, fromLine }: Found,
+  { kinds, fromLine }: ListAnalysis,
   place: number,
   list: ListWriter,
   onWay?: () => void,

@@ -12,16 +12,16 @@ import type { ClientContext, ClientState, Links, Task } from './state';
 import { tally } from './tally';
 
 /** The next request of a task, with its name in the view of exchanges. */
-export type Step = { label: string; request: HttpRequest; task: Task };
+export type NextRequest = { label: string; request: HttpRequest; task: Task };
 
 /** A request and its response. */
-export type Done = Step & { response: HttpResponse; askedAtUs: number };
+export type Done = NextRequest & { response: HttpResponse; askedAtUs: number };
 
 interface Job {
   /** A response in place of a step comes from the cache. */
-  begin(ctx: ClientContext, state: ClientState, task: Task, links: Links): Step | HttpResponse;
+  begin(ctx: ClientContext, state: ClientState, task: Task, links: Links): NextRequest | HttpResponse;
   /** @returns null when the task is done */
-  goOn(ctx: ClientContext, state: ClientState, done: Done, links: Links): Step | null;
+  goOn(ctx: ClientContext, state: ClientState, done: Done, links: Links): NextRequest | null;
 }
 
 export function get(target: string, headers: HttpHeaders = {}): HttpRequest {

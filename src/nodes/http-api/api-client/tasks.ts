@@ -5,7 +5,7 @@ import { contentOf, hidesFailure, VERSION_HEADER } from '../../../patterns/http-
 import { noteExchange, TYPED } from '../../serving/exchanges';
 import { endOf, httpResponseIn, type HttpMessages } from '../../serving/http';
 import { goOn } from '../../serving/traits/users';
-import { get, JOBS, type Done, type Step } from './jobs';
+import { get, JOBS, type Done, type NextRequest } from './jobs';
 import type { ClientContext, ClientState, Links, Task } from './state';
 import { tally } from './tally';
 
@@ -37,7 +37,7 @@ export function call(ctx: ClientContext, state: ClientState, sent: Omit<Sent, '$
   ctx.call(ctx.params.to, 'http', { ...request, client: task?.user ?? 0 }, options);
 }
 
-function send(ctx: ClientContext, state: ClientState, step: Step): void {
+function send(ctx: ClientContext, state: ClientState, step: NextRequest): void {
   const { version, versionIn } = ctx.params;
   const headers = {
     ...step.request.headers,

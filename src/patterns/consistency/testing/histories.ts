@@ -2,7 +2,7 @@
 import { createLasts, linksFor, type Entry, type Guarantee, type Operation } from '..';
 
 /** `['a', 'w', 'x', 1]`: session, write or read, key, value; then the writes that the replica had at that time. */
-export type Step = readonly [
+export type HistoryStep = readonly [
   session: string,
   does: 'w' | 'r',
   key: string,
@@ -19,7 +19,7 @@ function placeOf(value: number): { stamp: number; site: string } {
 }
 
 export function operationOf(
-  [session, does, key, value, had = []]: Step,
+  [session, does, key, value, had = []]: HistoryStep,
   askedUs: number,
   toldUs: number,
 ): Operation {
@@ -44,7 +44,7 @@ export function entriesOf(operations: readonly Operation[]): Entry[] {
 }
 
 /** Operations one after the other, without overlap. */
-export function inTurn(...steps: readonly Step[]): Entry[] {
+export function inTurn(...steps: readonly HistoryStep[]): Entry[] {
   return entriesOf(steps.map((step, index) => operationOf(step, index * 10, index * 10 + 5)));
 }
 

@@ -26,7 +26,7 @@ import {
  */
 export type Surroundings = 'any' | 'bounded';
 
-export type Found = {
+export type Exploration = {
   /** Number of different states of all machines and their disks. */
   states: number;
   /** Steps to the first state in which one node has committed and another has aborted; null when there is none. */
@@ -59,7 +59,7 @@ type Stop = {
 };
 
 /** Visits all states. */
-export function explore(rules: CommitRules, surroundings: Surroundings, most = 1e6): Found {
+export function explore(rules: CommitRules, surroundings: Surroundings, most = 1e6): Exploration {
   const walk = new Walk(rules, surroundings === 'bounded');
   return walk.run(most);
 }
@@ -79,7 +79,7 @@ class Walk {
     this.bounded = bounded;
   }
 
-  run(most: number): Found {
+  run(most: number): Exploration {
     this.reach(firstPlace(this.rules), 'start');
     while (++this.at < this.stops.length) {
       const { place } = this.stops[this.at];

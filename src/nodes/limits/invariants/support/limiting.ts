@@ -11,14 +11,14 @@ import {
 } from '../../../../patterns/rate-limiting/index';
 import { createTrail, mark, type Trail } from '../../../serving/invariants/support/trail';
 import { COUNTER_STORE, GATEWAY } from '../../kinds';
-import type { Verdict } from '../../limiting';
+import type { LimitDecision } from '../../limiting';
 
 /** After these, a node may have a new verdict. */
 export const DECIDING_ENTRIES: readonly EntryKind[] = ['deliver', 'work', 'call'];
 
 export interface LimitMemo {
   /** By index of a node, the last verdict that the invariant has seen. */
-  seen: Map<number, Verdict>;
+  seen: Map<number, LimitDecision>;
   /** The limiters that see every request, by settings. */
   all: Limiters[];
   /** The last accepted requests. The store can accept a request that a gateway accepts again after a timeout. */
@@ -33,7 +33,7 @@ export function limitMemo(): LimitMemo {
 }
 
 /** Verdicts since the last check. */
-export function newVerdicts(memo: LimitMemo, world: SeenWorld, only: number): Verdict[] {
+export function newVerdicts(memo: LimitMemo, world: SeenWorld, only: number): LimitDecision[] {
   return changedNodes(world, only).flatMap((node) => {
     const latest = latestOf(node);
     if (latest === null || memo.seen.get(node.index) === latest) return [];
@@ -44,12 +44,16 @@ export function newVerdicts(memo: LimitMemo, world: SeenWorld, only: number): Ve
   });
 }
 
-function latestOf(node: SeenNode): Verdict | null {
+function latestOf(node: SeenNode): LimitDecision | null {
   return (stateOf(node, GATEWAY) ?? stateOf(node, COUNTER_STORE))?.deciding.latest ?? null;
 }
 
 /** The time until the single limiter would accept the request; 0 when it accepts the request now. */
-export function idealWaitUs(memo: LimitMemo, { key, atUs }: Verdict, settings: LimiterSettings): number {
+export function idealWaitUs(
+  memo: LimitMemo,
+  { key, atUs }: LimitDecision,
+  settings: LimiterSettings,
+): number {
   const all = limitersUnder(memo.all, settings);
   return waitUs(limiterOf(all, key, atUs), all.settings, atUs);
 }
@@ -57,7 +61,7 @@ export function idealWaitUs(memo: LimitMemo, { key, atUs }: Verdict, settings: L
 /** Counts an accepted request. */
 export function chargeIdeal(
   memo: LimitMemo,
-  { key, atUs, request }: Verdict,
+  { key, atUs, request }: LimitDecision,
   settings: LimiterSettings,
 ): void {
   const all = limitersUnder(memo.all, settings);
