@@ -98,7 +98,7 @@ describe('layers', () => {
     expect(wrong.map(({ path }) => path)).toEqual([]);
   });
 
-  it('promises see nodes from outside, and ask for a state by the name of the kind', () => {
+  it('invariants see nodes from outside, and ask for a state by the name of the kind', () => {
     const wrong = sources
       .filter(({ isTest, path }) => !isTest && /^nodes\/[^/]+\/invariants\//.test(path))
       .filter(({ text }) => /\b(SimNode|World)\b[^;]*\} from '[./]+kernel\/index'/.test(text))
@@ -135,7 +135,7 @@ describe('layers', () => {
     expect(inCircle.map(([folder]) => folder)).toEqual([]);
   });
 
-  it('models and runs know no list of kinds, promises or details: their host hands in a catalogue', () => {
+  it('models and runs know no list of kinds, invariants or details: their host hands in a catalogue', () => {
     const lists = ['nodes', 'nodes/index', 'nodes/invariants', 'nodes/details', 'scenario/parts'];
     const wrong = sources
       .filter(({ isTest, layer, path }) => !isTest && PURE.includes(layer) && path !== 'scenario/parts.ts')

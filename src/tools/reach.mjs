@@ -1,6 +1,6 @@
 /**
  * The tests that changed files can reach. Imports alone do not tell: globs lead from every test to every kind. So a
- * file also depends on the kinds, promises, views and labs whose names it has in a string.
+ * file also depends on the kinds, invariants, views and labs whose names it has in a string.
  */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';

@@ -20,7 +20,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'types:kernel',
     'types:nodes',
   ],
-  // Claims read the pictures that promises give, in the types that views read.
+  // Claims read the pictures that invariants give, in the types that views read.
   labs: ['types:scenario', 'types:kernel', 'types:nodes/*/view'],
   run: ['builder', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
   // Challenges as data, the checks of a design, and its verdict.
