@@ -1,4 +1,7 @@
-/** How cards, steps and *Why?* explain a failure of own code. */
+/**
+ * Bundles the helpers with which cards, stepping and the *Why?* panel explain a failure of the user's own code. They
+ * are loaded on demand, and shared code reaches them through `forCases`.
+ */
 import { forCases } from './for-cases';
 import { foundIn, isKeyEvent } from './history/found';
 import { lossSteps } from './stepping/losses';

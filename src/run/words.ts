@@ -1,4 +1,4 @@
-/** Describes the trace in words: one sentence per row, in the terms of the simulated system. */
+/** Describes trace entries for the user: one sentence per entry, in the terms of the simulated system. */
 import { seeksCase } from '../kernel/invariant';
 import type { CallTimer } from '../kernel/events';
 import type { StateChange, Tone } from '../kernel/contract';
@@ -10,12 +10,12 @@ import type { Note, TraceEntry } from '../kernel/trace';
 import { moveWords, spell, withArticle } from '../scenario/wording';
 import { inputWords } from '../scenario/words';
 
-/** The name of a message as in inputs: `lb->s1#17`. */
+/** The name by which an input targets a message: `lb->s1#17`. */
 export function messageName(message: Message): string {
   return `${message.from}->${message.to}#${message.number}`;
 }
 
-/** A message in words: `read of request 412`, or the outcome of a reply. */
+/** A noun phrase for a message, such as `read of request 412`. For a reply it gives the status. */
 export function aboutMessage(message: Message): string {
   const request = message.request > 0 ? ` of request ${message.request}` : '';
   if (message.connection) return `“connection ${message.connection}”${request}`;
@@ -41,14 +41,14 @@ export const DROP_WORDS: Readonly<Record<LossReason, string>> = {
   input: 'dropped by hand',
 };
 
-/** The message of an entry in the words of the user's code that has made it; else null. */
+/** Describes the message of an entry as the user's own code sent it. Null for other entries and built-in nodes. */
 export function quoteOf({ nodes, nodeIndex }: Model, { kind, subject }: TraceEntry) {
   if (kind !== 'deliver' && kind !== 'send' && kind !== 'drop') return null;
   const message = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
   return nodes[nodeIndex.get(message.from) ?? 0].kind.steps?.quote?.(message) ?? null;
 }
 
-/** A trace entry in words; null for entries without a description. */
+/** The sentence, tone and node of a trace entry. Null for entries that are not shown. */
 export function describe(
   model: Model,
   entry: TraceEntry,
@@ -112,7 +112,7 @@ export function describe(
   }
 }
 
-/** The text of a node, with the node's name in front unless the text begins with it. */
+/** Prefixes a node's log message with the node's id, unless the message already begins with it. */
 function saidBy(id: string, text: string): string {
   return text.startsWith(`${id} `) ? text : `${id}: ${text}`;
 }
@@ -122,7 +122,10 @@ function toneOf(message: Message): Tone {
   return message.status === 'degraded' ? 'warn' : 'bad';
 }
 
-/** A timer or the end of some work, in the words of its kind or policy. `{me}` stands for the node. */
+/**
+ * Describes a timer that fires or work that completes, as the node's kind or call policy words it. `{me}` is a
+ * placeholder for the node.
+ */
 export function ownEventWords(model: Model, node: number, subject: Named | CallTimer): string {
   const { name } = subject;
   if (name === COMES_BACK) return '{me} restarts';

@@ -1,4 +1,7 @@
-/** The details of opened cards at the playhead. */
+/**
+ * Computes what the diagram shows for expanded node cards at the playhead: the widgets inside each card, and sample
+ * messages and arrows on the links between cards.
+ */
 import type { Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import type { TraceEntry } from '../../kernel/trace';
@@ -22,32 +25,36 @@ export type {
 } from '../../nodes/serving/details/widgets';
 
 export interface DetailsAsk {
-  /** Ids of nodes, or of groups that are one card, each with the names of the parts to show. */
+  /** The expanded cards: the id of a node, or of a group drawn as one card, and the names of the sections to show. */
   cards: readonly { id: string; shows?: readonly string[] }[];
   names: Names;
-  /** The request that is being replayed. */
+  /** The id of the simulated request that is being replayed. */
   asked?: number;
 }
 
 export interface DetailsView {
   nowUs: number;
-  /** By the id of their node. */
+  /** The detail of each card, by card id. */
   cards: Readonly<Partial<Record<string, CardDetail>>>;
-  /** Each way of a link at most once, as the first card at its ends gives it. `isFaulty`: the middle of the link has the mark of a fault. */
+  /**
+   * Sample messages for each direction of a link. If the cards at both ends provide them, the first card wins.
+   * `isFaulty`: the link has an active fault, whose icon is drawn at its middle.
+   */
   wires: readonly (Wire & { isFaulty: boolean })[];
-  /** The followed case. Its arrows take the place of the wires between the same cards. */
+  /** The path of the operation that the cards follow. Arrows replace the wires between the same cards. */
   arrows: readonly (Arrow & { isFaulty: boolean })[];
 }
 
-/** The observer remembers so many events. A number, and not a time, bounds the work under any traffic. */
+/** How many recent events a detail can read. A count, unlike a duration, bounds the work under any traffic. */
 const RECENT_EVENTS = 6_000;
-/** Rates and means are read over so many real seconds at the lab's pace. */
+/** Rates and means are averaged over this many wall-clock seconds at the lab's playback speed. */
 const STEADY_SEC = 2;
-/** A card whose lab does not choose shows so many parts. */
+/** The number of sections that a card shows when its lab does not choose them. */
 const PARTS = 2;
-/** A wire shows the first message of each step, for so many steps. */
+/** A wire shows the first message of each time step, for the last `steps` steps. */
 const SAMPLE = { stepsASecond: 4, steps: 5 };
 
+/** The nodes currently present under a node id or group name. */
 function named({ model, sim }: Session, name: string): SimNode[] {
   return (model.groups.get(name) ?? [])
     .map((index) => sim.world.nodes[index])
@@ -59,6 +66,7 @@ function troubleOf({ branch, playheadUs }: Session): number | null {
   return times.length > 0 ? Math.max(...times) : null;
 }
 
+/** Builds the read-only context from which a node's kind draws its detail. */
 function watch(
   session: Session,
   node: SimNode,
@@ -90,7 +98,7 @@ function watch(
   };
 }
 
-/** For each way to and from the node a few of its last messages. Their time chooses them, and not their fate. */
+/** Samples a few recent messages on each link to and from the node. They are chosen by send time, not by outcome. */
 function sampledWires({ item }: KindDetail, seen: Watched): Wire[] {
   if (!item) return [];
   const stepUs = seen.secondUs / SAMPLE.stepsASecond;
@@ -114,7 +122,7 @@ function sampledWires({ item }: KindDetail, seen: Watched): Wire[] {
   return [...ways.values()].map(({ from, to, items }) => ({ from, to, items }));
 }
 
-/** The widgets of the parts with these names, or else of the first ones that apply. */
+/** The widgets of the sections named in `shows`, or else of the first sections that have something to draw. */
 function partsOf(kind: KindDetail, node: SimNode, seen: Watched): Map<string, readonly Widget[]> {
   const { parts = {}, lasting = {} } = kind;
   const draw = (name: string): ReturnType<(typeof parts)[string]> => {
@@ -145,12 +153,15 @@ function hasFault({ model, sim }: Session, { from, to }: Wire | Arrow): boolean 
   return model.links.some((link, i) => isBetween(link) && sim.world.links[i].rules.length > 0);
 }
 
-/** The kind that lends a card its detail, and the name of that inside. Both are empty for a card with its own parts. */
+/**
+ * A card can borrow its detail from another kind, with an entry `kind:name` in `shows`. Returns that kind and name, or
+ * two empty strings for a card that uses its own detail.
+ */
 export function lentIn(shows: readonly string[] = []): string[] {
   return shows.find((name) => name.includes(':'))?.split(':') ?? ['', ''];
 }
 
-/** The details must have been loaded. Nodes that are absent or have no detail are left out. */
+/** The catalogue must have loaded the kinds' details first. Nodes that are absent or have no detail are left out. */
 export function viewOfDetails(session: Session, { cards, ...wish }: DetailsAsk): DetailsView {
   let entries: TraceEntry[] | undefined;
   const recent = (): TraceEntry[] => (entries ??= recentOf(session));

@@ -1,4 +1,4 @@
-/** Everything the inspector shows of a node. It is loaded when a node is first looked into. */
+/** Collects the data of the inspector panel. This file is loaded when the user first inspects a node. */
 import { unaffectedBy } from '../../kernel/contract';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { Plain } from '../../kernel/plain';
@@ -9,14 +9,13 @@ import type { SimNode } from '../../kernel/world';
 import { machinesOf, offeredActions, viewOfSummary, type NodeDetails } from './summaries';
 import { placeOf } from '../metrics/metrics-of';
 
-/** The state of a running node, as *Inspect* shows it. */
+/** The state of a running node, as its kind presents it to the inspector. */
 function insideOf(sim: Simulation, node: SimNode): Plain {
   return sim.kindOf(node).inspect(node.state, node.params, localTimeUs(node, sim.world.nowUs));
 }
 
 const COUNTED = ['arrived', 'completed', 'degraded', 'failed', 'rejected', 'timedOut', 'dropped', 'lost'];
 
-/** Collects everything that the inspector shows of a node. */
 export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number): NodeDetails {
   const kind = sim.kindOf(node);
   const { params: original } = sim.model.nodes[node.index];
@@ -58,6 +57,9 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
 
 const MAIN_FIELDS = 5;
 
+/**
+ * The most important fields: the `mainFields` of a policy or of the kind, or else the first scalar fields of the state.
+ */
 function mainValues(
   sim: Simulation,
   node: SimNode,

@@ -1,4 +1,7 @@
-/** The display of a node on the canvas and in the inspector, with readings filled in from the metrics. */
+/**
+ * Computes what is displayed for a node: the summary on its card, with metric references resolved to numbers, and the
+ * state machines, timer dial and custom data that views read.
+ */
 import type { AnyNodeKind, NodeSummary, MachineView, Reading, NodeView, Tone } from '../../kernel/contract';
 import { findingIn } from '../../kernel/invariant';
 import type { ParamValues } from '../../kernel/params';
@@ -14,31 +17,31 @@ import { measure } from '../metrics/measure';
 import { placeOf } from '../metrics/metrics-of';
 import { signalsNow, type Signals } from '../metrics/signals';
 
-/** The period over which the readings of a summary are computed. It is long enough for steady numbers. */
+/** The window over which a summary's metrics are computed. It is long enough to give steady numbers. */
 const READING_US = 2_500_000;
 
-/** The signals of a client in the window that the charts call "now". Those of several clients add up. */
+/** A client's signals in the charts' current window. The values of several clients can be summed. */
 export interface ClientSignals extends Pick<Signals, 'throughput' | 'errors' | 'inFlight' | 'waitingMs'> {
   windowUs: number;
 }
 
-/** A summary with every reading replaced by its number; NaN means there is nothing to read. */
+/** A node's summary with every metric reference resolved to a number. NaN means that there is no data. */
 export interface SummaryView {
   id: string;
-  /** The condition of the node, which is drawn over the content of its kind. */
+  /** The lifecycle status, which is drawn over the content that the kind provides. */
   life: 'up' | 'down' | 'absent';
   died: string;
-  /** Its process is killed, and its machine refuses calls. */
+  /** The process was killed, but its machine is up and rejects calls. */
   killed?: true;
   sinceUs: number;
   paused: boolean;
   slow: number;
   isolated: boolean;
-  /** A hit ratio has its `lookups`, by which those of a group are weighted. */
+  /** For a hit ratio, `lookups` is its weight in the average of a group. */
   headline: { value: number | string; unit: string; help: string; lookups?: number };
   chip: { text: string; tone: Tone } | null;
   leads?: boolean;
-  /** The failure of the run shows at this node. */
+  /** An invariant found the run's failure at this node. */
   isBlamed?: true;
   meters: {
     label: string;
@@ -50,13 +53,13 @@ export interface SummaryView {
   }[];
   slots: { label: string; tones: Tone[]; hidden: number } | null;
   note: string;
-  /** Only a source has them. */
+  /** Set only for traffic sources. */
   signals?: ClientSignals;
-  /** A source that reads, while a node that its reads get to gives answers that are out of date. */
+  /** Set for a traffic source whose reads reach a node that serves stale data. */
   getsOld?: true;
 }
 
-/** The summary of a node at a moment. @param step the windows of the charts, during a guided step */
+/** The summary of a node at the playhead. @param step the charts' time windows while a lesson step plays */
 export function viewOfSummary(
   sim: Simulation,
   node: SimNode,
@@ -154,19 +157,20 @@ function isUnknown({ model, world }: Simulation, name: string): boolean {
   return type === 'gauge' && Number.isNaN(world.metrics.gauges[index]);
 }
 
-/** Every link of the node is cut, both ways. */
+/** Whether every link of the node is cut, in both directions. */
 function isIsolated(sim: Simulation, node: SimNode): boolean {
   const links = sim.world.links.filter((link) => link.from === node.index || link.to === node.index);
   return links.length > 0 && links.every((link) => link.rules.some((rule) => rule.kind === 'cut'));
 }
 
-/** Everything the inspector shows of a node. */
+/** An action that the user can perform on a node of this kind. */
 export interface OfferedAction {
   name: string;
   title: string;
   help: string;
 }
 
+/** Everything that the inspector shows of a node. */
 export interface NodeDetails {
   id: string;
   kind: string;
@@ -176,32 +180,32 @@ export interface NodeDetails {
   /** The state of the node as its kind describes it, and that of its policies. */
   state: Plain;
   texts?: { title: string; text: string }[];
-  /** The few values that matter most; none while it is down. */
+  /** The few most important values. Empty while the node is down. */
   main: [name: string, value: Plain][];
   policies: { key: string; id: string; title: string; state: Plain }[];
   machines: MachineView[];
   counters: { name: string; value: number }[];
-  /** Actions of the kind, with the reason when an action is impossible now. */
+  /** The kind's actions. `refusal` says why one is unavailable right now. */
   actions: (OfferedAction & { refusal: string | null })[];
   unaffectedBy: Readonly<Record<string, string>>;
 }
 
-/** The data about one node in a view of many nodes. */
+/** What a view of many nodes, such as the hash ring, reads of one node. */
 export interface Glance<V extends NodeView = NodeView> {
   id: string;
   up: boolean;
-  /** The mode of the node's first machine; null when it has none, or is down. */
+  /** The current state of the node's first state machine; null when it has none, or is down. */
   mode: { id: string; title: string; sinceUs: number } | null;
-  /** The time at which the dial reaches its end, and its full duration; null when no timer runs. */
+  /** The timer drawn as a countdown dial: when it fires, and its full duration. Null when no timer is running. */
   dial: { dueUs: number; spanUs: number } | null;
-  /** The requested picture. Null when the kind has no such picture, or the node has no data for it now. */
+  /** The data of the requested view. Null when the kind does not provide it, or the node has none right now. */
   picture: V['picture'] | null;
 }
 
-/** The name of a picture, and the question of the view. */
+/** The name of a view, and the arguments (`ask`) with which its data is requested. */
 export type PictureAsk = Pick<NodeView, 'name' | 'ask'>;
 
-/** Tells whether nodes of this kind provide a picture with this name. */
+/** Whether nodes of this kind provide data for the view with this name. */
 export function givesPicture({ pictures = [] }: AnyNodeKind, name: string): boolean {
   return pictures.some((picture) => picture.name === name);
 }
@@ -217,7 +221,7 @@ export function glanceAt<V extends NodeView = NodeView>(
     title: machine.chart.modes.find(({ id }) => id === machine.mode)?.title ?? machine.mode,
     sinceUs: machine.sinceUs,
   };
-  // The room of the system declares the type of each picture by its name, so the cast is safe.
+  // Each module declares the data type of its views by name, so the cast is safe.
   const picture = of && (pictureOf(sim, node, of) as V['picture'] | null);
   return { id: node.id, up: node.up, mode: mode ?? null, dial: dialOf(sim, node), picture };
 }
@@ -227,7 +231,7 @@ function pictureOf(sim: Simulation, node: SimNode, { name, ask }: PictureAsk): P
   return picture && node.state !== null ? picture.draw(node.state, node.params, ask, sim.world) : null;
 }
 
-/** The dial of a node, in simulated time. */
+/** The node's countdown timer, converted from its local clock to simulated time. */
 export function dialOf(sim: Simulation, node: SimNode): Glance['dial'] {
   const { queue } = sim.world;
   const dial = node.up ? (sim.kindOf(node).dial?.(node.state) ?? null) : null;
@@ -237,14 +241,14 @@ export function dialOf(sim: Simulation, node: SimNode): Glance['dial'] {
   return dueUs < PARKED_US ? { dueUs, spanUs: dial.spanUs / node.clockRate } : null;
 }
 
-/** The actions of a node's kind, besides those that every node has. */
+/** The actions specific to a node's kind, without those that every node has. */
 export function offeredActions(kind: AnyNodeKind, params: ParamValues): OfferedAction[] {
   return Object.entries(kind.actions ?? {})
     .filter(([, action]) => action.offered?.(params) ?? true)
     .map(([name, { title, help }]) => ({ name, title, help }));
 }
 
-/** The machines of a node: its own, and those of its policies. */
+/** The state machines of a node: its own, and those of its call policies. */
 export function machinesOf(sim: Simulation, node: SimNode): MachineView[] {
   if (!node.up) return [];
   const own = sim.kindOf(node).machines?.(node.state, node.params) ?? [];

@@ -1,6 +1,7 @@
 /**
- * Gathers the results of a class from texts and files, by guide. Whatever looks like a result is read or named.
- * It makes no runs: the host brings the judge.
+ * Collects students' results from pasted texts and files, groups them by guide, and grades them. A result is a link
+ * that encodes the student's answers. Anything that looks like a result is either parsed or reported as unreadable.
+ * This file runs no simulation itself: the host supplies a `Judge`.
  */
 import { FIRST_REVISIONS } from '../../labs/first-revisions';
 import { loadGuide } from '../../labs/guides';
@@ -23,29 +24,30 @@ import { labNamedIn, labMadeWith, OTHER_VERSION } from '../history/made-with';
 
 export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
 
-/** A pasted text, a file, or why a file has no bytes. */
+/** A pasted text, the bytes of a file, or the reason why a file could not be read. */
 export type Source = { name: string } & ({ text: string } | { bytes: Uint8Array } | { problem: string });
 
-/** The results of one guide, not yet judged. */
+/** All results for one guide, not yet graded. `handed` has the submissions. */
 export interface Pile {
   lab: GuideLab;
   guide: Guide;
   handed: Handed[];
-  /** The name in each further copy of a result. */
+  /** The student's name from each duplicate submission. */
   copies: string[];
 }
 
 export interface Gathered {
   piles: Pile[];
-  /** What belongs to challenges. It is only found here. */
+  /** Links and files for challenges. They are only collected here, and graded elsewhere. */
   challenges: { links: (FoundLink & { place: string })[]; files: { name: string; bytes: Uint8Array }[] };
-  /** The same for exercises. */
+  /** Links for exercises, which are also graded elsewhere. */
   exercises: (FoundLink & { place: string })[];
-  /** What was not read: where it stands, and why. */
+  /** One sentence for each thing that could not be read: where it is, and why. */
   unread: string[];
   notes: string[];
 }
 
+/** A guide that a link or file has supplied. `mark` is the fingerprint by which results refer to it. */
 interface Known {
   labId: string;
   guide: Guide | OwnGuide;
@@ -54,6 +56,7 @@ interface Known {
   path: string | null;
 }
 
+/** A link with the place where it was found, and its guide (`known`) if it names one. */
 interface Sighted extends FoundLink {
   source: Source;
   place: string;
@@ -102,7 +105,10 @@ export async function gather(sources: readonly Source[]): Promise<Gathered> {
 
 const ASK_AGAIN = 'Ask for it again.';
 
-/** Who has sent a damaged link may have sent a whole one too. @param names those in the results that were read */
+/**
+ * Explains why a link was not read, and points out if the same student seems to have sent an intact one too.
+ * @param names the names in the results that were read
+ */
 function unreadWords({ place, near }: Sighted, problem: string, names: readonly string[]): string {
   const wordsOf = (text: string): string =>
     ` ${text
@@ -147,7 +153,7 @@ function linksIn(source: Source, files: Known[], { unread, challenges }: Gathere
     return [];
   }
   const found = findLinks(text.value);
-  // Other sites have such addresses too.
+  // Other sites have URLs of the same form, so keep only those that are recognisably ours.
   const links = found.links
     .map(withOutageGuide)
     .filter(
@@ -164,7 +170,7 @@ function linksIn(source: Source, files: Known[], { unread, challenges }: Gathere
   return links.map((link) => ({ ...link, source, place: placeOf(source, link), known: null }));
 }
 
-/** The bare address of an outage stands for its guide. */
+/** A link to an outage with neither guide nor result refers to the outage's guide. */
 function withOutageGuide(link: FoundLink): FoundLink {
   const isBare = link.lab.startsWith(OUTAGE_LAB) && (link.guide ?? link.result) === null;
   return isBare ? { ...link, guide: 'tour' } : link;
@@ -192,7 +198,7 @@ async function ownGuideOf({ version, packed }: Packed): Promise<Checked<Known>> 
     if (own?.ok === false) return refused(`its guide cannot be read. ${own.problem}`);
     if (own) return { ok: true, value: ownKnown(own.value, `/${own.value.lab}/g/${version}.${packed}.e`) };
   } catch {
-    // It is no JSON.
+    // Invalid JSON is reported below as a damaged link.
   }
   return refused(`the link is cut off or damaged. ${ASK_AGAIN}`);
 }
@@ -204,12 +210,12 @@ function isBareGuide({ known, result, answers }: Sighted): boolean {
 const OLDER = 'the answers are for an older version of this lab’s guide, so they were not judged.';
 const UNFIT = 'the answers are cut off, or do not fit their guide.';
 
-/** Puts each result to the others of its guide. */
+/** Groups results by guide, and detects duplicates. */
 class Piles {
   private readonly all: Gathered;
   private readonly known: readonly Known[];
   private readonly byGuide = new Map<string, Pile>();
-  /** The last link with each result. */
+  /** The most recent link for each distinct result. */
   private readonly seen = new Map<string, Sighted>();
 
   constructor(all: Gathered, known: readonly Known[]) {
@@ -217,7 +223,7 @@ class Piles {
     this.known = known;
   }
 
-  /** Takes the result of a link. @returns why it has none */
+  /** Adds the result that a link carries. @returns why the link is unusable, or null */
   async add(link: Sighted): Promise<string | null> {
     const { known, result, answers } = link;
     if (result) return this.addNamed(link, result);
@@ -230,7 +236,7 @@ class Piles {
     const { labId, guide, mark } = known.value;
     const [, code, revision] = /^([\dyn]*)(?:\.(.*))?/.exec(answers) as (string | undefined)[];
     if ('id' in guide && (revision ?? FIRST_REVISIONS[`${labId}/${guide.id}`]) !== mark) return OLDER;
-    // The text behind the link may begin like more answers.
+    // Text that follows the link may look like more answers, so cut the code to the guide's length.
     const own = (code ?? '').slice(0, 2 * guide.stops.length);
     const path = 'id' in guide ? `${own}.${mark}` : own;
     return this.put(link, known.value, { name: '', atSec: null, answers: own, tries: {} }, path);
@@ -241,7 +247,7 @@ class Piles {
     if (!read.ok) return `the result was not read: ${read.problem} ${ASK_AGAIN}`;
     const { known } = link;
     const fits = ({ mark }: Known): boolean => mark === read.value.mark;
-    // A link whose first part is damaged finds its guide among those of the others.
+    // If the guide in this link is damaged, look for it among the guides from other links and files.
     const guide = known?.ok && fits(known.value) ? known.value : this.known.find(fits);
     if (guide) return this.put(link, guide, read.value, `${version}.${packed}.e`);
     const who = `the result of “${read.value.name}”`;
@@ -262,7 +268,7 @@ class Piles {
     const key = `${known.labId} ${known.mark} ${code}`;
     const before = this.seen.get(key);
     this.seen.set(key, link);
-    // Without a name, two students with the same answers send the same link.
+    // Anonymous results with the same answers have the same link, so a repeat is not always a duplicate.
     const isBeside = before?.source === link.source && link.line <= before.lastLine;
     if (before && (atSec !== null || link.isQuoted || before.isQuoted || isBeside)) pile.copies.push(name);
     else
@@ -297,15 +303,15 @@ class Piles {
   }
 }
 
-/** Makes the runs of one guide. */
+/** Runs the simulations for one guide: `rights` finds the correct answers, and `tryGoal` grades one attempt. */
 export interface Judge {
   rights: () => Promise<Rights>;
   tryGoal: (index: number, knobs: KnobValues) => Promise<Judged>;
 }
 
 /**
- * Judges the results of a guide from their inputs.
- * @param onWay called with the share that is done
+ * Grades the results of a guide by simulating the students' attempts. Identical attempts are simulated once.
+ * @param onProgress called with the fraction that is done
  * @throws Error when the guide cannot be run
  */
 export async function judgePile(
@@ -329,7 +335,7 @@ export async function judgePile(
   return { guide, rights, marked, copies };
 }
 
-/** Names the results of a guide that could not be run. */
+/** The error message for a guide that could not be run. It lists the results left ungraded. */
 export function unjudged({ guide, handed }: Pile, error: unknown): string {
   const names = handed.map(({ name, place }) => name || place).join('; ');
   const why = error instanceof Error ? error.message : String(error);

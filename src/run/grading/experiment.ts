@@ -1,4 +1,4 @@
-/** Runs an experiment from beginning to verdict, without a page. */
+/** Runs one of a lab's experiments headlessly, and checks the claim that the lab makes about it. */
 import { US_PER_S } from '../../kernel/time';
 import type { Catalogue } from '../../scenario/catalogue';
 import { experimentSetup } from '../../scenario/experiment';
@@ -7,7 +7,7 @@ import { createLog } from '../history/log';
 import { Session } from '../session';
 import { viewOf } from '../metrics/view';
 
-/** The finished run of an experiment, or of the run beside it. */
+/** Runs an experiment to its end. @param beside runs its comparison setup instead */
 export function experimentRun(
   catalogue: Catalogue,
   lab: Lab,

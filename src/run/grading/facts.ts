@@ -1,4 +1,4 @@
-/** Checks the statements of a guide against a run. */
+/** Evaluates a guide's facts, which are assertions about metrics, invariants and nodes, against a run. */
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { Fact } from '../../scenario/guide';
@@ -7,7 +7,7 @@ import { measure } from '../metrics/measure';
 import type { Session } from '../session';
 import { viewOf } from '../metrics/view';
 
-/** The number that a fact is about. @throws Error when the run lacks its metric */
+/** The value that a fact about a metric asserts bounds on. @throws Error when the run lacks the metric */
 export function figureOf(session: Session, fact: Extract<Fact, { metric: string }>): number {
   const { metric, stat, over, fromSec = 0 } = fact;
   const of = (names: readonly string[]): number =>

@@ -1,4 +1,7 @@
-/** Judges a try at a goal: the run of the guide with other knobs, beside the run as the guide has it. */
+/**
+ * Grades a student's attempt at a goal of a guide. It runs the guide's scenario with the student's knob values,
+ * measures the goal's targets (`aims`), and compares with the baseline: the same run with the guide's own values.
+ */
 import { askedBetween } from '../../kernel/asked';
 import type { Input } from '../../kernel/input';
 import { RunStopped } from '../../kernel/stopped';
@@ -23,17 +26,17 @@ import { viewOf } from '../metrics/view';
 import { advance, runTo, type Steps } from './walk';
 
 const PATIENCE_US = PATIENCE_SEC * US_PER_S;
-/** Requests are counted by the window in which they were asked. */
+/** Requests are counted in the time window in which they were sent. */
 const WINDOW_US = 100_000;
-/** A try must give at least this share of the good answers that the guide's own run gives. */
+/** An attempt must keep at least this fraction of the baseline's successful responses. */
 const LEAST_ANSWERS = 0.5;
-/** A try may have so many times the events of the guide's own run, and always this many. */
+/** The event limit of an attempt: `times` the baseline's events, but at least `always`. */
 const MOST_EVENTS = { times: 20, always: 1_000_000 };
 
 interface Measured extends Pick<Judged, 'figures' | 'hung'> {
   answers: number;
   events: number;
-  /** For each input, what it has hit: which of its nodes were there, and which of them led. */
+  /** For each input, the status of its target nodes just before it: `absent`, `present` or `leads`, comma-separated. */
   hit: string[];
   /** Ids of the inputs that had no effect. */
   refused: string[];
@@ -56,7 +59,7 @@ export class GoalJudge {
     this.untilUs = stopUs(stop);
   }
 
-  /** @throws Error when the guide's own run cannot be made, or lacks what the goal names */
+  /** @throws Error when the baseline cannot be run, or lacks a metric or invariant that the goal names */
   *judge(knobs: KnobValues): Steps<Judged> {
     const own = (this.own ??= yield* this.ownRun());
     const refused = (refusal: string): Judged => ({ isMet: false, figures: [], hung: 0, refusal });
@@ -91,7 +94,7 @@ export class GoalJudge {
     return { measured, inputs, trouble: { lab: this.lab, inputs, isSource: (id) => sources.includes(id) } };
   }
 
-  /** @returns null when the run has too many events */
+  /** @returns null when the run exceeds `maxEvents` */
   private *measure(session: Session, most: number): Steps<Measured | null> {
     const { aims, fromSec } = this.goal;
     const { inputs } = session.branch;
@@ -126,11 +129,12 @@ export class GoalJudge {
 
 const ANSWERS: Aim = { says: '', metric: 'throughputPerSec', stat: 'count' };
 
-/** A figure is judged as it is shown. */
+/** Rounds a value as it is displayed, so that the grade agrees with what the student sees. */
 function rounded(figure: number): number {
   return Math.abs(figure) >= 100 ? Math.round(figure) : Number(figure.toPrecision(3));
 }
 
+/** Starts measuring a target at the playhead. @returns a function that reads its value so far */
 function beginAim(session: Session, { metric, stat }: Aim): () => number {
   if (stat === 'broken') return () => Number(!viewOf(session).held(metric));
   if (stat !== 'failed') return beginFigure(session, { metric, stat });
@@ -138,7 +142,10 @@ function beginAim(session: Session, { metric, stat }: Aim): () => number {
   return beginFigure(session, { metric: failures, stat: 'count' });
 }
 
-/** Follows the requests that are under way: how many still are, and how many have no good answer. */
+/**
+ * Tracks the requests in flight at the playhead. The returned function tells how many are still pending (`open`), and
+ * how many are pending or have failed since (`lost`).
+ */
 function beginWaiting(session: Session, source: string): () => { open: number; lost: number } {
   const toUs = session.playheadUs - (session.playheadUs % WINDOW_US);
   const sums = () =>
@@ -164,7 +171,10 @@ function hitBy({ sim, playheadUs }: Session, { action, target }: Input): string 
   return states.join();
 }
 
-/** Why a try has not faced the trouble of the guide, or null. */
+/**
+ * Detects knob values that dodge the guide's faults, for example by moving the leader.
+ * @returns the reason to reject the attempt, or null
+ */
 function unfairness(own: Measured, tried: Measured, inputs: readonly Input[]): string | null {
   for (const [i, input] of inputs.entries()) {
     const [words, was, is] = [inputWords(input), own.hit[i].split(','), tried.hit[i].split(',')];

@@ -1,4 +1,7 @@
-/** The facts of an outage: what each stop and each act claims, tried with many seeds. */
+/**
+ * Verifies an outage case study: checks, over many seeds, the facts that its guide asserts at each slide (`stops`) and
+ * for each on-call action.
+ */
 import { US_PER_S } from '../../kernel/time';
 import type { Catalogue } from '../../scenario/catalogue';
 import { stopSetup, type Act, type Fact, type Guide } from '../../scenario/guide';
@@ -7,7 +10,7 @@ import { createLog } from '../history/log';
 import { Session } from '../session';
 import { figureOf, holds } from './facts';
 
-/** With that of the scenario, which the page shows. */
+/** The number of seeds, including the scenario's own, which is the one that the page shows. */
 export const OUTAGE_SEEDS = 30;
 
 export interface JudgedFact {
@@ -22,11 +25,11 @@ interface Claim {
   title: string;
   atSec: number;
   facts: readonly Fact[];
-  /** What no single fact can say, such as that exactly one answer is right. */
+  /** An extra check that facts cannot express, such as that exactly one answer is correct. */
   also?: (session: Session) => boolean;
 }
 
-/** One run, and the claims along it. */
+/** One run, and the claims to check during it. */
 interface Way {
   index: number;
   act?: Act;
@@ -37,7 +40,7 @@ function waysOf({ stops }: Guide): Way[] {
   const ofStops = stops.map(({ caption, atSec, shows = [] }, i): Claim => {
     const answers = i > 0 ? stops[i - 1].question?.answers : undefined;
     const rights = new Set<string>();
-    // Every seed must make the same one answer true.
+    // Exactly one answer must be correct, and it must be the same one for every seed.
     const also = (session: Session): boolean => {
       const right = answers?.filter(({ when }) => when.every((fact) => holds(session, fact))) ?? [];
       return !answers || (right.length === 1 && rights.add(right[0].text).size === 1);
@@ -59,7 +62,7 @@ function waysOf({ stops }: Guide): Way[] {
   return [{ index: stops.length - 1, claims: ofStops }, ...ofActs];
 }
 
-/** `db.queueLength 180 to 200`: the range over the seeds. */
+/** The range of a fact's metric over the seeds: `mean of db.queueLength 180 to 200`. */
 function rangeWords(fact: Fact, figures: readonly number[]): string[] {
   if (!('metric' in fact)) return [];
   const [least, most] = [Math.min(...figures), Math.max(...figures)].map((one) => Number(one.toPrecision(3)));
@@ -67,7 +70,7 @@ function rangeWords(fact: Fact, figures: readonly number[]): string[] {
   return [`${what} ${least}${most === least ? '' : ` to ${most}`}`];
 }
 
-/** The run of the lab's own seed is the first. @throws Error when a run lacks what a fact names */
+/** Checks every claim, starting with the lab's own seed. @throws Error when a run lacks what a fact names */
 export function judgeOutage(
   catalogue: Catalogue,
   lab: GuideLab,

@@ -1,6 +1,6 @@
 /**
- * The predictions that the author of a guide can ask for. A question names whose state it is about, and is offered only
- * when exactly one of its answers is true at the next stop.
+ * Generates the prediction questions from which the author of a guide can choose. Each asks what will be true at the
+ * next slide (`Stop`), and is offered only if exactly one of its answers is correct there.
  */
 import type { MachineView } from '../../kernel/contract';
 import type { Catalogue } from '../../scenario/catalogue';
@@ -16,11 +16,11 @@ import { walk, type Steps } from './walk';
 type Question = NonNullable<Stop['question']>;
 
 export interface AskedQuestion extends Question {
-  /** The index of the answer that comes true. */
+  /** The index of the correct answer. */
   right: number;
 }
 
-/** What a run has at a stop. */
+/** A snapshot of the run at a slide. `held` lists the invariants not yet violated. */
 interface Seen {
   atSec: number;
   failed: number;
@@ -67,7 +67,8 @@ function between(before: Seen, now: Seen, session: Session): AskedQuestion[] {
     return fits ? [{ ...question, right: rights[0] }] : [];
   };
   const errors = { metric: 'errorsPerSec', stat: 'count', fromSec: before.atSec } as const;
-  // The count of a window that a stop cuts is shared out by time, so the fact can differ from what has happened.
+  // A metrics window that straddles a slide is prorated, so the fact can disagree with the exact totals. The question
+  // is dropped in that case.
   const failing = judged({
     asks: 'Will any request fail?',
     answers: [
@@ -82,12 +83,12 @@ function between(before: Seen, now: Seen, session: Session): AskedQuestion[] {
   return [...failing, ...[...ofRoles(now), ...ofMachines(before, now), ...invariants].flatMap(judged)];
 }
 
-/** Tells whether a machine is the state of its node, and not of another node, a policy or one case of many. */
+/** Whether a state machine describes the node itself, not a peer, a call policy or one of many operations. */
 function isRole({ title }: MachineView): boolean {
   return title === 'Role';
 }
 
-/** `Which of the servers will be “Leader”?` */
+/** Questions such as `Which of the servers will be “Leader”?` */
 function ofRoles({ nodes }: Seen): Question[] {
   return [...new Set(nodes.map(({ group }) => group))].flatMap((group) => {
     const members = nodes.filter((node) => node.group === group);
@@ -107,7 +108,7 @@ function ofMachines(before: Seen, now: Seen): Question[] {
   const ids = now.nodes.map(({ id }) => id);
   return now.nodes.flatMap(({ id: node, up, machines }) => {
     const earlier = before.nodes.find(({ id }) => id === node);
-    // A machine that follows the latest transaction or key has another subject at the next stop.
+    // Skip state machines that track the latest transaction or key: they describe another one at the next slide.
     const lasting = (up ? machines : (earlier?.machines ?? []).filter(isRole)).filter(
       ({ id, title }) =>
         !title.startsWith('One ') &&

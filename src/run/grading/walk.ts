@@ -1,4 +1,7 @@
-/** Runs of a guide that nobody sees. They are made in small steps, so that a worker can answer in between. */
+/**
+ * Runs a guide headlessly, slide by slide (`stops`), and finds the correct answers to its questions. The work is
+ * written as generators, so that a worker can handle messages between slices.
+ */
 import type { Catalogue } from '../../scenario/catalogue';
 import { US_PER_S } from '../../kernel/time';
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
@@ -8,13 +11,13 @@ import { holds } from './facts';
 import { createLog } from '../history/log';
 import { Session } from '../session';
 
-/** Work that pauses every few thousand events. */
+/** A computation that yields every few thousand events. */
 export type Steps<T> = Generator<void, T>;
 
-/** A clock that stands takes no checkpoints. */
+/** Session options for headless runs. With a frozen clock, the session takes no further checkpoints. */
 const UNSEEN = { clockMs: () => 0, recorded: false };
 
-/** Does all steps at once. */
+/** Runs a computation to its end without pausing. */
 export function finish<T>(steps: Steps<T>): T {
   for (;;) {
     const step = steps.next();
@@ -23,7 +26,7 @@ export function finish<T>(steps: Steps<T>): T {
 }
 
 /**
- * The run that leads to a stop, at its start, without the inputs that come after the stop.
+ * Creates the session that leads to a slide, at time 0 and without the inputs that come after the slide.
  * @throws ScenarioProblem when a knob is invalid
  */
 export function runTo(
@@ -38,7 +41,7 @@ export function runTo(
   return new Session(catalogue, { ...setup, knobs: { ...knobs, ...turned }, log }, UNSEEN);
 }
 
-/** @returns false when the run has had more events than that before it came there */
+/** Advances to a time, yielding after each slice. @returns false when the run exceeds `maxEvents` first */
 export function* advance(session: Session, us: number, mostEvents = Infinity): Steps<boolean> {
   while (!session.advance(us, 0)) {
     if (session.sim.world.events > mostEvents) return false;
@@ -47,7 +50,7 @@ export function* advance(session: Session, us: number, mostEvents = Infinity): S
   return true;
 }
 
-/** Stands at each stop of a guide in turn. */
+/** Runs to each slide of a guide in turn, and calls `visit` there. */
 export function* walk(
   catalogue: Catalogue,
   lab: GuideLab,
@@ -66,7 +69,11 @@ export function* walk(
   }
 }
 
-/** @throws Error when the run lacks what a fact names */
+/**
+ * The indices of the correct answers for each slide with a question. The key `ENDING` has the on-call actions that end
+ * the outage.
+ * @throws Error when the run lacks what a fact names
+ */
 export function* rightsOf(catalogue: Catalogue, lab: GuideLab, guide: Guide): Steps<Rights> {
   const rights: Record<number, number[]> = {};
   if (guide.stops.every(({ question }) => !question)) return rights;

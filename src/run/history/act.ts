@@ -1,10 +1,11 @@
+/** Turns a user action into an input, and adds it to the input log. */
 import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import type { ParamValue } from '../../kernel/params';
 import { onNodes } from '../../scenario/targets';
 import { addInput, freshInputId, type InputLog } from './log';
 
-/** The action of a user. */
+/** A user action, such as crashing a node. It becomes an input once it has a time and an id. */
 export interface Act {
   action: string;
   target: string;
@@ -12,7 +13,7 @@ export interface Act {
   lastsUs?: number;
 }
 
-/** The log with an action as an input just after the playhead. */
+/** Returns the log with the action added as an input one microsecond after the playhead. */
 export function logWithAct(
   { model, log, playheadUs }: { model: Model; log: InputLog; playheadUs: number },
   { action, target, args, lastsUs }: Act,

@@ -1,6 +1,6 @@
 /**
- * Checkpoints of a branch: copies of the world from which any later moment is replayed. Their distance depends on the
- * time that a replay takes. When they exceed the memory budget, some are removed.
+ * Checkpoints of a branch: copies of the simulation state (the world) from which any later moment can be replayed. They
+ * are spaced by the time that a replay takes, and thinned out when they exceed the memory budget.
  */
 import type { Metrics } from '../../kernel/metrics';
 import type { Paged } from '../../kernel/plain';
@@ -10,22 +10,22 @@ import { copyWorld, type World } from '../../kernel/world';
 export interface Checkpoint {
   readonly events: number;
   /**
-   * The time that the run had reached, at or after the time of the last event. Events that were due by then at a
-   * paused node have already been set aside. So no earlier time can be replayed from here.
+   * The time that the run had reached, at or after the time of the last event. Events that were due by then at a paused
+   * node have already been deferred, so no earlier time can be replayed from here.
    */
   readonly nowUs: number;
   readonly world: World;
   /** The memory of the checkpoint itself, without the closed windows of its metrics. */
   readonly bytes: number;
-  /** The memory of a closed window, of counters and gauges and of histograms. */
+  /** The estimated size of one closed metrics window: `fast` for counters and gauges, `slow` for histograms. */
   readonly windowBytes: readonly [fast: number, slow: number];
-  /** Its large shared values, which `bytes` leaves out. */
+  /** Large values stored in pages that checkpoints share. `bytes` leaves them out. */
   readonly paged: readonly Paged[];
 }
 
 /** Longest replay between two checkpoints, in milliseconds of computing. */
 const REPLAY_MS = 5;
-/** A copy of a large world takes long. The run continues for this many times as long before the next copy. */
+/** Copying a large world is slow, so the run continues for this multiple of the copy's time before the next one. */
 const RUN_PER_COPY = 9;
 
 /** The computing time before the next checkpoint, in milliseconds, when the last copy took `copyMs`. */
@@ -33,7 +33,7 @@ export function spacingMs(copyMs: number): number {
   return Math.max(REPLAY_MS, RUN_PER_COPY * copyMs);
 }
 
-/** The distance between a new checkpoint and the one before it is at least this part of the mean distance. */
+/** The minimum gap between a new checkpoint and the previous one, as a fraction of the mean gap. */
 const CLOSEST = 1 / 8;
 
 /**
@@ -45,11 +45,11 @@ export function hasRoomAt(list: readonly Checkpoint[], events: number): boolean 
   return events - checkpointAtEvent(list, events).events >= (reach / list.length) * CLOSEST;
 }
 
-/** Enough memory for jumps that take less than 50 ms, even in a run of several hours. */
+/** Enough memory for seeks that take less than 50 ms, even in a run of several hours. */
 export const BUDGET_BYTES = 192 * 1024 * 1024;
 const WINDOWS_WEIGHED = 50;
 const ITEMS_WEIGHED = 1_000;
-/** Checkpoints on each side of the playhead that are not removed, as long as there is room for them. */
+/** The number of checkpoints on each side of the playhead that are protected from thinning, if the budget allows. */
 const KEPT_AROUND = 8;
 
 /** Takes a checkpoint. @param reachedUs the time up to which all events have been handled */
@@ -66,7 +66,7 @@ export function takeCheckpoint(world: World, reachedUs = world.nowUs): Checkpoin
   };
 }
 
-/** By checkpoint, and by the one before it. Every new checkpoint asks for the memory of all others. */
+/** Caches `addedBytes` by checkpoint and predecessor, because each new checkpoint needs the size of all others. */
 const weighed = new WeakMap<Checkpoint, WeakMap<Checkpoint, number>>();
 
 /**
@@ -92,10 +92,12 @@ export function addedBytes(checkpoint: Checkpoint, before: Checkpoint): number {
   return added;
 }
 
-/** What a typed array takes beside its content. */
+/** The overhead of a typed array beyond its content. */
 const ARRAY_BYTES = 208;
 
-/** The memory of the pages that the checkpoint before does not have. The first of a list stands before itself. */
+/**
+ * The size of the pages not shared with the previous checkpoint. The first checkpoint is passed as its own `before`.
+ */
 function pageBytes(checkpoint: Checkpoint, before: Checkpoint): number {
   if (checkpoint.paged.length === 0) return 0;
   const added = new Set(checkpoint.paged.flatMap(({ $pages }) => $pages));
@@ -109,7 +111,10 @@ export function bytesOf(list: readonly Checkpoint[]): number {
   return list.reduce((sum, checkpoint, i) => sum + addedBytes(checkpoint, list[Math.max(0, i - 1)]), 0);
 }
 
-/** An estimate of the memory of one world, without the data that checkpoints share. @param paged gets its large shared values */
+/**
+ * Estimates the size of a world, without the data that checkpoints share.
+ * @param paged collects the shared paged values that it finds
+ */
 function worldBytes(world: World, paged: Paged[]): number {
   const { queue, metrics, random } = world;
   const arrays =
@@ -133,7 +138,7 @@ function worldBytes(world: World, paged: Paged[]): number {
   );
 }
 
-/** The average of the last windows, since earlier ones have a similar size. */
+/** Estimates the size of a metrics window from the latest ones, since earlier ones have a similar size. */
 function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
   const mean = <W>(windows: readonly W[], numbers: (window: W) => number): number =>
     windows.reduce((sum, window) => sum + 8 * numbers(window), 0) / Math.max(1, windows.length);
@@ -180,7 +185,7 @@ function wordsOfObject(value: Record<string, unknown>, paged: Paged[]): number {
   return words;
 }
 
-/** Of a long list only some items are measured, evenly spread, since the others are similar. */
+/** Measures only an evenly spaced sample of a long collection, and extrapolates. */
 function wordsOfAll(items: Iterable<unknown>, size: number, paged: Paged[]): number {
   const every = Math.ceil(size / ITEMS_WEIGHED);
   let words = 0;
@@ -225,8 +230,8 @@ export function withCheckpoint(list: readonly Checkpoint[], added: Checkpoint): 
 }
 
 /**
- * Removes checkpoints until the list fits the memory budget. Each time the checkpoint with the closest neighbours
- * goes, except the first, the last and those around the playhead.
+ * Removes checkpoints until the list fits the memory budget. Each round removes the one whose neighbours are closest
+ * together, but never the first, the last or those around the playhead.
  * @param around number of checkpoints that stay on each side of the playhead
  */
 export function thin(

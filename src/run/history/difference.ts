@@ -1,6 +1,6 @@
 /**
- * Finds the point where two histories of inputs differ. All data about one run is valid for the other up to that
- * point.
+ * Finds the time at which two input histories diverge. Until then, the checkpoints and marks of one run are also valid
+ * for the other.
  */
 import { edgesOf, type Edge } from '../../kernel/faults';
 import type { Input } from '../../kernel/input';
@@ -18,8 +18,8 @@ export function firstDifferenceUs(before: readonly Input[], after: readonly Inpu
 }
 
 /**
- * Two edges can be equal although their clips end at different times. They differ when only one of the clips ends at
- * all.
+ * An edge is the start or the end of an input. Two start edges are equal even if their inputs end at different times,
+ * but not if only one of the inputs ever ends.
  */
 function sameEdge(a: Edge, b: Edge): boolean {
   return (

@@ -1,4 +1,7 @@
-/** The case that an invariant has found in a run. It stays known when the user goes back from it. */
+/**
+ * Looks up the failure that an invariant has found in a run of the user's own code. It stays available after the user
+ * rewinds to before it.
+ */
 import type { Finding } from '../../kernel/finding';
 import { findingIn, type Blamed } from '../../kernel/invariant';
 import { createRecorder } from '../../kernel/trace';
@@ -8,12 +11,12 @@ import { replayFrom, type Traced } from './past';
 
 export type FoundFailure = Finding & { blamed: readonly Blamed[] };
 
-/** Tells whether an event is the failure, or is blamed for it. */
+/** Whether an event is the failure itself, is blamed for it, or sent the message in which it shows. */
 export function isKeyEvent(found: FoundFailure | null, event: number): boolean {
   return found !== null && [found.event, ...found.blamed, found.sentIn].includes(event);
 }
 
-/** By the mark of the broken invariant, which goes when the past before it is changed. */
+/** Cached by the violation's timeline mark, which is discarded when the history before it changes. */
 const known = new WeakMap<Mark, FoundFailure | null>();
 
 export function foundIn(traced: Traced): FoundFailure | null {

@@ -1,6 +1,7 @@
 /**
- * The input log of a run: a tree of branches. A branch holds all inputs of its history, including those that it
- * shares with its parent up to the fork. This file does not depend on the simulation.
+ * The input log of a run: a tree of branches, each an alternative history of inputs. A branch holds all its inputs,
+ * including those that it shares with its parent up to the fork. This file also derives clips, the bars that represent
+ * inputs on the timeline. It does not depend on the simulation.
  */
 import { actionSpec, type Input } from '../../kernel/input';
 import { inputWords } from '../../scenario/words';
@@ -13,7 +14,7 @@ export interface Branch {
   forkAtUs: number;
   title: string;
   inputs: readonly Input[];
-  /** The time that the branch has reached. */
+  /** The furthest time to which the branch has been run. */
   headUs: number;
 }
 
@@ -34,7 +35,7 @@ export interface InputLog {
   bookmarks?: readonly Bookmark[];
 }
 
-/** The log cannot be changed in this way. The message says why. */
+/** An edit of the log is impossible. The message tells the user why. */
 export class EditProblem extends Error {
   override readonly name = 'EditProblem';
 }
@@ -61,14 +62,14 @@ export function changeBranch(log: InputLog, change: Partial<Branch>): InputLog {
 }
 
 /**
- * Returns the log with a new input. An input before the head of its branch would change a known future. So it opens a
- * new branch at `playheadUs`, and the old future stays.
+ * Returns the log with a new input. An input before the head of its branch would change what has already been run, so
+ * it forks a new branch at `playheadUs` and leaves the old one intact.
  */
 export function addInput(
   log: InputLog,
   input: Input,
   playheadUs: number,
-  /** What goes into the log, where the input stands for several. */
+  /** The inputs to store, when `input` expands to several. */
   parts: readonly Input[] = [input],
 ): { log: InputLog; forked: boolean } {
   const branch = currentBranch(log);
@@ -79,7 +80,7 @@ export function addInput(
   return { log: withFork(log, `after ${inputWords(input)}`, inputs, playheadUs), forked: true };
 }
 
-/** Returns the log on a new branch, which leaves the current one at a time. */
+/** Returns the log with a new current branch, forked from the previous one at `atUs`. */
 export function withFork(log: InputLog, title: string, inputs: readonly Input[], atUs: number): InputLog {
   const fork: Branch = {
     id: freshBranchId(log),
@@ -140,21 +141,21 @@ export function freshInputId(log: InputLog): string {
 /** An input as the timeline draws it, with its actual end. */
 export interface Clip {
   input: Input;
-  /** The change in a few words. */
+  /** A short description of the input. */
   words: string;
-  /** The input can last; otherwise it has no duration. */
+  /** Whether the action has a duration. Otherwise it is instantaneous. */
   lasts: boolean;
-  /** Null while the clip is open; its own start time for an instant. */
+  /** Null while the clip is open. For an instantaneous action, its start time. */
   endsAtUs: number | null;
-  /** Another input has closed the clip before its own end. */
+  /** Something else ended the clip before its scheduled end. */
   closedEarly: boolean;
 }
 
 /**
  * The clips of a branch. `restart`, `resume`, `restore` and `heal` close the open clips of their target. A `set`
  * without an end closes earlier values of its knob.
- * @param marks of the run: a node that starts has no open crash any more, and a node that resumes no open pause,
- * whatever caused it
+ * @param marks the run's timeline marks. A node that starts closes its crash clips, and one that resumes closes its
+ * pause clips, whatever the cause
  */
 export function clipsOf(inputs: readonly Input[], marks: readonly Mark[] = []): Clip[] {
   const clips: Clip[] = [];
@@ -222,7 +223,7 @@ function sharesLink(a: string, b: string): boolean {
   return ways(a).some((way) => ways(b).includes(way));
 }
 
-/** The inputs of all branches. Those that branches share come several times. */
+/** The inputs of all branches. Shared inputs appear once per branch. */
 export function allInputs({ branches }: InputLog): Input[] {
   return branches.flatMap(({ inputs }) => inputs);
 }

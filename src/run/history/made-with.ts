@@ -1,6 +1,6 @@
 /**
- * Replays a saved moment: finds the lab with the scenario of that time, and checks that the run has reached the same
- * state.
+ * Supports replaying a saved moment, such as a shared link, in a later version: finds the lab's scenario as it was when
+ * the moment was saved, and checks that the replay has reached the same state.
  */
 import { loadLab, loadReleased } from '../../labs/index';
 import { labWith } from '../../scenario/fitted';
@@ -22,18 +22,18 @@ export async function labMadeWith(
   return released && { ...labWith(lab, released.scenario), invariants: released.invariants };
 }
 
-/** The lab of an own system. */
+/** Wraps a user-built scenario in a lab. */
 export async function labAround(scenario: Scenario): Promise<Lab> {
   const { ownLab } = await import('../../scenario/own-lab');
   return ownLab(scenario, await loadLab(scenario.copyOf ?? ''));
 }
 
-/** The lab that a moment or a guide names, as it is today; null when there is none. */
+/** The current version of the lab that a moment or a guide names; null when there is none. */
 export function labNamedIn({ lab, scenario }: Pick<Moment, 'lab' | 'scenario'>): Promise<Lab> | null {
   return lab === OWN_LAB && scenario ? labAround(scenario) : loadLab(lab);
 }
 
-/** The first engine revision whose trace hash does not depend on the sentences of the log. */
+/** The first engine revision whose trace hash does not depend on the wording of log messages. */
 const HASH_OF_EVENTS = 3;
 
 /** Tells whether a run has reached the state in which the moment was saved. */
@@ -45,5 +45,5 @@ export function isSameRun(
   return there.hash === hash;
 }
 
-/** The warning for a moment whose run differs today. */
+/** The warning for a moment that may replay differently in this version. */
 export const OTHER_VERSION = 'Made by another version; this run may differ.';

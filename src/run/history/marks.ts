@@ -1,11 +1,14 @@
-/** The marks of the timeline: mode changes, crashes and restarts of nodes, broken invariants. Each branch has its own. */
+/**
+ * Collects timeline marks from the trace: state transitions, new epochs, lifecycle changes such as crashes and
+ * restarts, log messages and invariant violations. Each branch has its own list.
+ */
 import type { StateChange } from '../../kernel/contract';
 import type { LifeChange, LifeEntry } from '../../kernel/lifecycle';
 import { ENTRY, type Note, type Recorder } from '../../kernel/trace';
 import type { Model } from '../../kernel/model';
 import { moveWords } from '../../scenario/wording';
 
-/** The meaning of a mark for code that asks whether a node runs. */
+/** A lifecycle change, reduced to its effect on whether the node is running. */
 export type LifeTurn = 'begins' | 'ends' | 'pauses' | 'resumes';
 
 const TURNS: Readonly<Record<LifeChange, LifeTurn>> = {
@@ -21,15 +24,18 @@ const TURNS: Readonly<Record<LifeChange, LifeTurn>> = {
 export interface Mark {
   atUs: number;
   event: number;
-  /** `epoch`: the node entered another term, ballot or epoch and kept its mode. */
+  /**
+   * `mode`: a state transition. `epoch`: a new term, ballot or epoch without a transition. `life`: a lifecycle change.
+   * `broken`: an invariant violation. `note`: a log message.
+   */
   kind: 'mode' | 'epoch' | 'life' | 'broken' | 'note';
   node: string;
   text: string;
-  /** Of a note: the node that it is about, when another node wrote it. */
+  /** For `note`: the node that it is about, when another node logged it. */
   about?: string;
   /** For `life`: the node starts, stops, pauses or resumes. */
   life?: LifeTurn;
-  /** For `mode`: the change, and the machine that changed, which is empty for the mode of the node itself. */
+  /** For `mode`: the transition, and the id of its state machine, which is empty for the node's own state. */
   moved?: { machine: string; change: StateChange };
   /** For `mode` and `epoch`: the term, ballot or epoch of the node from here on. */
   epoch?: number;
@@ -43,12 +49,11 @@ export interface MarkList {
 }
 
 /**
- * The most marks that are kept. When there are more, every second mark of the older half is removed, except broken
- * promises.
+ * The maximum number of marks. Beyond it, every second mark of the older half is removed, except invariant violations.
  */
 const MARKS_KEPT = 2_000;
 
-/** No marks yet. */
+/** An empty list of marks. */
 export function createMarks(): MarkList {
   return { marks: [], upTo: 0 };
 }
@@ -64,7 +69,7 @@ export function marksBefore(list: MarkList, us: number): MarkList {
   return { marks, upTo: Math.min(list.upTo, us === Infinity ? list.upTo : (marks.at(-1)?.event ?? 0)) };
 }
 
-/** Reduces the marks to at most `most`, spread over the whole run. Every broken invariant stays. */
+/** Thins the marks evenly to about `most`. Invariant violations are always kept. */
 export function fewerMarks(list: MarkList, most: number): MarkList {
   const { marks, upTo } = list;
   if (marks.length <= most) return list;

@@ -1,6 +1,6 @@
 /**
- * Reads the trace of the past. Recent entries come from the ring buffer of the run on screen. Older ones come from a
- * replay in a separate run, so the run on screen does not move.
+ * Reads past trace entries. Recent ones come from the session's ring buffer. Older ones come from replaying a
+ * checkpoint in a separate simulation, so the session's playhead does not move.
  */
 import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
@@ -29,17 +29,17 @@ export interface Traced {
   readonly kept: readonly Checkpoint[];
 }
 
-/** The most events of one replay that are kept, and the most events that are replayed for one question. */
+/** The maximum number of events in one replay, and in all replays of one `PastTrace` together. */
 const WINDOW_EVENTS = 100_000;
 const QUESTION_EVENTS = 400_000;
 /** Number of events between two reads of the recorder during a replay. */
 const SLICE_EVENTS = 2_000;
-/** The most entries that one part of a replay may write. */
+/** The maximum number of entries that one slice of a replay may write. */
 const SLICE_ENTRIES = 65_536;
-/** The most entries that an event of a replay may write on average. */
+/** A replay's buffer has room for this many entries per event. */
 const ENTRIES_AN_EVENT = 4;
 
-/** A part of the trace: all entries of its events. */
+/** A range of events whose entries are all in the recorder. */
 interface Stretch {
   recorder: Recorder;
   from: number;
@@ -53,7 +53,7 @@ export function replayFrom(
   recorder: Recorder,
 ): Simulation {
   const sim = new Simulation(traced.model, { recorder, without: ['windows', 'hash'] });
-  // A new run writes the entries of its start. They belong only to the first checkpoint.
+  // A new simulation records its start-up entries. They are valid only when replaying from the first checkpoint.
   if (checkpoint.events > 0) {
     recorder.first = 0;
     recorder.written = 0;
@@ -69,7 +69,7 @@ function fullFrom(recorder: Recorder): number {
   return recorder.first === 0 ? first : first + 1;
 }
 
-/** The trace of a session, for one question. */
+/** Reads a session's trace for one query, with a limited budget of replayed events. Replayed ranges are cached. */
 export class PastTrace {
   readonly traced: Traced;
   private readonly stretches: Stretch[] = [];
@@ -181,9 +181,9 @@ function findEntry(
 }
 
 /**
- * Replays a period and shows every entry of it, in order.
+ * Replays a time range and calls `visit` for each of its entries, in order.
  * @param maxEvents the replay stops after this many events
- * @param isEnough called now and then; the replay stops when it returns true
+ * @param shouldStop called between slices; the replay stops when it returns true
  * @returns whether the end was reached
  */
 export function replayTime(

@@ -1,13 +1,13 @@
-/** Collects the inputs that had no effect, with the reasons. */
+/** Collects the inputs that the simulation rejected, with the reasons, so that they can be reported to the user. */
 import type { Input } from '../../kernel/input';
 
-/** An input without effect, and the reason. */
+/** A rejected input, and the reason. */
 interface Refusal {
   input: Input;
   sentence: string;
 }
 
-/** A replay refuses the same inputs again, so each refusal is reported only once. */
+/** A replay rejects the same inputs again, so each is reported only once. */
 export class Refusals {
   private untold: Refusal[] = [];
   private readonly told = new Set<string>();
@@ -18,12 +18,12 @@ export class Refusals {
     this.untold.push({ input, sentence });
   }
 
-  /** The refusals since the last call. */
+  /** Returns and clears the rejections since the last call. */
   take(): Refusal[] {
     return this.untold.splice(0);
   }
 
-  /** An input has changed. If it has no effect again, this is reported again. */
+  /** Called when an input has been edited, so that a new rejection of it is reported. */
   forget(id: string): void {
     this.told.delete(id);
   }

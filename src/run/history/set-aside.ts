@@ -1,19 +1,19 @@
-/** The saved data of the branches that are not on screen, within a budget. */
+/** Keeps the cached checkpoints and marks of inactive branches within a memory budget. */
 import { bytesOf, thin, type Checkpoint } from './checkpoints';
 import { fewerMarks, type MarkList } from './marks';
 
-/** The data that a session keeps of a branch: checkpoints, of which the first is at the start, and marks. */
+/** What a session caches for a branch: its checkpoints (`list`), the first at time 0, and its timeline marks. */
 export interface Known {
   list: readonly Checkpoint[];
   marks: MarkList;
 }
 
-/** The most marks that all branches that are not on screen keep together. */
+/** The maximum number of marks of all inactive branches together. */
 const MARKS_ASIDE = 20_000;
 
 /**
- * Reduces the data of branches that are not on screen to the budget. Their inputs are enough to run them again. The
- * last checkpoint of a branch is removed last, because a user who returns to the branch sees its end.
+ * Shrinks the caches of inactive branches to the budget. Nothing is lost, since their inputs suffice to run them again.
+ * A branch's last checkpoint is removed last, because switching to a branch shows its end.
  */
 export function setAside(known: ReadonlyMap<string, Known>, shown: string, budget: number): void {
   const others = [...known].filter(([id]) => id !== shown).map(([, one]) => one);

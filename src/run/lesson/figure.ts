@@ -1,17 +1,17 @@
-/** Reads the figure of a lesson step from a run. */
+/** Measures the figure of a lesson step: the one number, such as failed requests, by which its claim is checked. */
 import type { Figure } from '../../scenario/lesson';
 import { isSampled, measure } from '../metrics/measure';
 import { metricsOf } from '../metrics/metrics-of';
 import type { Session } from '../session';
 
-/** The present value of some gauges together. */
+/** The current sum of the gauges that match a pattern. */
 export function gaugeOf(session: Session, pattern: string): number {
   return measure(session, 'last', metricsOf(session.model, pattern));
 }
 
 /**
- * Begins to read a figure at the playhead.
- * @returns a function that gives the figure up to the playhead. For `max` it is called as often as the gauge is looked at
+ * Starts measuring a figure at the playhead.
+ * @returns a function that gives its value so far. The `max` of a gauge is sampled at each call, so call it regularly
  */
 export function beginFigure(session: Session, { stat, metric }: Omit<Figure, 'says'>): () => number {
   const { model, sim, playheadUs: fromUs } = session;
@@ -25,7 +25,7 @@ export function beginFigure(session: Session, { stat, metric }: Omit<Figure, 'sa
     return () => (most = Math.max(most, measure(session, 'last', names)));
   }
   if (stat !== 'count') return () => measure(session, stat, names, fromUs);
-  // A difference of totals is exact, also when the press falls within a window of the metrics.
+  // A difference of totals is exact even when measuring starts in the middle of a metrics window.
   const before = measure(session, stat, names);
   return () => Math.round(measure(session, stat, names) - before);
 }

@@ -1,4 +1,7 @@
-/** Plays the lesson steps of a lab, and checks what each of them claims. */
+/**
+ * Verifies a lab's lesson. Each lesson step has two runs, the one shown (`now`) and the one it is compared with
+ * (`before`), and a claim about how one figure differs between them.
+ */
 import { US_PER_S } from '../../kernel/time';
 import { lessonStepsOf, type LessonStep, type Lesson, type Play } from '../../scenario/lesson';
 import type { Catalogue } from '../../scenario/catalogue';
@@ -12,21 +15,24 @@ export interface LessonStepVerdict extends Pick<LessonStep, 'id' | 'button'> {
   says: string;
 }
 
-/** An impact is at least this large, and so many times what the baseline run has. The fix leaves at most that part of it. */
+/**
+ * A fault's impact must be at least this factor times the baseline, and by default at least this large. A fix must
+ * reduce the impact by this factor.
+ */
 const CLEARLY = 3;
-/** A price is at least so many times the figure without the fix. */
+/** A trade-off must raise its figure by at least this factor over the run without the fix. */
 const DEARER = 1.2;
 
 type Result = Pick<Played, 'value' | 'broken'>;
 
-/** Invariants of progress break by design while a protocol stands still. */
+/** Whether no safety invariant was violated. Liveness invariants are expected to fail while a protocol is stalled. */
 function isSafe({ broken }: Result): boolean {
   return broken.every((id) => id.endsWith('-in-time'));
 }
 
 type Claim = (now: Result, before: Result, least: number) => boolean;
 
-/** Each claim, and the words behind the figures of its two runs. */
+/** For each claim: its check, and the labels of the two runs in the verdict. */
 const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, before: string, now: string]>> = {
   harms: [
     (now, baseline, least) => now.value >= Math.max(least, CLEARLY * baseline.value),
@@ -45,14 +51,14 @@ const CLAIMS: Readonly<Record<LessonStep['claim'], readonly [holds: Claim, befor
   ],
 };
 
-/** Tells whether the figures of two runs are as a lesson step claims. */
+/** Whether the figures of the two runs support the lesson step's claim. */
 export function bearsOut(lesson: Lesson, { claim }: LessonStep, now: Result, before: Result): boolean {
   return CLAIMS[claim][0](now, before, ('impact' in lesson ? lesson.impact.atLeast : undefined) ?? CLEARLY);
 }
 
 type Watched = Played & { at: (sec: number) => Played };
 
-/** A run, and its figure at each time from the press. */
+/** Plays a run and records its figure over time. `at` takes seconds since the step began. */
 function watched(catalogue: Catalogue, lab: Lab, one: Play, press: Press, like?: Played): Watched {
   const values = new Map<number, number>();
   let read = (): number => NaN;

@@ -1,4 +1,7 @@
-/** Plays one run of a lesson step without a page. The page shows the same run: it takes its inputs from here. */
+/**
+ * Plays one run of a lesson step headlessly: runs up to the button press that starts the step, injects the step's
+ * faults, and measures its figure. The page takes its inputs from here, so it shows the same run.
+ */
 import type { Input } from '../../kernel/input';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { copyWorld, type SimNode } from '../../kernel/world';
@@ -11,7 +14,7 @@ import { createLog, EditProblem } from '../history/log';
 import { Session } from '../session';
 import { beginFigure, gaugeOf } from './figure';
 
-/** The seed of a run, and the time at which the button is pressed. */
+/** The seed of a run, and the simulated time at which the user starts the lesson step. */
 export interface Press {
   seed: number;
   atSec: number;
@@ -19,25 +22,25 @@ export interface Press {
 
 export interface Played {
   value: number;
-  /** The time at which the trouble began, and its inputs with the names of nodes in place of roles. */
+  /** The time at which the faults began, and their inputs with roles such as `$leader` resolved to node ids. */
   atUs: number;
   inputs: readonly string[];
-  /** Ids of the invariants that have broken before the press, and up to the end. */
+  /** Ids of the invariants violated before the step began, and by its end. */
   brokenBefore: readonly string[];
   broken: readonly string[];
-  /** Sentences of inputs without an effect. */
+  /** The reason for each rejected input. */
   refusals: readonly string[];
-  /** The run at the end of the window. */
+  /** The session, at the end of the measurement window. */
   session: Session;
 }
 
-/** What the page adds to a play. */
+/** Optional settings for `playLessonRun`. */
 export interface Watched {
-  /** The run whose inputs it gets, when the play names one. */
+  /** An earlier run whose start time and resolved inputs are reused, for a play that has `like`. */
   like?: Played;
-  /** A run with the same start. Its past is not computed again. */
+  /** A session with the same start, whose checkpoints save computing the run up to the press. */
   from?: Session;
-  /** Called often while the run is computed, with the time from the press once that has come. */
+  /** Called regularly during the run, with the time since the step began, or null before that. */
   watch?: (session: Session, us: number | null) => void;
 }
 
@@ -80,14 +83,14 @@ export function play(
   return { value, atUs, inputs, brokenBefore, broken: brokenIn(session), refusals, session };
 }
 
-/** Begins at the last checkpoint of another run before a time and before its first input. */
+/** Fast-forwards to another session's last checkpoint before both `us` and that session's first input. */
 function takePast(session: Session, { model, kept, branch }: Session, us: number): void {
   // Inputs can add links to a model.
   if (model.links.length !== session.model.links.length) return;
   const { world, nowUs } = checkpointAtTime(kept, Math.min(us, ...branch.inputs.map(({ atUs }) => atUs - 1)));
   session.sim.restore(copyWorld(world));
   session.advance(nowUs);
-  // The chart replays up to the press, from the last checkpoint.
+  // The charts replay up to the press from the last checkpoint, so take one here.
   session.remember();
 }
 
@@ -117,7 +120,10 @@ function brokenIn({ model, sim }: Session): string[] {
   );
 }
 
-/** @throws EditProblem when the input names a role, and nobody leads */
+/**
+ * Replaces `$leader` with the leader's id, and `$1`, `$2`, … with the other running members of its group.
+ * @throws EditProblem when the input names a role and there is no leader
+ */
 function withRoles(session: Session, text: string): string {
   const { model, sim } = session;
   if (!text.includes('$')) return text;

@@ -1,4 +1,7 @@
-/** Makes a lesson step ready for the page: the inputs of both its runs, and their numbers at every moment. */
+/**
+ * Precomputes a lesson step for the page: the inputs of its two runs, and their figures as time series. `now` is the
+ * run that is shown, and `before` the one that it is compared with.
+ */
 import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import {
@@ -27,9 +30,11 @@ export interface LessonStepAsk {
 export interface Track {
   knobs: KnobValues;
   inputs: readonly Input[];
-  /** The time at which the trouble begins. */
+  /** The time at which the faults begin. */
   atUs: number;
-  /** Values from then on, `everyUs` apart, by name: `figure`, `total` for the chart, and the lab's own. */
+  /**
+   * Time series from `atUs` on, `everyUs` apart, by name: `figure`, `total` for the chart, and the lab's extra ones.
+   */
   numbers: Readonly<Record<string, readonly number[]>>;
 }
 
@@ -37,24 +42,28 @@ export interface StagedLessonStep extends Omit<LessonStepAsk, 'lesson'> {
   now: Track;
   before: Track;
   everyUs: number;
-  /** The times at which the outcome is told, and at which the window ends. */
+  /** The times at which the outcome is narrated, and at which the measurement window ends. */
   toldUs: number;
   endUs: number;
-  /** The runs bear out the claim at both times. */
+  /** Whether the runs support the claim at both times, with no input rejected. */
   held: boolean;
-  /** The trouble in a few words; empty where the words of the button say it better. */
+  /** A short description of the fault; empty where the button's label describes it better. */
   trouble: string;
-  /** The nodes that `$leader`, `$1`, … have turned out to be. */
+  /** The node ids to which `$leader`, `$1`, … were resolved. */
   roles: Readonly<Record<string, string>>;
 }
 
 type Traced = Played & Pick<Track, 'numbers'>;
 
-/** Runs that have been played. The broken run of one lesson step is the ghost of the next. */
+/** An LRU cache of runs: the faulty run of one lesson step is the comparison run of the next. */
 const known = new Map<string, Traced>();
 const KEPT = 4;
 
-/** Both runs of a lesson step. @param shown the run on screen, which gives the scenario @param alive called often */
+/**
+ * Returns a function that plays either run of a lesson step, or takes it from the cache.
+ * @param shown the session on screen, which supplies the scenario
+ * @param heartbeat called regularly during a run
+ */
 export function runsOf(
   shown: Session,
   { lesson, index, press }: LessonStepAsk,

@@ -1,4 +1,4 @@
-/** The lines of a chart, read from the metrics of a run. */
+/** Computes the lines of a lab's own charts from the metrics of a run. */
 import { addClosed, addHistogram, createHistogram, meanOf, quantile } from '../../kernel/histogram';
 import type { FastWindow, MetricPlace, Metrics } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
@@ -14,7 +14,7 @@ function trailingUs({ overSec = 5 }: ChartSeries): number {
   return overSec * US_PER_S;
 }
 
-/** One line: points of time (in seconds) and value; NaN where the value, or a part of its sum, is unknown. */
+/** One line. `points` alternates time in seconds and value. A value is NaN if it, or a term of its sum, is unknown. */
 export interface ChartLine {
   label: string;
   colour: string;
@@ -49,7 +49,7 @@ export function chartData(
   return { id: spec.id, lines };
 }
 
-/** The place of the first of these metrics; undefined for a derived metric, which has no place. */
+/** Where the first of these metrics is stored; undefined for a derived metric, which is not stored. */
 function placeOfFirst(model: Model, parts: readonly string[]): MetricPlace | undefined {
   return model.catalog.places.get(parts[0]);
 }
@@ -112,7 +112,7 @@ function windowLine(
   toUs: number,
   stepUs: number,
 ): ChartLine {
-  // A ratio of few requests per second would jump up and down. So each of its points covers a longer time.
+  // A ratio is noisy at low request rates, so each of its points covers a longer trailing window.
   const backUs = line.series.stat === 'ratio' ? trailingUs(line.series) : 0;
   const windows = windowsBetween(metrics, fromUs - backUs, toUs, toUs);
   const value = valueOf(model, line);
@@ -123,7 +123,7 @@ function windowLine(
     const window = windows[i];
     if (!endsStep(windows, i, stepUs)) continue;
     const back = backUs > 0 ? firstWindowAfter(windows, window.toUs - backUs) : from;
-    // The newest value is the one that the nodes show now, not the one of the last closed window.
+    // The latest point uses the gauges' current values, as the node cards do, not those of the last closed window.
     const isNow = isLevel(line.series.stat) && i === windows.length - 1 && window.toUs >= metrics.fromUs;
     const point = isNow
       ? [{ ...window, ends: sparse(metrics.gauges) }]
@@ -164,7 +164,7 @@ function valueOf(model: Model, line: Line): (windows: readonly FastWindow[]) => 
   };
 }
 
-/** Chooses one value to represent all values of a gauge: the last, highest or lowest. */
+/** Reduces the values of a gauge to one: the last, highest or lowest. */
 function levelOf(stat: Level, values: readonly number[]): number {
   if (stat === 'last') return values[values.length - 1];
   return stat === 'highest' ? Math.max(...values) : Math.min(...values);
@@ -174,7 +174,7 @@ function spanOf(windows: readonly FastWindow[]): number {
   return windows[windows.length - 1].toUs - windows[0].fromUs;
 }
 
-/** The metric of the series, for all members of its group. */
+/** The denominator of a share: the series' metrics for all members of its group. */
 function shareBase(model: Model, series: ChartSeries): string[] {
   const members = model.groups.get(series.of ?? '') ?? [];
   const parts = typeof series.metric === 'string' ? [series.metric] : series.metric;

@@ -1,4 +1,7 @@
-/** Counts from an exact time on. A window of the metrics also holds what happened in it before that time. */
+/**
+ * Counts from an exact time onwards. Metrics are stored per window, so the part of the first window before that time is
+ * found by a replay and subtracted.
+ */
 import type { Input } from '../../kernel/input';
 import type { FastWindow } from '../../kernel/metrics';
 import type { Model } from '../../kernel/model';
@@ -29,7 +32,7 @@ export function totalsSince(
 
 interface Past {
   atUs: number;
-  /** The inputs that led there. */
+  /** The inputs before `atUs`. The cached windows are valid only while these are unchanged. */
   inputs: readonly Input[];
   windows: FastWindow[];
 }

@@ -1,4 +1,4 @@
-/** A copy of a run that has got one more input, or none. The run itself does not change. */
+/** Runs a copy of a session ahead, with or without one more user action. The session itself does not change. */
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
 import { logWithAct } from '../history/act';

@@ -1,4 +1,7 @@
-/** The course of the figure that a lab is about: a running total, a level, or a statistic of samples. */
+/**
+ * Computes the time series of the lesson chart, which plots the figure that a lab is about: a running total, a gauge,
+ * or a statistic of a histogram.
+ */
 import { valueAt } from '../../kernel/sparse';
 import { US_PER_S } from '../../kernel/time';
 import type { Figure } from '../../scenario/lesson';
@@ -12,9 +15,9 @@ import { endCounters, ERROR_REASONS, storedWindows, type Span } from './signals'
 export interface LessonAsk {
   /** Null for failed requests. */
   figure: Pick<Figure, 'metric' | 'stat'> | null;
-  /** The press of a guided step. Without one the figure counts from the first input. */
+  /** The time at which the lesson step was started. Without it, the figure counts from the first input. */
   pressUs?: number;
-  /** Counters that tell when the fault of the step acts, where that is later than its input. */
+  /** A pattern of counters that show when the step's fault takes effect, where that is later than its input. */
   acts?: string;
 }
 
@@ -23,20 +26,22 @@ export interface LessonData {
   sinceUs: number;
   /** Pairs of microseconds and values. */
   points: number[];
-  /** At the playhead. */
+  /** The value at the playhead. */
   value: number;
-  /** The figure names one member of a group, and the fullest one is drawn. */
+  /** Set when the figure names one member of a group (`named`), and the highest member's gauge is drawn (`fullest`). */
   member?: { named: string; fullest: string };
 }
 
 const MOST_SAMPLED_POINTS = 40;
 
-/** Infinity when the run has none. */
+/** The time of the first input that is not muted; Infinity when there is none. */
 export function firstInputUs({ branch }: ReplayableRun): number {
   return branch.inputs.reduce((first, { atUs, muted }) => (muted ? first : Math.min(first, atUs)), Infinity);
 }
 
-/** For each node of a pattern of counters, the first window since a time in which it has counted. */
+/**
+ * For each counter that matches a pattern: its node, and the start of the first window since `sinceUs` with a count.
+ */
 export function firstCounts(
   run: ReplayableRun,
   pattern: string,
@@ -52,7 +57,7 @@ export function firstCounts(
 export function lessonData(run: ReplayableRun, scope: SignalScope, ask: LessonAsk, range: Span): LessonData {
   const { model, playheadUs } = run;
   const firstUs = firstInputUs(run);
-  // An input comes a microsecond after its press.
+  // An action becomes an input one microsecond after the playhead.
   const sinceUs = ask.pressUs === undefined ? (firstUs <= playheadUs + 1 ? firstUs : 0) : ask.pressUs + 1;
   const { metric = 'errorsPerSec', stat = 'count' } = ask.figure ?? {};
   if (metric === 'errorsPerSec' || victimOf(metric) !== '')
@@ -79,7 +84,10 @@ function runningTotal(run: ReplayableRun, counters: number[], sinceUs: number, r
   };
 }
 
-/** @param isOfGroup a gauge of one member stands for its group, since a fault can hit any member */
+/**
+ * The time series of a gauge.
+ * @param isOfGroup plots the maximum over the named node's group, since a fault can hit any member
+ */
 function level(
   run: ReplayableRun,
   names: string[],

@@ -1,4 +1,4 @@
-/** Reads a measure from a run. */
+/** Computes one statistic, such as a count, rate, mean or percentile, of named metrics over a time range. */
 import { addHistogram, createHistogram, quantile } from '../../kernel/histogram';
 import { windowsBetween } from '../../kernel/readings';
 import { valueAt } from '../../kernel/sparse';
@@ -11,7 +11,7 @@ export function isSampled({ model }: Pick<Session, 'model'>, names: readonly str
   return model.catalog.places.get(names[0])?.type === 'histogram';
 }
 
-/** One number of some metrics between two times. @throws Error when the run lacks one of them */
+/** The statistic of the metrics taken together. @throws Error when the run lacks one of them */
 export function measure(
   { model, sim, playheadUs }: Pick<Session, 'model' | 'sim' | 'playheadUs'>,
   stat: Stat,

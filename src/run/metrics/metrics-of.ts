@@ -1,4 +1,4 @@
-/** Metrics by name, including those that are derived from others: throughput, goodput, hit ratio. */
+/** Looks up and aggregates metrics by name, including the derived ones: throughput, goodput and errors. */
 import type { MetricSpec } from '../../kernel/contract';
 import { createHistogram, meanOf as meanOfSamples, type Histogram } from '../../kernel/histogram';
 import type { Metrics, MetricPlace } from '../../kernel/metrics';
@@ -6,7 +6,7 @@ import type { Model } from '../../kernel/model';
 import { countBetween, gaugeMean, histogramBetween, totalsOf } from '../../kernel/readings';
 import { US_PER_S } from '../../kernel/time';
 
-/** The parts of a derived metric. */
+/** A derived metric: the sum of the `plus` counters less the sum of the `minus` counters. */
 interface Derived {
   plus: readonly string[];
   minus: readonly string[];
@@ -38,14 +38,17 @@ export const DERIVED: Readonly<Record<string, Derived>> = {
   },
 };
 
-/** The place of a metric. @throws Error when the model has no such metric, which is an error in a lab or kind */
+/** The type and storage index of a metric. @throws Error when there is none, which is a bug in a lab or kind */
 export function placeOf(model: Model, name: string): MetricPlace {
   const place = model.catalog.places.get(name);
   if (!place) throw new Error(`There is no metric called ${name}.`);
   return place;
 }
 
-/** The metrics that a pattern names. @throws Error when there is none, which is an error in the lab */
+/**
+ * The names that match a pattern, in which `*` is one name segment and `{a,b}` lists alternatives.
+ * @throws Error when there is none, which is a bug in the lab
+ */
 export function metricsOf(model: Model, pattern: string): string[] {
   const names = metricsMatching(model, pattern);
   if (names.length === 0) throw new Error(`There is no metric called ${pattern}.`);

@@ -1,4 +1,4 @@
-/** Everything that the row of charts shows, read at one moment. */
+/** Collects the data for the row of charts: the standard signals, the lesson chart, and the lab's own charts. */
 import { US_PER_S } from '../../kernel/time';
 import { PLAIN_GRID, type Grid, type SignalScope } from '../../scenario/signals';
 import type { ChartSpec } from '../../scenario/types';
@@ -21,14 +21,14 @@ export interface RowAsk {
 }
 
 export interface SignalData {
-  /** The last one may be under way. */
+  /** The last window may be incomplete. */
   windows: Signals[];
   now: Signals;
-  /** The run before its first input, and at most its first ten seconds. */
+  /** The signals before the first input, over at most the first ten seconds. */
   baseline: Signals;
   /** See `singleLatencies`. */
   latencies: number[] | null;
-  /** The clients that count, when there are others. */
+  /** The names of the clients that are counted. Empty when all are. */
   whose: readonly string[];
   hasCache: boolean;
   hasLatency: boolean;
@@ -38,16 +38,16 @@ export interface RowData {
   atUs: number;
   signals: SignalData;
   lesson: LessonData | null;
-  /** The failed requests since the same time. */
+  /** The running total of failed requests, from the same start as `lesson`. */
   failed: LessonData | null;
   acts: { node: string; us: number }[];
   charts: ChartData[];
-  /** The time that a point of those charts covers. */
+  /** The duration that one point of `charts` covers. */
   stepUs: number;
   node: SignalData | null;
 }
 
-/** More windows would be narrower than a bar can be drawn. */
+/** With more windows, the bars would be too narrow to draw. */
 const MOST_WINDOWS = 60;
 const MOST_SINGLE_LATENCIES = 400;
 const BASELINE_US = 10 * US_PER_S;

@@ -1,4 +1,4 @@
-/** The counters and histograms that the signals of a scope read. */
+/** Resolves a signal scope, which says whose requests a chart counts, to indices of counters and histograms. */
 import { LATENCY_OF, latencyPlace } from '../../kernel/latencies';
 import type { Model } from '../../kernel/model';
 import { hasHitRatio, type SignalScope } from '../../scenario/signals';
@@ -7,15 +7,15 @@ import { metricsMatching, placeOf } from './metrics-of';
 export interface Sources {
   /** Indices of the nodes whose requests count. */
   nodes: readonly number[];
-  /** Their names, when other clients exist. */
+  /** Their names, if some clients are left out; otherwise empty. */
   names: readonly string[];
-  /** The index of the counter `requests.arrived` of each; the counters of the statuses follow it. */
+  /** For each node, the index of its counter `requests.arrived`. The counters per status follow that one. */
   requests: readonly number[];
-  /** The one node serves requests. */
+  /** Whether the scope names a server, not clients. */
   isServer: boolean;
-  /** Places in the latencies of a window. */
+  /** Indices into a window's latency histograms. */
   latencies: readonly number[];
-  /** A server's histogram in the catalogue; null when it has none. */
+  /** The index of a server's latency histogram; null when it has none. */
   serverLatency: number | null;
   hits: readonly number[];
   lookups: readonly number[];
@@ -57,7 +57,7 @@ function findSources(model: Model, scope: SignalScope): Sources {
   };
 }
 
-/** A system that was edited may lack some of the names. */
+/** The node indices for some names. Unknown names are skipped, since the user may have edited the system. */
 function indicesOf({ groups }: Model, names: readonly string[]): number[] {
   return [...new Set(names.flatMap((name) => groups.get(name) ?? []))];
 }

@@ -1,6 +1,7 @@
 /**
- * The one definition of each signal. A request is a client's logical request, retries included. It counts in the window
- * in which it ends; only `offered` counts beginnings. Without data a rate is 0, and a percentile or a ratio is NaN.
+ * Defines the standard signals: offered load, throughput, errors, latency, hit ratio and requests in flight. A request
+ * is a client's logical request, retries included. It counts in the window in which it ends, except for `offered`,
+ * which counts starts. Without data a rate is 0, and a percentile or a ratio is NaN.
  */
 import { firstWindowAfter } from '../../kernel/first-window';
 import { addClosed, bucketMiddle, createHistogram, quantile, type Histogram } from '../../kernel/histogram';
@@ -30,18 +31,20 @@ export interface Signals extends Span {
   fallback: number;
   errors: number;
   errorsBy: Readonly<Record<ErrorReason, number>>;
-  /** `ok` and `fallback`. */
+  /** The sum of `ok` and `fallback`. */
   throughput: number;
   /** The share of errors among the requests that ended, from 0 to 1. */
   errorRate: number;
-  /** By nearest rank among successes, fallbacks and timeouts, or among a lab's waits. */
+  /**
+   * Nearest-rank percentiles over successes, fallbacks and timeouts, or over waiting times if the scope has `waits`.
+   */
   p50Ms: number;
   p99Ms: number;
   /** From 0 to 1. */
   hitRatio: number;
   /** Requests that have begun and not ended, at the end of the window or at the playhead. */
   inFlight: number;
-  /** The age of the oldest of them, less up to 100 ms. */
+  /** The age of the oldest request in flight. It may be up to 100 ms too low. */
   waitingMs: number;
 }
 
@@ -67,8 +70,8 @@ export function endCounters({ requests }: Sources, statuses: readonly Status[]):
 }
 
 /**
- * The signals of some windows, in ascending order. A window that is under way has the counts so far, divided by its
- * whole length, so its rates only grow.
+ * The signals for each of some spans, which are in ascending order. An incomplete span divides its counts so far by its
+ * full length, so its rates only grow.
  */
 export function signalsIn(run: MeasuredRun, scope: SignalScope, spans: readonly Span[]): Signals[] {
   const sources = sourcesOf(run.model, scope);
@@ -149,8 +152,8 @@ function serverLatencies({ sim }: MeasuredRun, sources: Sources, fromUs: number,
 }
 
 /**
- * The last whole window before the playhead; the first window while that is under way. `inFlight` and `waitingMs` are
- * levels, so they are those of the playhead, like the queues on the cards.
+ * The signals of the last complete window before the playhead, or of the first window while that is incomplete.
+ * `inFlight` and `waitingMs` are gauges, so they are read at the playhead, like the queues on the node cards.
  */
 export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Signals {
   const fromUs = Math.max(0, windowStart(grid, run.playheadUs) - grid.windowUs);
@@ -168,8 +171,8 @@ export function signalsNow(run: MeasuredRun, scope: SignalScope, grid: Grid): Si
 const MERGED_SEC = [1, 2, 5, 10, 20, 60, 120, 600, 3_600, 36_000, 360_000];
 
 /**
- * The windows of a range, up to the one under way. They are merged where more than `most` would be needed, or where
- * the run keeps only longer ones.
+ * Divides a range into windows, up to the current one. It uses longer windows than the grid's when more than `most`
+ * would be needed, or when the run stores only longer ones.
  */
 export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, most = Infinity): Span[] {
   const { fast } = run.sim.world.metrics;
@@ -180,14 +183,17 @@ export function windowsOf(run: MeasuredRun, grid: Grid, range: Span, most = Infi
   const merged = MERGED_SEC.map((sec): Grid => ({ windowUs: sec * US_PER_S, originUs: 0 }));
   const used = [grid, { ...grid, windowUs: US_PER_S }, ...merged].find(fits) ?? merged[merged.length - 1];
   const spans: Span[] = [];
-  // A step may end just after a window has begun, which would only be a sliver.
+  // A lesson step may end just after a window has begun. Rounding down leaves out that sliver.
   const endUs = Math.min(range.toUs - (range.toUs % COUNTED_US), run.playheadUs);
   for (let fromUs = windowStart(used, range.fromUs); fromUs < endUs; fromUs += used.windowUs)
     if (fromUs >= 0) spans.push({ fromUs, toUs: fromUs + used.windowUs });
   return spans;
 }
 
-/** Each latency of a range, as pairs of the time at which it ended and milliseconds; null for more than `most`. */
+/**
+ * The individual latencies in a range, reconstructed from the histograms, as pairs of end time and milliseconds. Null
+ * when there are more than `most`.
+ */
 export function singleLatencies(
   run: MeasuredRun,
   scope: SignalScope,

@@ -1,4 +1,4 @@
-/** The data of a finished run for claims and tables. */
+/** Two read-only forms of a run's results: the query interface for labs' claims, and the summary as plain data. */
 import { quantile } from '../../kernel/histogram';
 import { viewOfInvariant } from '../../kernel/invariant';
 import { lastCountUs, totalsOf } from '../../kernel/readings';
@@ -16,7 +16,7 @@ import {
 } from './metrics-of';
 import type { RunSpec, Session } from '../session';
 
-/** The view of a session at its playhead that claims read. */
+/** The interface through which a lab's claims query a session, up to its playhead. */
 export function viewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>): RunView {
   const { model, sim, playheadUs } = session;
   const { metrics } = sim.world;
@@ -68,14 +68,14 @@ export function viewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>): 
   };
 }
 
-/** One or several numbers of one metric, in a summary. */
+/** The statistics of one metric: a counter, a gauge or a histogram. */
 export type MetricSummary =
   | { count: number; rate: number }
   /** A gauge: its mean while it was known, its value at the end, and for how long it was unknown, if ever. */
   | { mean: number; last: number; unknownSec?: number }
   | { count: number; mean: number; p50: number; p95: number; p99: number; min: number; max: number };
 
-/** A run in one object. The command line prints it, and tables compare it. */
+/** The results of a run as plain data. The command line prints it, and tables compare it. */
 export interface RunSummary {
   lab: string;
   seed: number;
@@ -90,7 +90,7 @@ export interface RunSummary {
   invariants: { id: string; held: boolean; firstBrokenAtUs: number | null }[];
 }
 
-/** The source of a summary: a session, or a bare run of a sweep. */
+/** What a summary needs: a session, or a sweep's run, which has no session. */
 export interface Summarised extends Pick<Session, 'model' | 'sim' | 'playheadUs'> {
   spec: Pick<RunSpec, 'seed' | 'knobs'>;
 }

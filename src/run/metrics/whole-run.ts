@@ -11,7 +11,7 @@ export function wholeRunSignals(run: MeasuredRun, scope: SignalScope): Signals {
   return signalsIn(run, scope, [{ fromUs, toUs: Math.max(fromUs, run.playheadUs) }])[0];
 }
 
-/** The windows of a range that have ended; by default those of the whole run. */
+/** The signals of each complete window in a range, by default the whole run. */
 export function allWindows(
   run: MeasuredRun,
   scope: SignalScope,

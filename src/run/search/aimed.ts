@@ -1,6 +1,7 @@
 /**
- * Faults that are aimed at a cluster. A seed gives moves, such as *cut off the next leader*. They become plain inputs
- * while the run goes on, and these inputs alone give the same run again.
+ * Injects targeted faults into a running cluster. A seed yields moves, such as "partition the next leader", whose time
+ * and nodes depend on what the run does. Each is resolved to an ordinary input during the run, and those inputs alone
+ * reproduce it.
  */
 import type { Input } from '../../kernel/input';
 import type { Simulation } from '../../kernel/simulation';
@@ -11,10 +12,10 @@ import { Lookout } from './lookout';
 
 /** A delayed message arrives at most this long after the last fault, so that the nodes have time to recover. */
 const LATEST_US = 1_000 * US_PER_MS;
-/** A clock that is ahead jumps back when its fault ends. Code that waits by the clock must recover from that too. */
+/** The maximum forward clock skew. The clock jumps back when the fault ends, and code that waits on it must recover. */
 const MOST_AHEAD_US = 1_000 * US_PER_MS;
 
-/** Runs up to the last move, or until an invariant breaks. @returns the inputs, which the run has been given */
+/** Runs up to the last move, or until an invariant is violated. @returns the inputs that were injected */
 export function playMoves(sim: Simulation, aim: Aim, moves: readonly Move[]): Input[] {
   const lookout = new Lookout(sim, aim);
   const inputs: Input[] = [];
@@ -42,7 +43,7 @@ export function playMoves(sim: Simulation, aim: Aim, moves: readonly Move[]): In
   return inputs;
 }
 
-/** No clock is set to a time before 0. */
+/** The clock offset for a skew move, clamped so that no clock shows a time before 0. */
 function skewOf({ args, repeatsClock, at }: Move, node: string, lookout: Lookout): number {
   const within = (us: number): number => Math.min(MOST_AHEAD_US, Math.max(-lookout.clockOf(node), us));
   const requests = lookout.requests.filter((one) => at !== 'same' || one.node === node).slice(-2);

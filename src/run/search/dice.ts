@@ -1,39 +1,47 @@
-/** The moves of an aimed search, and the seeded chance that draws them. */
+/**
+ * Defines the moves of a targeted fault search, and the seeded random generator that builds them. The search's `Aim`
+ * lists the nodes and fault actions that it may use.
+ */
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import type { Aim } from '../../scenario/outcome';
 
 /**
- * What a move can wait for. `request`: a client has asked a node. `confirmation`: a node has answered a client, other
- * than a read. `write`: it has written to its disk. `message`: it has sent to a peer, or a change to a store.
- * `reply`: it has answered a peer, or a store has answered it. `burst`: it has sent the same to all peers. A
- * `candidate` and a new `leader` show in the bursts.
+ * An observation that a move can wait for:
+ * - `request`: a client sent a request to a node.
+ * - `confirmation`: a node responded to a client, other than with a read result or an error.
+ * - `write`: a node wrote to its disk.
+ * - `message`: a node sent a message to a peer, or a change to a store.
+ * - `reply`: a node responded to a peer, or a store responded to the node.
+ * - `burst`: a node broadcast one message type to all peers.
+ * - `candidate`, `leader`: a node's broadcasts suggest that it has just taken that role.
  */
 export type Cue =
   'request' | 'confirmation' | 'write' | 'message' | 'reply' | 'burst' | 'candidate' | 'leader';
 
 /** A fault whose time and nodes depend on the run. */
 export interface Move {
-  /** After the move before, it waits for `restMs`, then for its cue, and then for `afterMs`. */
+  /** After the previous move, this one waits for `restMs`, then for its cue, and then for `afterMs`. */
   restMs?: number;
   cue?: Cue;
   afterMs: number;
   forMs: number;
   /**
-   * `cued` puts the nodes of the cue first in the order, or else the leader. `same` keeps the last move's order, and any
-   * cue but `leader` must then come from its first node.
+   * How the nodes are ordered for `target`. `any` uses `order` as it is. `cued` puts the nodes of the cue first, or
+   * else the leader. `same` keeps the previous move's order, and any cue but `leader` must come from its first node.
    */
   at: 'any' | 'cued' | 'same';
   order: readonly string[];
   action: string;
-  /** `$0` stands for the first node of the order. */
+  /** The input's target, with `$0`, `$1`, … as placeholders for the nodes in that order. */
   target: string;
   args: readonly number[];
-  /** A skew after a request: the node's clock shows for it what a clock showed for the request before. */
+  /** For a skew after a request: sets the clock so that this request gets the same timestamp as the previous one. */
   repeatsClock?: true;
 }
 
+/** The duration of a crash that is followed by an almost immediate restart. */
 export const BLINK_MS = 10;
-/** The faults of links, with their arguments. */
+/** The link faults, each with its possible arguments. */
 export const ARGS: Readonly<Partial<Record<string, readonly number[]>>> = {
   loss: [0.3, 0.6, 0.9],
   duplicate: [0.5],
@@ -57,6 +65,7 @@ export class Dice {
     return list[this.below(list.length)];
   }
 
+  /** A random duration from `from` to `to` inclusive, in steps of 10 ms. */
   ms(from: number, to: number): number {
     return from + 10 * this.below((to - from) / 10 + 1);
   }
@@ -81,7 +90,7 @@ export class Dice {
     };
   }
 
-  /** A partition between the first nodes and the last ones. Any between them still reach both sides. */
+  /** The target of a partition between the first and the last nodes. Any nodes in between still reach both sides. */
   sides(first: number, last = this.aim.nodes.length - first): string {
     const places = this.aim.nodes.map((_, place) => `$${place}`);
     return `${places.slice(0, first).join()} | ${places.slice(-last).join()}`;
@@ -92,7 +101,7 @@ export class Dice {
   }
 }
 
-/** The fault of one link of a node, on all its links. */
+/** Extends a fault on one link of a node to all its links. */
 export function onAllLinks(dice: Dice, move: Move): Move[] {
   const others = dice.aim.nodes.slice(2).map((_, index) => move.target.replace('1', String(index + 2)));
   return [

@@ -1,4 +1,7 @@
-/** Lets a run go on, and sees from outside what its nodes do. Their code need not tell anything. */
+/**
+ * Advances a run and detects cues, such as a new leader, by watching messages and disk writes. It treats the nodes as
+ * black boxes, so their code needs no instrumentation.
+ */
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
@@ -8,7 +11,7 @@ import type { Cue } from './dice';
 
 /** How long a move waits for its cue. */
 const PATIENCE_US = 1_200 * US_PER_MS;
-/** Messages of one type to all peers within this time are a burst. */
+/** Messages of one type to all peers within this time count as a broadcast. */
 const BURST_US = 2 * US_PER_MS;
 /** A node that has sent a heartbeat this recently is still the leader, whatever else it sends. */
 const LEADS_US = 150 * US_PER_MS;
@@ -22,9 +25,9 @@ export class Lookout {
   /** Each request of a client, with the clock of its node when it was sent. */
   readonly requests: { node: string; clockUs: number }[] = [];
   private wanted: { cue: Cue; node?: string; seen?: readonly string[] } | null = null;
-  /** The number of bursts by type, in the order of their first. */
+  /** The number of broadcasts per message type, in order of first appearance. */
   private readonly counts = new Map<string, number>();
-  /** By node: the burst that may be under way, and the last one that changed or kept its role. */
+  /** The broadcasts in progress, by node and type; and by node, the last one that set or confirmed its role. */
   private readonly begun = new Map<string, Burst & { to: Set<string> }>();
   private readonly last = new Map<string, Burst & { leads: boolean }>();
   private readonly sim: Simulation;
@@ -53,9 +56,9 @@ export class Lookout {
   }
 
   /**
-   * Ends within 1 ms after the cue, so before any timer that its event has set.
-   * @param node the only node whose cue counts
-   * @returns the nodes of the cue; none when it has not come soon
+   * Runs until the cue occurs, and stops within 1 ms of it, so before any timer that its event has set.
+   * @param node if given, only this node's cue counts
+   * @returns the nodes involved in the cue; empty after a timeout
    */
   waitFor(cue: Cue, node?: string): readonly string[] {
     const { sim, aim } = this;
@@ -107,7 +110,10 @@ export class Lookout {
     return burst.to.add(to).size === this.aim.nodes.length - 1 && this.begun.delete(key);
   }
 
-  /** The first type of a run asks for votes. The most frequent of the later ones is the heartbeat of a leader. */
+  /**
+   * Infers roles: the first type broadcast in a run is taken to be the vote request, and the most frequent later type
+   * the leader's heartbeat.
+   */
   private noteBurst(node: string, type: string, atUs: number): void {
     this.see('burst', node);
     const count = (this.counts.get(type) ?? 0) + 1;

@@ -1,4 +1,7 @@
-/** Draws the aimed faults of a seed. */
+/**
+ * Generates the targeted faults for a seed: picks one of several fault schedules, and draws its moves. The schedules
+ * that attack leader election are in `storms.ts`.
+ */
 import { US_PER_MS } from '../../kernel/time';
 import type { Aim } from '../../scenario/outcome';
 import { ARGS, BLINK_MS, Dice, onAllLinks, othersCrash, type Cue, type Move } from './dice';
@@ -7,19 +10,19 @@ import { doubled, forgottenWin, lostLeader, missedElection, rivals, slowLeader, 
 type Schedule = (dice: Dice) => Move[];
 
 const CLOCKS = ['skew', 'drift'];
-/** It is no fault, so no aim lists it. */
+/** A traffic spike is not a fault, so it is allowed although `Aim.actions` never lists it. */
 const RUSH = 'spike';
 
 export function drawMoves(aim: Aim, seed: number): Move[] {
   if (aim.actions.length === 0) return [];
   const schedules = aim.hasStorms && seed % 2 === 0 ? STORMS : schedulesOf(aim);
-  // The schedules are dealt like cards, so that a few seeds have them all.
+  // Schedules are drawn without replacement, so that a few consecutive seeds cover all of them.
   const turn = Math.abs(aim.hasStorms ? (seed - 1) >> 1 : seed - 1);
   const deck = new Dice(aim, Math.floor(turn / schedules.length), 'search/schedules').shuffled(schedules);
   return onlyOf(aim, deck[turn % deck.length](new Dice(aim, seed)));
 }
 
-/** Those of a seed without a storm. One that is there twice comes twice as often. */
+/** The applicable schedules for a seed without a storm. One that is listed twice is drawn twice as often. */
 function schedulesOf({ actions, hasStorms, nodes, rushOf }: Aim): Schedule[] {
   const has = (...some: string[]): boolean => some.some((action) => actions.includes(action));
   const rows: [boolean, ...Schedule[]][] = [
@@ -47,7 +50,7 @@ function schedulesOf({ actions, hasStorms, nodes, rushOf }: Aim): Schedule[] {
   return rows.flatMap(([fits, ...schedules]) => (fits ? schedules : []));
 }
 
-/** Leaves out the moves whose action the aim lacks. The next move takes over their wait and their nodes. */
+/** Drops the moves whose action is not allowed. The next move inherits their wait and their nodes. */
 function onlyOf({ actions }: Aim, moves: readonly Move[]): Move[] {
   let gone: Move | undefined;
   return moves.flatMap((own) => {
@@ -74,7 +77,7 @@ function anyFault(dice: Dice): Move {
   return dice.move(action, target, forMs, { at: dice.pick(['any', 'cued']) });
 }
 
-/** Faults at any time. Some hit all links of a node, or crash all nodes as a power cut does. */
+/** Faults at random times. Some hit all links of a node, or crash all nodes as a power cut does. */
 function scattered(dice: Dice): Move[] {
   const { maxFaults, fromUs, untilUs } = dice.aim;
   const times = Array.from({ length: 1 + dice.below(maxFaults) }, () =>
@@ -98,7 +101,7 @@ function outage(dice: Dice): Move[] {
   return move.action in ARGS && !dice.store ? onAllLinks(dice, move) : [move];
 }
 
-/** One early fault, or a power cut. The calm after it shows whether the nodes serve again. */
+/** One early fault, or a power cut. The fault-free time after it shows whether the nodes recover. */
 function early(dice: Dice): Move[] {
   const when = { afterMs: dice.ms(400, 900), forMs: dice.pick([BLINK_MS, 300, 800]) };
   if (!dice.aim.actions.includes('crash') || dice.below(3) === 0)
@@ -126,7 +129,10 @@ const MOMENTS: readonly Cue[] = [
   'message',
 ];
 
-/** Just after a node has done something, it crashes, stops or is cut off. Or all crash, or what it has sent is lost too. */
+/**
+ * Crashes, pauses or partitions a node just after it has acted. A crash may take all nodes with it, or come with a
+ * partition that loses what the node has just sent.
+ */
 function worstMoments(dice: Dice): Move[] {
   const { actions, maxFaults } = dice.aim;
   const possible = ['crash', 'crash', 'crash', 'crash', 'pause', 'partition'].filter((one) =>
@@ -146,8 +152,8 @@ function worstMoments(dice: Dice): Move[] {
 const LATE_MS = [150, 350, 600, 900, 1_200, 1_200, 1_600, 2_200, 3_200, 5_200];
 
 /**
- * A few messages come very late, and all else is calm: other requests without an answer would hide one that counts twice.
- * Sometimes a node restarts before they arrive.
+ * Delays a few messages for a long time, with few other faults: other unanswered requests would mask one that is
+ * applied twice. Sometimes a node restarts before the messages arrive.
  */
 function lateMessages(dice: Dice): Move[] {
   const other = dice.store ?? '$1';
@@ -168,7 +174,7 @@ function lateMessages(dice: Dice): Move[] {
 const SKEWS_MS = [-4_000, -2_000, -500, -100, 100, 500, 1_000];
 const DRIFTS = [0.5, 0.8, 1.25, 2];
 
-/** Some clocks are shifted or drift, while the usual faults go on. */
+/** Skews or drifts some clocks, in addition to random faults. */
 function wrongClocks(dice: Dice): Move[] {
   const clocks = dice.aim.nodes.slice(dice.below(dice.aim.nodes.length)).map((_, place) => {
     const [action, value] =
@@ -181,7 +187,7 @@ function wrongClocks(dice: Dice): Move[] {
     : [...clocks, ...scattered(dice)];
 }
 
-/** A clock shows the same time twice: for two requests, and at two starts, as on a machine whose clock has no battery. */
+/** Makes a clock repeat a timestamp: for two requests, or at two starts, as on a machine without a clock battery. */
 function sameClockAgain(dice: Dice): Move[] {
   const skew = (more: Partial<Move>): Move =>
     dice.move('skew', '$0', lengthMs(dice), { at: 'same', args: [-dice.aim.untilUs], ...more });
@@ -199,7 +205,7 @@ function sameClockAgain(dice: Dice): Move[] {
   );
 }
 
-/** The most requests that the clients can send, and many restarts: a few random bits then come twice. */
+/** Maximum traffic and many restarts, to provoke collisions between values that have too few random bits. */
 function rush(dice: Dice): Move[] {
   return [
     dice.move(RUSH, dice.aim.rushOf ?? '', lengthMs(dice), { args: [50] }),
@@ -211,8 +217,8 @@ function rush(dice: Dice): Move[] {
 }
 
 /**
- * Short stretches of the moves, the shortest and latest first. Without the others they hit other nodes at other times,
- * and still the leader. Plain inputs could not follow it.
+ * Short slices of the moves as candidates for shrinking, shortest and latest first. On their own they hit other nodes
+ * at other times, but still find the leader, which fixed inputs could not do.
  */
 export function* stretchesOf(moves: readonly Move[]): Generator<Move[]> {
   for (const size of [1, 2, 3, 5].filter((one) => one < moves.length)) {

@@ -1,4 +1,7 @@
-/** Detects the outcomes that a lab declares as data. The detector checks a run after each of its events. */
+/**
+ * Detects the outcomes that a search looks for: an invariant violation, a number of nodes in some state, or a metric
+ * that crosses a threshold. Labs declare them as data.
+ */
 import type { Model } from '../../kernel/model';
 import type { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
@@ -7,15 +10,15 @@ import { DERIVED } from '../metrics/metrics-of';
 
 /** Observes one run. Both functions return the time at which the outcome first occurred, or −1. */
 export interface Detector {
-  /** Only a change of a mode or a broken invariant can cause the outcome. */
+  /** Set when only a state transition or an invariant violation can cause the outcome. */
   atChanges?: true;
-  /** Called after each event, or after each such change. */
+  /** Called after each event or, with `atChanges`, after each such change. */
   look: (sim: Simulation) => number;
   /** Called at the end of the run, because the last event may be some time ago. */
   end: (untilUs: number) => number;
 }
 
-/** A run with more events than this is given up, because some faults cause too much work. */
+/** A run is abandoned after this many events, because some faults cause too much work. */
 const MOST_EVENTS = 1_000_000;
 
 /** Runs until the outcome first occurs. @returns its time, or −1 */
@@ -37,8 +40,9 @@ const NEVER = (): number => -1;
 const STEP_US = 100_000;
 
 /**
- * The problem with an outcome for a model, in a sentence, or null.
+ * Validates an outcome against a model.
  * @param invariantIds ids of the invariants of the lab
+ * @returns an error message, or null
  */
 export function outcomeProblem(
   { id, when }: Outcome,
@@ -104,7 +108,7 @@ function invariantDetector(model: Model, id: string): Detector {
 function stateDetector(members: readonly number[], mode: string, atLeast: number): Detector {
   let changes = -1;
   const look = ({ happenings, world }: Simulation): number => {
-    // A node that stops leaves its mode, but no node enters one.
+    // Only a transition can raise the count: a node that stops leaves its state, but enters none.
     if (happenings.stateChanges === changes) return -1;
     changes = happenings.stateChanges;
     let count = 0;

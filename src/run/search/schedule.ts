@@ -1,4 +1,4 @@
-/** Random schedules of faults: the possible faults of a system, and a selection for each seed. */
+/** Generates random fault schedules: lists the possible faults of a system, and draws some of them for each seed. */
 import { unaffectedBy } from '../../kernel/contract';
 import { ACTIONS, type ActionName, type Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
@@ -14,15 +14,15 @@ interface Fault {
 }
 
 /**
- * The possible faults of a system in groups, so that a large number of links does not displace faults of the few
- * nodes.
+ * The possible faults of a system, grouped by family. A family is drawn first, so that faults of the many links do not
+ * crowd out those of the few nodes.
  */
 export type FaultMenu = readonly (readonly Fault[])[];
 
 /** The rules by which faults are drawn. */
 export interface ScheduleRules {
   untilUs: number;
-  /** The most faults of a schedule. It may have none. */
+  /** The maximum number of faults in a schedule. A schedule may also be empty. */
   maxFaults: number;
   /** Every fault ends before the last fifth of the run. */
   healed: boolean;

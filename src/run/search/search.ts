@@ -1,6 +1,6 @@
 /**
- * Searches runs of many seeds with random faults for an outcome. This is *Find a failure* on the page and the command
- * line.
+ * Searches for an outcome by running many seeds with random faults. This implements *Find a failure* on the page and on
+ * the command line.
  */
 import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
@@ -74,7 +74,7 @@ export class Searcher {
     return atUs < 0 ? null : { seed, atUs, inputs };
   }
 
-  /** Tries seeds in order, up to the first hit. @param goOn called after each run; false ends the search */
+  /** Runs seeds in order, up to the first hit. @param shouldContinue called after each run; false ends the search */
   search(seeds: Seeds, goOn: () => boolean = () => true): Searched<Hit> {
     let tried = 0;
     while (tried < seeds.count) {

@@ -31,7 +31,7 @@ export function restOf({ from, step, count }: Seeds, tried: number): Seeds {
   return { from: from + tried * step, step, count: count - tried };
 }
 
-/** Assigns blocks of seeds and stores the results. */
+/** Hands out blocks of seeds to workers, and keeps the best result. */
 export class SeedBook<H extends { seed: number }> {
   /** Number of runs made so far, by all workers. */
   runs = 0;

@@ -1,13 +1,14 @@
 /**
- * Reduces the faults of a hit to the necessary ones, after Zeller and Hildebrandt, *Simplifying and Isolating
- * Failure-Inducing Input* (2002). The seed stays the same. After every step the outcome still occurs.
+ * Shrinks the faults of a search hit to those that are necessary, by delta debugging (Zeller and Hildebrandt,
+ * *Simplifying and Isolating Failure-Inducing Input*, 2002). The seed stays the same, and the outcome still occurs
+ * after every accepted simplification.
  */
 import { ACTIONS, parseSides, type ActionName, type Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { gridUs, valuesOf } from './schedule';
 import type { Hit, Searcher } from './search';
 
-/** The most runs for one hit. */
+/** The maximum number of runs spent on shrinking one hit. */
 const MOST_RUNS = 400;
 
 /**
@@ -21,7 +22,7 @@ const PASSES: readonly Pass[] = [withoutSome, shorter, milder, smaller, rounder]
 /** The first candidate of a round in which the outcome still occurs; null when there is none. */
 type Simpler = { hit: Hit; index: number } | null;
 
-/** Yields rounds of candidates. The caller makes their runs, in one thread or in several. */
+/** Yields rounds of candidates. The caller runs them, in one thread or several, and passes back the first that hits. */
 export function* shrinkRounds(
   found: Hit,
   grid: number,
@@ -73,7 +74,7 @@ export function shrunk(searcher: Searcher, found: Hit): Hit {
   }
 }
 
-/** Candidates without all, a half, a quarter … or one of the faults. */
+/** Candidates with all faults removed, then half of them, a quarter, and so on down to one. */
 function* withoutSome({ inputs }: Hit): Generator<readonly Input[]> {
   for (let size = inputs.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let from = 0; from < inputs.length; from += size) {
@@ -88,7 +89,7 @@ function withInput(inputs: readonly Input[], index: number, change: Partial<Inpu
     .sort((a, b) => a.atUs - b.atUs);
 }
 
-/** Candidates with one shorter clip: cut off at the hit, or reduced to its first or last half or three quarters. */
+/** Candidates with one shorter fault: cut off at the hit, or reduced to its first or last half or three quarters. */
 function* shorter({ inputs, atUs: hitUs }: Hit, grid: number): Generator<readonly Input[]> {
   for (const [index, { action, atUs, untilUs }] of inputs.entries()) {
     if (!ACTIONS[action as ActionName].lasts) continue;

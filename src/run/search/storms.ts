@@ -1,11 +1,14 @@
-/** Rounds of faults against a cluster that elects a leader. */
+/**
+ * Fault schedules that attack a cluster with leader election. A storm repeats one pattern of faults for many rounds. In
+ * targets, `$0` is the node that triggered the move's cue, or else the leader (see `Move`).
+ */
 import { US_PER_MS } from '../../kernel/time';
 import { allDuplicate, BLINK_MS, onAllLinks, othersCrash, type Dice, type Move } from './dice';
 
 const ROUNDS = 14;
 const rounds = (round: () => Move[]): Move[] => Array.from({ length: ROUNDS }, round).flat();
 
-/** A new partition twice a second, short crashes, and slow links all the while. */
+/** A new partition about twice a second, short crashes, and slow links throughout. */
 function churn(dice: Dice): Move[] {
   const slow = dice.aim.nodes.map(() =>
     dice.move('latency', '$0->$1', 7_000, { args: [dice.pick([50_000, 200_000, 400_000])] }),
@@ -45,7 +48,7 @@ function contest(dice: Dice): Move[] {
   ]);
 }
 
-/** What a candidate is told arrives a term later. */
+/** Messages to a candidate are delayed until a later term. */
 function lateVotes(dice: Dice): Move[] {
   return rounds(() => [
     ...onAllLinks(
@@ -60,8 +63,8 @@ function lateVotes(dice: Dice): Move[] {
 }
 
 /**
- * No side has a majority for a while, so the leader piles up work that will be undone. Its successor soon crashes, and
- * old answers arrive when the first may lead again.
+ * No side has a majority for a while, so the leader accumulates work that will be rolled back. Its successor soon
+ * crashes, and delayed responses arrive when the first leader may be leading again.
  */
 function lateAnswers(dice: Dice): Move[] {
   const half = dice.aim.nodes.length >> 1;
@@ -80,7 +83,7 @@ function lateAnswers(dice: Dice): Move[] {
   });
 }
 
-/** Leaders are cut off in turns: one at once, and the next when it has just caught up on the work of earlier ones. */
+/** Leaders are cut off alternately: one immediately, and one just after it has caught up on its predecessors' work. */
 function seesaw(dice: Dice): Move[] {
   return rounds(() =>
     [dice.ms(40, 160), 0].map((afterMs) =>
@@ -93,8 +96,8 @@ function seesaw(dice: Dice): Move[] {
 }
 
 /**
- * A candidate reaches only some of the nodes, so a rival stands in its term. Before the rival asks, the voters restart, or
- * the winner does. In half of the runs most messages come twice.
+ * A candidate reaches only some of the nodes, so a rival campaigns in the same term. The voters or the winner restart
+ * before the rival requests votes. In half of the runs most messages are duplicated.
  */
 export function rivals(dice: Dice): Move[] {
   const half = dice.aim.nodes.length >> 1;
@@ -118,12 +121,12 @@ export function rivals(dice: Dice): Move[] {
   ];
 }
 
-/** A paused node would keep the requests for votes that are under way, so the pause begins when the cut has taken them. */
+/** A paused node would queue vote requests in flight, so the pause begins once the partition has dropped them. */
 const ARRIVAL_MS = 40;
 
 /**
- * A candidate wins while some nodes are away, and restarts before they stand in the same term. Then a power cut starts the
- * next election.
+ * A candidate wins while some nodes are paused, and restarts before they campaign in the same term. Then a power cut
+ * starts the next election.
  */
 export function forgottenWin(dice: Dice): Move[] {
   const half = dice.aim.nodes.length >> 1;
@@ -145,15 +148,15 @@ export function forgottenWin(dice: Dice): Move[] {
   });
 }
 
-/** Most messages come twice. Later the sender of a burst restarts, perhaps between the two copies of a request. */
+/** Most messages are duplicated. Later the sender of a broadcast restarts, perhaps between two copies of a request. */
 export function doubled(dice: Dice): Move[] {
   const crash = (restMs: number): Move => dice.move('crash', '$0', 1, { restMs, cue: 'burst' });
   return [...allDuplicate(dice), crash(dice.ms(1_000, 3_500)), ...rounds(() => [crash(dice.ms(700, 1_000))])];
 }
 
 /**
- * A follower is down during an election, and then completes the new leader's majority. It restarts, and meets first the
- * old leader, and then the node that it stood in for.
+ * A follower is down during an election, and then completes the new leader's majority. It restarts, and is then
+ * connected first to the old leader, and then to the node whose place in the majority it took.
  */
 export function missedElection(dice: Dice): Move[] {
   const places = dice.aim.nodes.map((_, place) => `$${place}`);
@@ -172,7 +175,7 @@ export function missedElection(dice: Dice): Move[] {
   });
 }
 
-/** The first leader is gone for good. */
+/** The first leader fails for seven seconds. */
 export function lostLeader(dice: Dice): Move[] {
   const action = dice.pick(['crash', 'pause', 'partition'].filter((one) => dice.aim.actions.includes(one)));
   const target = action === 'partition' ? dice.sides(1) : '$0';
@@ -180,8 +183,8 @@ export function lostLeader(dice: Dice): Move[] {
 }
 
 /**
- * A leader is cut off while its clock is set back or runs slowly, so its lease seems to last. Or the clocks of the others
- * are set back, and each of them is alone for a while.
+ * A leader is cut off while its clock is set back or runs slowly, so it believes that its lease is still valid. Or the
+ * other nodes' clocks are set back, and each of them is isolated for a while.
  */
 export function slowLeader(dice: Dice): Move[] {
   const places = dice.aim.nodes.map((_, place) => `$${place}`);

@@ -1,4 +1,4 @@
-/** Compares two runs: the first event that differs, and the first one that is not an input. */
+/** Finds where two runs diverge, by replaying both in lockstep and comparing a hash of each event. */
 import type { Input } from '../../kernel/input';
 import { createTraceHash } from '../../kernel/hash';
 import type { Model } from '../../kernel/model';
@@ -8,7 +8,7 @@ import { copyWorld } from '../../kernel/world';
 import type { Checkpoint } from '../history/checkpoints';
 import { describe } from '../words';
 
-/** One event of each of two runs, in words; null for a run that has no event at that time. */
+/** Descriptions of the event in each run; null for a run that has no event at that time. */
 export interface DifferingEvents {
   atUs: number;
   here: string | null;
@@ -29,14 +29,14 @@ const MOST_EVENTS = 500_000;
 /** Number of events between two checks of the clock. */
 const SLICE_EVENTS = 500;
 
-/** One of two runs that are compared: its data, and the place where the comparison begins. */
+/** One of the two runs to compare, with the checkpoint at which the comparison begins. */
 export interface Course {
   model: Model;
   from: Checkpoint;
   inputs: readonly Input[];
 }
 
-/** A run, one event at a time. */
+/** Replays a run one event at a time. */
 class Follower {
   readonly sim: Simulation;
   private readonly model: Model;
@@ -70,7 +70,7 @@ class Follower {
     return true;
   }
 
-  /** The last event in words. */
+  /** A description of the last event. */
   get words(): string | null {
     if (this.atUs === Infinity) return null;
     for (let i = 0; i < entryCount(this.recorder); i++) {
@@ -88,8 +88,8 @@ export interface Comparison {
 }
 
 /**
- * Begins to compare two runs that are equal up to their starting points. @param untilUs the time that both runs have
- * reached
+ * Starts comparing two runs that are identical up to their checkpoints.
+ * @param untilUs the time that both runs have reached
  */
 export function compareRuns(here: Course, there: Course, untilUs: number): Comparison {
   const a = new Follower(here);

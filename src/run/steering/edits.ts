@@ -1,6 +1,7 @@
 /**
- * Changes of the input log by the user: clips are moved, stretched, copied, muted and deleted; branches are renamed
- * and deleted; moments are bookmarked. Each change returns a new log and leaves the old one unchanged.
+ * The user's edits of the input log: moving, resizing, copying, muting and deleting clips (inputs on the timeline),
+ * renaming and deleting branches, and bookmarking moments. Each edit returns a new log and leaves the old one
+ * unchanged.
  */
 import { actionSpec, type Input } from '../../kernel/input';
 import { firstDifferenceUs } from '../history/difference';
@@ -29,7 +30,7 @@ export type LogEdit =
   | { kind: 'unmark'; id: string };
 
 const TITLE_LENGTH = 60;
-/** Greatest length of a bookmark's note. */
+/** The maximum length of a bookmark's note. */
 const NOTE_LENGTH = 200;
 
 /** Returns the log with an edit. @throws EditProblem when the edit is impossible */
@@ -69,10 +70,7 @@ export function editLog(log: InputLog, edit: LogEdit): InputLog {
   }
 }
 
-/**
- * Returns the log with other inputs in the current branch. The part that it shares with other branches may become
- * shorter.
- */
+/** Returns the log with changed inputs in the current branch. Fork points move earlier if the change precedes them. */
 function changeInputs(
   log: InputLog,
   change: (inputs: readonly Input[]) => readonly Input[],

@@ -1,4 +1,4 @@
-/** Replaces the log of a session by a changed one. What is known of its unchanged parts stays valid. */
+/** Gives a session an edited input log, keeping the checkpoints and marks that the edit does not invalidate. */
 import { firstDifferenceUs, sameInput } from '../history/difference';
 import type { InputLog } from '../history/log';
 import { marksBefore } from '../history/marks';
@@ -6,7 +6,7 @@ import type { Session } from '../session';
 import type { Known } from '../history/set-aside';
 
 /**
- * When the change affects events that have already happened, the run goes back to the time before it.
+ * If the edit affects events that have already happened, the session rewinds to before the first difference.
  * @returns the previous time of the playhead, so that the caller can run on to it
  * @throws Error when the log has no current branch
  */
@@ -20,8 +20,8 @@ export function adopt(session: Session, log: InputLog): number {
 }
 
 /**
- * For each branch of a changed log, the known data of the same branch, or of the branch that agrees with it for the
- * longest time.
+ * For each branch of the edited log, the part of its cache that is still valid. A new branch inherits from the old
+ * branch that agrees with it for longest.
  */
 function inherit(before: InputLog, after: InputLog, known: ReadonlyMap<string, Known>): Map<string, Known> {
   const found = new Map<string, Known>();
@@ -39,7 +39,7 @@ function inherit(before: InputLog, after: InputLog, known: ReadonlyMap<string, K
   return found;
 }
 
-/** Ids of the inputs of a log that the other log lacks or has in another form. */
+/** Ids of the inputs that the edit has removed or changed. */
 function changedInputs(before: InputLog, after: InputLog): string[] {
   const rest = after.branches.flatMap(({ inputs }) => inputs);
   return before.branches
@@ -48,7 +48,7 @@ function changedInputs(before: InputLog, after: InputLog): string[] {
     .map(({ id }) => id);
 }
 
-/** A changed log in which each branch has run at least as far as before. */
+/** The edited log, with each branch's head at least as late as it was before. */
 function withHeads(before: InputLog, after: InputLog): InputLog {
   const heads = new Map(before.branches.map(({ id, headUs }) => [id, headUs]));
   const branches = after.branches.map((branch) => ({

@@ -1,10 +1,13 @@
-/** An input that happens now, in the words of the command line. A role may stand in place of a node. */
+/**
+ * Parses a user action typed in the command line's input syntax, to be performed now. A role, such as "the leader", may
+ * be used in place of a node id.
+ */
 import type { SimNode } from '../../kernel/world';
 import { readInput, readValue } from '../../scenario/typed-input';
 import { viewOfSummary } from '../cards/summaries';
 import type { Act, Session } from '../session';
 
-/** `isVacant`: nobody has the role now, which may change soon. */
+/** `isVacant`: no node has the role right now, so a retry may succeed. */
 export type TypedAct = { ok: true; value: Act } | { ok: false; problem: string; isVacant?: true };
 
 const LONGEST = 400;
@@ -36,12 +39,12 @@ export function typedAct(session: Session, typed: string): TypedAct {
   };
 }
 
-/** A sentence quotes what was given, and not what was made of it. */
+/** Makes an error message quote what the user typed, not the rewritten text that was parsed. */
 function requoted(quote: string, text: string, given: string): string {
   return text.startsWith(quote.slice(1, -1)) ? `"${given}"` : quote;
 }
 
-/** Puts nodes in place of roles. A node that has the name of a role is meant itself. */
+/** Replaces roles with node ids. If a node or group is named like a role, that name takes precedence. */
 function withNodes(session: Session, words: string): string | { vacant: string } {
   const { model } = session;
   const vacant: string[] = [];
@@ -55,12 +58,12 @@ function withNodes(session: Session, words: string): string | { vacant: string }
   return vacant.length > 0 ? { vacant: vacant[0] } : replaced;
 }
 
-/** The value of a knob and the text of an action are no targets. */
+/** Whether the next word is a knob's name or value, or the argument of `do`, and so not a role. */
 function isArgument(before: string): boolean {
   return /(?:^|\s)(?:set|do)\s+\S+\s|\w\.$/i.test(before);
 }
 
-/** Of two nodes that believe that they lead, the one that began later. */
+/** The leader. If several nodes believe that they lead, the one whose state changed last. */
 function leaderOf({ sim, playheadUs, marks }: Session): SimNode | undefined {
   const changed = ({ id }: SimNode): number =>
     marks.findLastIndex(

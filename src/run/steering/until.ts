@@ -1,4 +1,4 @@
-/** Runs until something happens: a time is reached, an event occurs, or a chart passes a value. */
+/** Implements "run until": advances a session until a time is reached, an event occurs, or a metric crosses a value. */
 import type { CallTimer } from '../../kernel/events';
 import type { StateChange } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
@@ -13,8 +13,8 @@ import type { Session } from '../session';
 import { describe } from '../words';
 
 /**
- * Kinds of events that the user can wait for: a change of state, a lost message, a refused request, a call that is
- * given up, a node that stops or starts, an input.
+ * The types of event that the user can wait for: a state transition, a lost message, a rejected request, a call that
+ * times out, a node that stops or starts, an input.
  */
 export type Awaited = 'mode' | 'loss' | 'refusal' | 'timeout' | 'life' | 'input';
 
@@ -22,12 +22,12 @@ export type Awaited = 'mode' | 'loss' | 'refusal' | 'timeout' | 'life' | 'input'
 export type Until =
   | { kind: 'time'; us: number }
   | { kind: 'event'; what: Awaited }
-  /** A machine of a node enters a mode. `machine` is null for any machine of the node. */
+  /** A node's state machine enters the state `mode`. `machine` is null for any of the node's machines. */
   | { kind: 'mode'; node: string; machine: string | null; mode: string }
   | { kind: 'message'; node: string }
-  /** The next meaningful event. With a `node`, messages to this node are meaningful, too. */
+  /** See `Session.stepMeaningful`. With a `node`, messages to that node count too. */
   | { kind: 'meaningful'; node: string | null }
-  /** A promise breaks; any promise when `invariant` is null. */
+  /** An invariant is violated; any invariant when `invariant` is null. */
   | { kind: 'broken'; invariant: string | null }
   /** A gauge is above a value, now or after an event. */
   | { kind: 'gauge'; gauge: string; above: number }
@@ -36,10 +36,10 @@ export type Until =
   /** A signal of the last whole second passes a value. */
   | { kind: 'signal'; figure: SignalFigure; scope: SignalScope; above: boolean; value: number };
 
-/** The state of the search. */
+/** `going`: not finished yet. `there`: the condition was met. `missed`: it was not met within the time limit. */
 export type Progress =
   | { state: 'going' }
-  /** The event that ended the search, in words; empty when only a time was reached. */
+  /** `says` describes the event or reading that met the condition. It may be empty. */
   | { state: 'there'; says: string }
   | { state: 'missed' };
 
@@ -52,16 +52,13 @@ const STEPS = 1_000;
 const GOING: Progress = { state: 'going' };
 const MISSED: Progress = { state: 'missed' };
 
-/** A run that continues until a condition is true. */
+/** A resumable task that advances a session until a condition is met. */
 export interface Journey {
   /** Continues for about this many milliseconds. */
   goOn(budgetMs: number, clockMs: () => number): Progress;
 }
 
-/**
- * Starts from the current moment of a session. @param limitUs the simulated time at which the search ends without a
- * result
- */
+/** Creates the task, which starts at the session's playhead. @param limitUs the simulated time at which it gives up */
 export function setOut(session: Session, until: Until, limitUs: number): Journey {
   if (until.kind === 'time') return toTime(session, until.us);
   if (until.kind === 'meaningful') return toMeaningful(session, until.node, limitUs);
@@ -127,7 +124,7 @@ function toEvent(session: Session, until: EventUntil, limitUs: number): Journey 
   };
 }
 
-/** The first entry of the last event, if it is one of the events that the user waits for. */
+/** The first trace entry of the latest event that matches `wanted`, or null. */
 function newEntry(
   recorder: Recorder,
   event: number,

@@ -1,4 +1,7 @@
-/** One event in words, for kinds that tell no steps of their own. Ids stand in braces. */
+/**
+ * Narrates a single event. It uses the protocol steps that the node reported, or else generic sentences. Node ids are
+ * in braces, and later become links.
+ */
 import { seeksCase } from '../../kernel/invariant';
 import type { StateChange } from '../../kernel/contract';
 import type { CallTimer, NextEvent } from '../../kernel/events';
@@ -13,7 +16,7 @@ import { describe, DROP_WORDS, ownEventWords } from '../words';
 import { arrivalWords, letterOf } from './letters';
 import type { Heard } from './scout';
 
-/** What an event begins with, as a clause. */
+/** A clause for what triggers an event: an input, a message, a timer or completed work. */
 export function triggerWords(model: Model, trigger: NonNullable<NextEvent>): string {
   if (trigger.kind === 'input')
     return `the run reaches ${seeksCase(model) ? 'this' : 'what you did'}: ${actionOf(model, trigger)}`;
@@ -25,18 +28,18 @@ export function triggerWords(model: Model, trigger: NonNullable<NextEvent>): str
 /** Kinds of effects, the most important one first. */
 const EFFECTS: readonly TraceEntry['kind'][] = ['mode', 'node', 'drop', 'log', 'send'];
 
-/** The sentences of an event: its own steps, or else what it began with and its most important effect. */
+/** The sentences for an event: its protocol steps, or else its trigger and its most important effect. */
 export function eventWords(model: Model, heard: Heard): string[] {
   const { trigger, steps, entries } = heard;
   const broken = entries.filter(({ kind }) => kind === 'invariant').map((one) => entryWords(model, one));
-  // A restart has steps for many cases. The first case stands for all.
+  // A restart reports steps for many operations. Only those of the first one are narrated.
   const first = steps.find(({ of }) => of !== undefined)?.of;
   const own = steps.flatMap(({ says, of }) => (of === undefined || of === first ? [says] : []));
-  // The step of an action says itself what was done.
+  // The protocol step of a `do` action already says what was done.
   if (trigger.kind === 'input' && (trigger.input.action !== 'do' || own.length === 0))
     return [actionOf(model, trigger), ...own, ...broken];
   if (own.length > 0) return [...own, ...broken];
-  // A lost message did not arrive.
+  // A lost message never arrived, so there is no arrival to narrate.
   if (entries.at(0)?.kind === 'drop') return [entryWords(model, entries[0])];
   const began =
     trigger.kind === 'deliver'
@@ -56,7 +59,7 @@ function actionOf(model: Model, { input, ends }: Pick<Edge, 'input' | 'ends'>): 
   return parts.map(({ text, link }) => (link ? `{${text}}` : unlinked(text))).join('');
 }
 
-/** A machine that stays in its state has nothing to tell. */
+/** False for a self-transition of a state machine, which is not worth narrating. */
 function isNews({ kind, subject }: TraceEntry): boolean {
   if (kind !== 'mode') return true;
   const { from, to } = (subject as { change: StateChange }).change;

@@ -1,4 +1,9 @@
-/** Steps through a run, and tells each step with the one that comes next. */
+/**
+ * Implements the step buttons: moves a session from one protocol step to the next or previous one, and narrates the
+ * step along with a preview of the next.
+ * Where many operations run at once, stepping follows one of them. `follows` is its name, such as `trip 42`, or null
+ * for none, or `TRAIL` for the events that led to a failure of the user's own code.
+ */
 import type { NextEvent } from '../../kernel/events';
 import type { Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
@@ -12,13 +17,13 @@ import { Scout, type Heard } from './scout';
 import { stopAfter, stopOfNotice, stopUpTo, type Stop } from './stops';
 import { TRAIL, type NextStep, type StepSize, type NarratedStep } from './narrated-step';
 
-/** A step of the protocol, and the number of events after which the run stands at it. */
+/** A narrated protocol step, and the event count to which the session seeks to show it. */
 export interface Landing {
   narration: NarratedStep;
   events: number;
 }
 
-/** Goes to the next step of the protocol. Null when there is none: the run then stays where it is. */
+/** Moves to the next protocol step. If there is none, returns null and does not move. */
 export function stepOn(session: Session, follows: string | null): NarratedStep | null {
   const { events } = session.sim.world;
   const ahead = trailStep(session, follows, (trail) => trail.find((event) => event > events));
@@ -27,7 +32,7 @@ export function stepOn(session: Session, follows: string | null): NarratedStep |
   return stop && land(session, landingAt(session, stop));
 }
 
-/** Goes back to the last step of the protocol, or to the start. Null at the start. */
+/** Moves to the previous protocol step, or to the start. Returns null if already at the start. */
 export function stepBack(session: Session, followed: string | null): NarratedStep | null {
   const { events, nowUs } = session.sim.world;
   if (events === 0) return null;
@@ -42,7 +47,7 @@ export function stepBack(session: Session, followed: string | null): NarratedSte
   }
 }
 
-/** Goes to the step in which the system first notices what was done at a time. Null when it takes no step. */
+/** Moves to the step in which the system first reacts to the input at `atUs`. Returns null if it takes no step. */
 export function stepThrough(session: Session, atUs: number): NarratedStep | null {
   const { events } = session.sim.world;
   const us = session.playheadUs;
@@ -52,13 +57,13 @@ export function stepThrough(session: Session, atUs: number): NarratedStep | null
   return stop && land(session, landingAt(session, stop));
 }
 
-/** Stands at the last step up to the playhead, with the next letter on its wire. The run does not go back for it. */
+/** Narrates the latest step, and advances until the next step's message is in flight. It never rewinds. */
 export function stepHere(session: Session, follows: string | null): NarratedStep {
   const { events } = session.sim.world;
   return land(session, landingAt(session, stopUpTo(session, events, offTrail(follows)), events));
 }
 
-/** Tells the last step up to the playhead. It does not move the run. */
+/** Narrates the latest step at or before the playhead, without moving the session. */
 export function narrateStep(session: Session, size: StepSize, follows: string | null): NarratedStep {
   const { model, sim } = session;
   const { events } = sim.world;
@@ -69,7 +74,7 @@ export function narrateStep(session: Session, size: StepSize, follows: string | 
     return landingAt(session, stopUpTo(session, events, offTrail(follows)), events, true).narration;
   const heard = events === 0 ? null : new Scout(session, events - 1).next();
   let next = nextOf(model, sim.peek());
-  // At a failure and its cause, the letter that happens to come next would be taken for the one that matters.
+  // At a failure or its cause, hide the next message: the user would mistake it for the one that matters.
   if (next && forCases.parts?.isKeyEvent(forCases.parts.foundIn(session), events))
     next = { ...next, letter: null, node: null };
   return { size, event: events, parts: partsOf(model, heard), nodes: nodesOf(model, heard), follows, next };
@@ -77,7 +82,7 @@ export function narrateStep(session: Session, size: StepSize, follows: string | 
 
 const offTrail = (follows: string | null): string | null => (follows === TRAIL ? null : follows);
 
-/** The step at the chosen event of the trail to a failure, if there is one. */
+/** The step at the event that `choose` picks from the trail to a failure, if there is one. */
 function trailStep(
   session: Session,
   follows: string | null,
@@ -89,10 +94,10 @@ function trailStep(
 }
 
 /**
- * The run stands after the step, and as much later as the next message needs to get on its wire. At the end of a case
- * it does not run ahead to the next one.
- * @param passed this many events have happened: the run does not go back, and none of them comes next
- * @param stays nor does the run go on
+ * Decides where the session pauses for a step: after the step's event, or later if that is needed for the next step's
+ * message to be in flight. At the end of an operation it does not run ahead to the next one.
+ * @param passed the number of events already handled; the session does not rewind, and the next step comes after them
+ * @param stays if true, the session does not advance either
  */
 function landingAt(session: Session, stop: Stop | null, passed = 0, stays = false): Landing {
   const { model } = session;
@@ -104,7 +109,7 @@ function landingAt(session: Session, stop: Stop | null, passed = 0, stays = fals
   const events = stays ? passed : Math.max(passed, hasEnded ? event : sent);
   const next = nextOf(model, trigger);
   const before = hasEnded ? `${of} is over. Then ` : leftWords(follows, caseOf(after));
-  // A message that has not left yet is on no wire.
+  // A message that has not been sent yet cannot be drawn on its link.
   const shown = next && {
     ...next,
     of: caseOf(after),
@@ -119,7 +124,7 @@ function caseOf(stop: Stop | null): string | undefined {
   return stop?.steps.find(({ of }) => of !== undefined)?.of;
 }
 
-/** Says so when the followed case is left for another one before its end. */
+/** The sentence for switching to another operation before the followed one has ended; otherwise empty. */
 function leftWords(follows: string | null, next: string | undefined): string {
   return follows === null || next === undefined || next === follows
     ? ''

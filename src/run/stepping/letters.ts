@@ -1,4 +1,7 @@
-/** A message as a letter: in the words of its protocol, or else in general ones. */
+/**
+ * Describes a message for stepping: the title and fields drawn on its link, and sentences for its sending and arrival.
+ * It uses the protocol's own wording if the sender's or receiver's kind has one, or else a generic one.
+ */
 import { CANCEL, type Message, type Status } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { Letter } from '../../kernel/steps';
@@ -6,11 +9,11 @@ import { MESSAGE_NAMES, reaches } from '../../nodes/serving/step-words';
 import { withArticle, spell } from '../../scenario/wording';
 
 const MOST_FIELDS = 4;
-/** A longer text has no room on a wire. The bar of the message has it. */
+/** Longer values do not fit on a link. The message bar shows them in full. */
 const LONGEST_VALUE = 16;
 const LONGEST_TITLE = 20;
 
-/** The title of a reply, what its sender does with the request, and what its receiver gets. */
+/** For each reply status: its title, the verb for its sender, and the noun for what its receiver gets. */
 const REPLIES: Readonly<Record<Status, { title: string; does: string; arrives: string }>> = {
   completed: { title: 'Answer', does: 'answers', arrives: 'the answer' },
   degraded: { title: 'Fallback', does: 'gives a fallback for', arrives: 'a fallback' },
@@ -22,7 +25,7 @@ const REPLIES: Readonly<Record<Status, { title: string; does: string; arrives: s
   lost: { title: 'Lost', does: 'has lost', arrives: 'word of a lost request' },
 };
 
-/** The words of the sender's kind, and then those of the receiver's. */
+/** The step wording of the sender's kind, then that of the receiver's. */
 function wordsOfEnds({ nodes, nodeIndex }: Model, { from, to }: Message) {
   return [from, to].flatMap((id) => nodes[nodeIndex.get(id) ?? 0].kind.steps ?? []);
 }
@@ -42,7 +45,7 @@ function nameOf(model: Model, message: Message): string {
   return lists.find((names) => Object.hasOwn(names, type))?.[type] ?? spell(type);
 }
 
-/** The arrival of a message, as a clause. @param isPast it has arrived, and its receiver is the subject */
+/** A clause for the arrival of a message. @param isPast it has already arrived, so the receiver is the subject */
 export function arrivalWords(model: Model, message: Message, isPast: boolean): string {
   const { role, status, type, connection } = message;
   const [from, to] = [`{${message.from}}`, `{${message.to}}`];

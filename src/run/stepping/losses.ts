@@ -1,4 +1,4 @@
-/** The messages of a user's code that an event has lost, as a step. */
+/** Narrates, as a protocol step, the messages of the user's own code that were lost in an event. */
 import type { LostMessage } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import { unlinked, type ProtocolStep } from '../../kernel/steps';

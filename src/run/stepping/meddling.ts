@@ -1,4 +1,4 @@
-/** Drops, delays, duplicates or delivers a message in flight, and goes on stepping from there. */
+/** Lets the user drop, delay, duplicate or deliver a message in flight, and continue stepping from there. */
 import { parseMessageTarget, type Input } from '../../kernel/input';
 import type { Message } from '../../kernel/message';
 import { findInFlight, forEachInFlight, linkName, type InFlight } from '../../kernel/network';
@@ -12,10 +12,10 @@ import { letterOf } from './letters';
 import type { NarratedStep } from './narrated-step';
 
 /**
- * Acts on a message. The run then stands just after the input, or after the delivery that was asked for.
- * @param step the step at which the user stands; null for somebody who does not step
- * @returns the step that follows for somebody who steps
- * @throws EditProblem when the message is out of reach
+ * Applies an action to a message. The session ends up just after the input, or after the requested delivery.
+ * @param step the step that the user is viewing; null when the user is not stepping
+ * @returns the step to show next, or null when the user is not stepping
+ * @throws EditProblem when the message can no longer be intercepted
  */
 export function meddle(
   session: Session,
@@ -55,9 +55,9 @@ function goToInput(session: Session, { id }: Input): number {
 }
 
 /**
- * An input in the next microsecond would come too late. So it is put at the start of this one, and the events that
- * had happened in it happen again.
- * @returns the number of its event
+ * Acts on a message that arrives in the current microsecond, for which an input in the next one would be too late. The
+ * input is inserted at the start of this microsecond, whose events so far are then replayed.
+ * @returns the number of the input's event
  */
 function actInThisMicrosecond(session: Session, { action, target, args }: Act, message: Message): number {
   const atUs = session.playheadUs;
@@ -76,12 +76,12 @@ function actInThisMicrosecond(session: Session, { action, target, args }: Act, m
   session.seek(atUs - 1);
   const event = goToInput(session, input);
   session.seekEvent(Math.max(event, events + 1));
-  // The input cannot tell a message from its copy. If it hit the one that had arrived, the other arrives instead.
+  // An input cannot tell a message from its duplicate. If it hit the one already delivered, deliver the other.
   if (copiesDue(session, message) > stillDue) goToArrival(session, message);
   return event;
 }
 
-/** How often a message is still to arrive in this microsecond. */
+/** The number of copies of a message that are still due in this microsecond. */
 function copiesDue({ sim, playheadUs }: Session, { link, number }: Message): number {
   let count = 0;
   forEachInFlight(sim, (message, arrivesAtUs) => {
@@ -90,7 +90,7 @@ function copiesDue({ sim, playheadUs }: Session, { link, number }: Message): num
   return count;
 }
 
-/** Runs until a message that is due has arrived. It does not arrive at a node that is paused. */
+/** Runs until a message that is due now is delivered. @returns false if it is not, as when its receiver is paused */
 function goToArrival(session: Session, { link, number }: Message): boolean {
   for (let next; (next = session.sim.peek()) && next.atUs <= session.playheadUs;) {
     const arriving = next.kind === 'deliver' ? (next.subject as Message) : null;

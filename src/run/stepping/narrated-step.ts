@@ -1,20 +1,20 @@
-/** A step as the page shows it. Types only. */
+/** The data that the page shows for a step while the user steps through a run. */
 import type { Letter } from '../../kernel/steps';
 import type { NarrationPart } from '../narration/narration';
 
 /** The size of a step: one event, or up to the next event of the protocol that changes something. */
 export type StepSize = 'event' | 'protocol';
 
-/** A message in flight, with its words. */
+/** A message in flight, with the title and fields that are drawn on its link. */
 export interface LetterView extends Pick<Letter, 'title' | 'fields'> {
   from: string;
   to: string;
-  /** The index of its link, and its number there. */
+  /** The index of its link, and its sequence number on that link. */
   link: number;
   number: number;
 }
 
-/** What the next step will begin with. It does not give the outcome away. */
+/** A preview of the next step: its trigger, but not its outcome. */
 export interface NextStep {
   atUs: number;
   /** The node at which it happens; null for a fault that hits several. */
@@ -23,24 +23,26 @@ export interface NextStep {
   parts: readonly NarrationPart[];
   /** The message that will arrive; null for a timer, work or a fault. */
   letter: LetterView | null;
-  /** The case that it belongs to. */
+  /** The operation that it belongs to, such as `trip 42`. */
   of?: string;
 }
 
 export interface NarratedStep {
   size: StepSize;
-  /** The event that it tells; 0 at the start of the run. The playhead may be later, where the next message has left. */
+  /**
+   * The narrated event; 0 at the start of the run. The playhead may be later, so that the next message is in flight.
+   */
   event: number;
   parts: readonly NarrationPart[];
   /** The node at which it happened, and then the sender of its message. Empty for an input. */
   nodes?: readonly string[];
-  /** The case that it tells, also at the last step of that case. */
+  /** The operation that the step belongs to. Unlike `follows`, it is still set at the operation's last step. */
   of?: string;
-  /** The case that the next steps follow, such as `trip 42`; null for the next one that begins. */
+  /** The operation that further steps follow, such as `trip 42`; null to follow the next one that begins. */
   follows: string | null;
   /** Null when nothing more will happen. */
   next: NextStep | null;
 }
 
-/** The name of the way to a failure, among the cases that steps follow. */
+/** The value of `follows` while stepping along the events that led to a failure. */
 export const TRAIL = 'the failure';

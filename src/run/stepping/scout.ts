@@ -1,4 +1,7 @@
-/** A second run that goes ahead of the one on screen, or through its past, and listens to what its nodes tell. */
+/**
+ * A separate simulation that runs ahead of the session, or replays its past, and captures the protocol steps that nodes
+ * report in each event. The session does not move.
+ */
 import type { StateChart } from '../../kernel/contract';
 import type { NextEvent } from '../../kernel/events';
 import type { Simulation } from '../../kernel/simulation';
@@ -10,24 +13,24 @@ import { machinesOf } from '../cards/summaries';
 import { replayFrom, type Traced } from '../history/past';
 import { forCases } from '../for-cases';
 
-/** One event, and what was told in it. */
+/** One event, with the protocol steps and trace entries that it produced. */
 export interface Heard {
   event: number;
   trigger: NonNullable<NextEvent>;
   steps: readonly ProtocolStep[];
   entries: readonly TraceEntry[];
-  /** The modes of the machines that have moved, with their titles. */
+  /** The states, with their titles, of all state machines of the nodes that had a transition. */
   modes: StateChart['modes'];
 }
 
-/** An event with more entries loses its first ones. */
+/** The recorder's capacity. An event with more entries loses its first ones. */
 const ENTRIES = 1_024;
 
 export class Scout {
   private readonly sim: Simulation;
   private readonly recorder = createRecorder(ENTRIES);
 
-  /** Stands after this many events. */
+  /** Starts just after this many events. */
   constructor(traced: Traced, events: number) {
     const { world } = traced.sim;
     const from = world.events === events ? { events, world } : checkpointAtEvent(traced.kept, events);
@@ -35,7 +38,7 @@ export class Scout {
     this.sim.advance(Infinity, events - from.events);
   }
 
-  /** The event that will be heard next. */
+  /** The next event, without handling it. */
   peek(): NextEvent {
     return this.sim.peek();
   }

@@ -1,21 +1,27 @@
-/** Finds the events at which the step buttons stop. No search moves the run on screen. */
+/**
+ * Finds the events at which the step buttons stop, without moving the session. Where many operations run at once, a
+ * protocol step names its operation in `of`, and stepping follows one operation to its end.
+ */
 import type { ProtocolStep } from '../../kernel/steps';
 import { US_PER_S } from '../../kernel/time';
 import { checkpointAtEvent } from '../history/checkpoints';
 import type { Traced } from '../history/past';
 import { Scout, type Heard } from './scout';
 
-/** An event with those of its steps that are told, and the case that is followed after it. */
+/** An event to stop at, with only the steps to narrate, and the operation to follow afterwards. */
 export interface Stop extends Heard {
   follows: string | null;
 }
 
-/** The most events that one search reads. */
+/** The maximum number of events that one search reads. */
 const MOST_EVENTS = 100_000;
-/** A case that stays silent for so long is left for another one. A fault is noticed within this time, or not at all. */
+/**
+ * How long a search waits for the followed operation's next step, or for a reaction to a fault, before it settles for
+ * another stop.
+ */
 const PATIENCE_US = 10 * US_PER_S;
 
-/** An event as a stop for somebody who follows this case, or none; null when it is no stop. */
+/** The event as a stop while following the given operation, or none. Null if stepping passes over it. */
 function stopFor(heard: Heard, followed: string | null): Stop | null {
   const steps = heard.steps.filter(({ of }) => of === undefined || of === followed);
   const isStop =
@@ -25,7 +31,7 @@ function stopFor(heard: Heard, followed: string | null): Stop | null {
   return { ...heard, steps, follows: steps.some(({ ends }) => ends) ? null : followed };
 }
 
-/** The same for somebody who takes up the case of its first step that `fits`. */
+/** Like `stopFor`, but starts following the operation of the event's first major step that `fits`. */
 function stopTakingUp(heard: Heard, fits: (step: ProtocolStep) => boolean | undefined): Stop | null {
   const taken = heard.steps.find((step) => step.of !== undefined && !step.isMinor && fits(step));
   return stopFor(heard, taken?.of ?? null);
@@ -35,7 +41,7 @@ function anyStop(heard: Heard): Stop | null {
   return stopTakingUp(heard, () => true);
 }
 
-/** The first event after `events` that is `wanted`. When none comes in time, the first stop of any case. */
+/** The first stop after `events` that `wanted` accepts. If none comes in time, the first stop of any operation. */
 function firstStop(traced: Traced, events: number, wanted: (heard: Heard) => Stop | null): Stop | null {
   const scout = new Scout(traced, events);
   let other: Stop | null = null;
@@ -48,7 +54,7 @@ function firstStop(traced: Traced, events: number, wanted: (heard: Heard) => Sto
   return other;
 }
 
-/** The next stop of a case. Without a case, the next one that begins is taken up. */
+/** The next stop of the followed operation. If none is followed, that of the next operation to begin. */
 export function stopAfter(traced: Traced, events: number, follows: string | null): Stop | null {
   return firstStop(traced, events, (heard) =>
     follows === null
@@ -57,7 +63,10 @@ export function stopAfter(traced: Traced, events: number, follows: string | null
   );
 }
 
-/** The step in which the system first notices what was done after this many events, or else its first step. */
+/**
+ * The first stop after `events` at which the system notices a fault, or else the first stop of any operation. If the
+ * noticing step has `needsPast`, it is the first step of its operation instead.
+ */
 export function stopOfNotice(traced: Traced, events: number): Stop | null {
   const stop = firstStop(traced, events, (heard) =>
     heard.steps.some(({ notices }) => notices) ? stopTakingUp(heard, ({ notices }) => notices) : null,
@@ -69,13 +78,13 @@ export function stopOfNotice(traced: Traced, events: number): Stop | null {
   return lastStop(traced, stop.event, opening) ?? stop;
 }
 
-/** The last stop up to an event: one of this case, if it has one, and else any. */
+/** The last stop at or before an event: of the followed operation if it has one, or else of any. */
 export function stopUpTo(traced: Traced, event: number, follows: string | null): Stop | null {
   const own = follows === null ? null : lastStop(traced, event, (heard) => stopFor(heard, follows));
   return own ?? lastStop(traced, event, anyStop);
 }
 
-/** The last event up to this one that is `wanted`. */
+/** The last stop at or before an event that `wanted` accepts. It replays checkpoint intervals, latest first. */
 function lastStop(traced: Traced, event: number, wanted: (heard: Heard) => Stop | null): Stop | null {
   for (let last = event; last > 0 && event - last < MOST_EVENTS;) {
     const from = checkpointAtEvent(traced.kept, last - 1).events;

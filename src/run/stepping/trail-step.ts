@@ -1,4 +1,4 @@
-/** A step on the trail to a failure. */
+/** Narrates one step on the trail to a failure: the few events, chosen in `trail.ts`, that led to it. */
 import type { Session } from '../session';
 import { say } from '../narration/parts';
 import { nextOf, nodesOf, partsOf, type Landing } from './index';
@@ -6,7 +6,7 @@ import { Scout } from './scout';
 import { stopAfter } from './stops';
 import { TRAIL } from './narrated-step';
 
-/** The run stands just after this event: the next one of the trail may be seconds away. */
+/** The session pauses right after the event, because the next one on the trail may be seconds away. */
 export function onTrail(session: Session, trail: readonly number[], event: number): Landing {
   const { model } = session;
   const number = trail.indexOf(event) + 1;

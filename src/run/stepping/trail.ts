@@ -1,19 +1,22 @@
-/** The few events that led to a failure. From the failure, the step buttons go by these and pass over all others. */
+/**
+ * Selects the trail to a failure of the user's own code: the few events that led to it. When stepping starts at the
+ * failure, the step buttons visit only these.
+ */
 import type { TraceEntry } from '../../kernel/trace';
 import { foundIn, isKeyEvent, type FoundFailure } from '../history/found';
 import { PastTrace, type Traced } from '../history/past';
 import { blamedEntry, reasonsOf } from '../trace/reasons';
 import { TRAIL } from './narrated-step';
 
-/** So many causes in a row are followed from each event that took part. */
+/** The maximum length of the causal chain that is followed back from the failure and from each blamed event. */
 const MOST_CAUSES = 4;
 const MOST_FAULTS = 3;
 
 const known = new WeakMap<FoundFailure, number[]>();
 
 /**
- * The events in their order, for somebody who follows them, or who stands at the failure or at what is blamed for it.
- * Else none.
+ * The trail's event numbers, in order, if the user is following it, or is at the failure or at an event blamed for it.
+ * Otherwise empty.
  */
 export function trailFor(traced: Traced, follows: string | null): readonly number[] {
   const found = foundIn(traced);
@@ -35,7 +38,7 @@ function trailOf(past: PastTrace, found: FoundFailure): number[] {
   return [...new Set(events)].filter((event) => event > 0 && event <= found.event).sort((a, b) => a - b);
 }
 
-/** They end at a timer, and before the client that has asked: the arrival of its request tells that. */
+/** An event's chain of causes. It ends at a timer, and omits a client's timer: the request's arrival implies that. */
 function causesOf(past: PastTrace, event: number): number[] {
   const headOf = (one: number): TraceEntry | undefined => (one > 0 ? past.entriesOf(one)?.at(0) : undefined);
   const causes: number[] = [];
@@ -48,7 +51,10 @@ function causesOf(past: PastTrace, event: number): number[] {
   return causes;
 }
 
-/** Where no lost message explains it: the last faults, and the last start and change of role of each named node. */
+/**
+ * The fallback when no lost message explains the failure: the latest faults, and the latest lifecycle change and state
+ * transition of each node involved.
+ */
 function circumstances(past: PastTrace, { event, atUs, nodes }: FoundFailure): { event: number }[] {
   const { branch, marks } = past.traced;
   const last = (id: string, kind: string) =>

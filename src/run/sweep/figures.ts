@@ -1,4 +1,6 @@
-/** The figures of a run that are useful for a comparison with other runs: its signals, and the lines of its lab's charts. */
+/**
+ * The numbers by which a sweep compares runs: the standard signals, and one value for each line of the lab's charts.
+ */
 import type { SignalFigure } from '../../scenario/signal-figures';
 import { isLevel, type ChartSeries, type ChartSpec } from '../../scenario/types';
 import type { Signals } from '../metrics/signals';
@@ -15,14 +17,14 @@ export interface LineFigure {
   series: ChartSeries;
 }
 
-/** The statistic for a whole run, where the chart shows single values. */
+/** For a line that plots a gauge: the summary field that represents the whole run, and the suffix of its label. */
 const WHOLE = {
   last: { field: 'last', words: ', at the end' },
   highest: { field: 'mean', words: ', mean' },
   lowest: { field: 'mean', words: ', mean' },
 } as const;
 
-/** The figures of some charts. Lines of single members are left out, because members can differ between runs. */
+/** The figures of some charts. Per-member lines are left out, because a group's members can differ between runs. */
 export function figuresOf(charts: readonly ChartSpec[]): LineFigure[] {
   return charts.flatMap(({ title, unit, series }) =>
     series

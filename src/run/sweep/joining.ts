@@ -1,16 +1,19 @@
-/** Shards of a sweep: the marks in their lines, and the way to join them to the whole sweep. */
+/**
+ * Merges the outputs of a sharded sweep. Each shard writes one JSON line per run, tagged with the sweep's id and the
+ * run's number, so that foreign, duplicate and missing lines can be detected.
+ */
 import { murmur3 } from '../../kernel/hash';
 import { ENGINE_REVISION } from '../../scenario/revision';
 import { runCount, type SweepPlan } from './sweep-plan';
 import type { RunSummary } from '../metrics/view';
 
-/** A shard: its number, and the number of all shards. */
+/** Shard number `part` out of `of` shards. */
 export interface Shard {
   part: number;
   of: number;
 }
 
-/** The mark of a shard, which stands in each line beside the data of the run. */
+/** The tag that a shard adds to each line, beside the run's summary. */
 export interface ShardMark {
   /** The id of the sweep. All its shards have the same id; other sweeps and other versions have different ones. */
   id: string;
@@ -24,7 +27,7 @@ export interface ShardMark {
 /** A run as one line of a shard. */
 export type ShardLine = RunSummary & { sweep: ShardMark };
 
-/** The marks for the lines of a shard. @param run index of the run in the order of the sweep, from 0 */
+/** Returns a function that makes the tag for a run, given the run's index in the sweep, from 0. */
 export function markOf(plan: SweepPlan, { part, of }: Shard): (run: number) => ShardMark {
   const text = JSON.stringify([ENGINE_REVISION, plan]);
   const id = [1, 2].map((seed) => murmur3(text, seed).toString(16).padStart(8, '0')).join('');
@@ -53,7 +56,7 @@ function isShardLine(line: unknown): line is ShardLine {
   return whole && typeof id === 'string' && typeof shard === 'string' && /^\d+\/[1-9]\d*$/.test(shard);
 }
 
-/** The line as the whole sweep would have written it, without the mark. */
+/** The line as an unsharded sweep would have written it, without the tag. */
 export function wholeLine({ sweep: _, ...summary }: ShardLine): string {
   return JSON.stringify(summary);
 }
@@ -64,9 +67,9 @@ export class Joining<P extends { name: string }> {
   private readonly found = new Map<number, P>();
 
   /**
-   * Notes a line.
+   * Records a line.
    * @param place the position of the line, and the name of its file
-   * @returns the problem with the line, in a sentence, or null
+   * @returns an error message, or null
    */
   note(line: ShardLine | null, place: P): string | null {
     if (!line) return `A line is not of a shard of a sweep: ${place.name}.`;
@@ -81,7 +84,7 @@ export class Joining<P extends { name: string }> {
     return null;
   }
 
-  /** The missing lines at the end, in a sentence, or null. */
+  /** Called after the last line. @returns an error message if runs are missing, or null */
   problem(): string | null {
     if (!this.first) return 'There is no line in any of the files.';
     const { runs, shard } = this.first;

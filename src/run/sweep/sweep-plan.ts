@@ -25,11 +25,11 @@ export interface SweepPlan {
   /** The inputs as the user wrote them, for the summaries. */
   inputWords: readonly string[];
   untilUs: number;
-  /** With a scope, each run keeps its windows and gives its signals. */
+  /** With a scope, each run keeps its metrics windows and also reports its signals. */
   scope?: SignalScope;
 }
 
-/** The number of points of a sweep: each value of one knob with each value of the other. */
+/** The number of points of a sweep. A point is one combination of values of the varied knobs. */
 export function pointCount({ axes }: SweepPlan): number {
   return axes.reduce((count, { values }) => count * values.length, 1);
 }

@@ -1,4 +1,4 @@
-/** Makes the runs of a sweep. */
+/** Validates and executes the runs of a parameter sweep: each combination of knob values with each seed. */
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
@@ -50,14 +50,14 @@ export function checkSweep(catalogue: Catalogue, plan: SweepPlan): void {
   for (let point = 0; point < points; point++) modelAt(catalogue, plan, point);
 }
 
-/** The parts of a run that no summary needs. Leaving them out saves time; they then keep their initial values. */
+/** Features that a run can skip to save time when its caller does not need them. They keep their initial values. */
 export type Spared = readonly ('hash' | 'invariants' | 'past')[];
 
-/** The result of a run, with a sentence for each input that had no effect. */
+/** The result of one run, with the reason for each rejected input. */
 export interface Swept {
   summary: RunSummary;
   refusals: string[];
-  /** Of the whole run, if the plan has a scope. */
+  /** The signals of the whole run, if the plan has a scope. */
   signals?: Signals;
 }
 
@@ -70,7 +70,7 @@ export interface UnderWay {
   swept(): Swept;
 }
 
-/** Makes the runs of one sweep, in any order. Data that the runs of a point share is made once. */
+/** Executes the runs of one sweep, in any order. Consecutive runs of the same point share their model. */
 export class Sweeper {
   readonly plan: SweepPlan;
   private readonly catalogue: Catalogue;
@@ -98,8 +98,8 @@ export class Sweeper {
   }
 
   /**
-   * Begins one run, which the caller continues in parts.
-   * @param spared further parts that the run may leave out
+   * Starts one run, which the caller advances in slices.
+   * @param skipped further features that the run may skip
    * @throws ScenarioProblem in the same cases as `checkSweep`
    */
   begin(run: number, spared: Spared = []): UnderWay {
@@ -145,7 +145,7 @@ export class InOrder<T> {
     this.take = take;
   }
 
-  /** Adds the value of a place. Each place is added once, starting at 0. */
+  /** Adds the value for a position. Each position is added once, and the first is 0. */
   note(place: number, value: T): void {
     this.early.set(place, value);
     for (;;) {

@@ -1,19 +1,23 @@
-/** The capacity of a drawing as an engineer works it out on paper. It shares nothing with the report or the line. */
+/**
+ * A test oracle: the back-of-the-envelope capacity of a system drawn in the builder. It shares no code with the
+ * resilience report or the narration, so it can check them.
+ */
 import { cardOf, cardsOf, type DrawnCard } from '../../builder/cards';
 import { valuesOf } from '../../builder/kinds';
 import { drawnLinks } from '../../builder/links';
 import { builtIn as kinds } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 
-/** There and back on a link inside the system. */
+/** The round-trip time of a link inside the system. */
 const TRIP_MS = 2;
 
 const numberOf = ({ members }: DrawnCard, ...names: string[]): number =>
   Number(names.map((name) => valuesOf(kinds, members[0])[name]).find(Boolean) ?? 0);
 
 /**
- * For each card, the requests a second of all clients at which its workers are all held, or its rate limit is reached.
- * @param missesAt the share of the reads that a cache does not have
+ * For each component, the total client load in req/s at which all its workers are busy or its rate limit is reached.
+ * The bottleneck comes first.
+ * @param missesAt a cache's miss ratio for reads
  */
 export function capacitiesOf(
   scenario: Scenario,
@@ -52,7 +56,7 @@ export function capacitiesOf(
       return isFeed(to) ? Number(sort === 'writes') : isStore(to) ? missesAll : 1;
     };
     const ownMs = numberOf(card, sort === 'writes' ? 'writeTimeMs' : '', 'serviceTimeMs', 'lookupTimeMs');
-    // A router, or the server that asks a quorum, makes one more trip.
+    // A router, or the coordinator of a quorum, adds one round trip.
     const isIndirect = card.nodes.length > card.members.length || card.part?.id === 'key-value';
     const routerMs = isIndirect ? TRIP_MS : 0;
     const ms = next.reduce((sum, to) => sum + (shareOf(to) > 0 ? call(to, shareOf(to)) : 0), ownMs);
@@ -74,7 +78,7 @@ export function capacitiesOf(
       return [card.name, (all * allowed) / (ofOneClient.get(card.name) ?? 0)] as const;
     }
     const { reads = 0, writes = 0 } = held.get(card.name) ?? {};
-    // Each copy of a write takes the one disk of its server.
+    // Each replica of a write occupies the single disk of its server.
     if (card.part?.id === 'key-value')
       return [card.name, (all * card.count) / (writes * numberOf(card, 'replicas'))] as const;
     const hasReplicas = card.part?.id === 'replica' && card.count > 1;

@@ -1,4 +1,4 @@
-/** Plans for reports and rescues, whose jobs run in the thread of the test. */
+/** Test helpers for resilience reports: they build scenarios and plans, and run the jobs in the test's own thread. */
 import { draw, tuned } from '../../builder/testing/draw';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenario/types';
 import { sharedAmong, type Ask, type BreakingPlan } from '../resilience/jobs';
 import { runnerOf } from '../resilience/runner';
 
-/** A drawing from the palette, with some other values. */
+/** A scenario made by these builder steps, with some knob values overridden. */
 export function drawn(steps: string, values: KnobValues = {}): Scenario {
   return tuned(draw(steps), values);
 }
@@ -20,7 +20,7 @@ export function askOf(plan: BreakingPlan, threads = 1): Ask {
   return sharedAmong(runners.map((run) => (job) => Promise.resolve(run(job))));
 }
 
-/** @throws Error with the sentence that came in place of a result */
+/** Unwraps a result. @throws Error when it is an error message instead */
 export function resultOf<T>(result: T | string): T {
   if (typeof result === 'string') throw new Error(result);
   return result;

@@ -1,4 +1,7 @@
-/** Holds what is said of guesses against whole reports on the changed systems. */
+/**
+ * Test helpers for the sensitivity analysis, which halves and doubles each guessed parameter. They check its quick
+ * estimates against full resilience reports on the changed systems.
+ */
 import { setParam } from '../../builder/edits';
 import { setCount } from '../../builder/members';
 import { made } from '../../builder/testing/draw';
@@ -12,7 +15,7 @@ import type { BreakingPlan } from '../resilience/jobs';
 import { makeReport, type ReportOptions } from '../resilience/report';
 import { askOf, planOf, resultOf } from './breaking';
 
-/** The search of a guess ends with a gap of a quarter, and has one seed. */
+/** The tolerance for a capacity: the quick search uses one seed, and stops when its bounds are 25% apart. */
 const OFF = 1.25;
 
 export async function guessworkOf(plan: BreakingPlan, options: GuessOptions = {}, threads = 1) {
@@ -47,7 +50,7 @@ function untrueOf({ weakest, tipsPerSec, isOverloaded }: Variation, whole: Repor
 
 const tippingOf = ({ load }: Report): number => (load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : NaN);
 
-/** The claims with which a whole report does not agree. */
+/** The claims of the analysis that a full report contradicts. */
 export async function untrueClaims(
   scenario: Scenario,
   report: Report,

@@ -82,13 +82,13 @@ export function logOf(...inputs: Input[]): InputLog {
   return createLog(inputs);
 }
 
-/** The complete position of a session: time, hash and world. */
+/** A comparable snapshot of a session: playhead, trace hash and world. */
 export function momentOf(session: Session): unknown {
   const { sim } = session;
   return { us: session.playheadUs, hash: sim.hashHex(), world: canonicalWorld(sim.world) };
 }
 
-/** The possible actions of a user on the chain. */
+/** Generates random user actions for the `chain` scenario. */
 export const chainActs: fc.Arbitrary<Act> = fc
   .tuple(
     fc.constantFrom<[string, string, (number | string)[]]>(
