@@ -1,14 +1,15 @@
 /**
- * The fate of the requests that begin at a node, by the window in which they were asked. The counters of a window
- * tell what ended in it; a loss ends a timeout after the fault that caused it.
+ * Counts the outcomes of the requests that start at a node by cohort: the metrics window in which they started.
+ * Ordinary counters attribute a request to the window in which it ends, which for a lost request is one timeout after
+ * the fault that caused the loss.
  */
 import { firstWindowAfter } from './first-window';
 import type { FastWindow, Metrics } from './metrics';
 import type { Sparse } from './sparse';
 
 /**
- * Three numbers for each window of `Metrics.fast` and for the open one after them: asked, answered and given up. It
- * ends at the last window in which something was asked, or later.
+ * Three counts for each window of `Metrics.fast`, and for the open window after them: started, succeeded and failed.
+ * The array reaches at least to the last window in which a request started.
  */
 export type AskedCounts = Uint32Array;
 
@@ -16,17 +17,20 @@ const STRIDE = 3;
 const ASKED = 0;
 const ANSWERED = 1;
 const GIVEN_UP = 2;
-/** Room is made for so many windows at a time. */
+/** The array grows by this many windows at a time. */
 const WINDOWS_ADDED = 64;
 
-/** Requests that were asked in one stretch of time. Those that are neither answered nor given up are undecided. */
+/**
+ * The requests that started in one period (`asked`), and how many of them succeeded (`answered`) or ended in any other
+ * way (`givenUp`). The rest are still in flight.
+ */
 export interface AskedSums {
   asked: number;
   answered: number;
   givenUp: number;
 }
 
-/** A request begins at a node. */
+/** Counts a request that starts now at a node. */
 export function countAsked(m: Metrics, node: number): void {
   const at = m.fast.length * STRIDE;
   let counts = m.asked[node];
@@ -40,16 +44,16 @@ function withRoom(counts: AskedCounts | null, windows: number): AskedCounts {
   return larger;
 }
 
-/** A request that was asked then has its answer, or will not get one any more. */
+/** Counts the end of a request in the window in which it started. */
 export function countDecided(m: Metrics, node: number, askedAtUs: number, answered: boolean): void {
   const counts = m.asked[node];
   if (counts === null) return;
-  // Most requests end in the window in which they were asked, which needs no search.
+  // Most requests end in the window in which they started, which needs no search.
   const window = askedAtUs >= m.fromUs ? m.fast.length : firstWindowAfter(m.fast, askedAtUs);
   counts[window * STRIDE + (answered ? ANSWERED : GIVEN_UP)]++;
 }
 
-/** Nobody waits any more for what a node has asked. */
+/** Counts all of a node's requests in flight as failed, when the node stops. */
 export function giveUpAll(m: Metrics, node: number): void {
   const counts = m.asked[node];
   if (counts === null) return;
@@ -57,7 +61,7 @@ export function giveUpAll(m: Metrics, node: number): void {
     counts[i + GIVEN_UP] = counts[i + ASKED] - counts[i + ANSWERED];
 }
 
-/** The counts for the windows `to`, which were merged from `from`. */
+/** Regroups the counts after the windows `from` were merged into the windows `to`. */
 export function mergeAsked(
   counts: AskedCounts,
   from: readonly FastWindow[],
@@ -73,9 +77,9 @@ export function mergeAsked(
 }
 
 /**
- * The fate of the requests that were asked between two times, in whole windows: those that begin there. So what lies
- * side by side adds up. A run that keeps no past counts all in the open window.
- * @param node index of one node; all nodes without it
+ * The outcomes of the requests that started between two times. Each window that begins in the period counts whole, so
+ * adjacent periods add up. A run that keeps no closed windows counts everything in the open one.
+ * @param node index of one node; all nodes when omitted
  */
 export function askedBetween(m: Metrics, fromUs: number, toUs: number, node?: number): AskedSums {
   const sums = { asked: 0, answered: 0, givenUp: 0 };
@@ -109,7 +113,7 @@ export function oldestInFlight({ asked, fast, closesAtUs }: Metrics): Sparse {
   return oldest.slice();
 }
 
-/** Place of the first window that begins at a time or later; the open one comes after the closed ones. */
+/** Index of the first window that begins at or after a time. The open window comes after the closed ones. */
 function firstWindowFrom(m: Metrics, us: number): number {
   const at = firstWindowAfter(m.fast, us);
   const fromUs = at < m.fast.length ? m.fast[at].fromUs : m.fromUs;

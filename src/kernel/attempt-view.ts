@@ -1,9 +1,9 @@
-/** What policies may read of an attempt while they decide. */
+/** Builds the read-only view of an attempt that policies (retry, timeout and so on) receive. */
 import type { AttemptView } from './policy';
 import { targetOf } from './targets';
 import type { Attempt, Call } from './call-record';
 
-/** One record serves all, because calls are frequent. */
+/** One object is reused for all attempts, to avoid an allocation on every call. */
 const shown: { -readonly [K in keyof AttemptView]: AttemptView[K] } = {
   call: 0,
   to: '',

@@ -1,23 +1,20 @@
-/** The record of a call and its attempts, as a node keeps it. */
+/** The records in which a node tracks its outgoing calls (RPCs) and their attempts. The logic is in `calls.ts`. */
 import type { NodeId, Sizes, Status } from './message';
 import { copyPlain, type Plain, type Shared } from './plain';
 import { NO_EVENT, type EventHandle } from './queue';
 
-/**
- * The body of a call's request and the data that the caller attached. Never changes; the messages of the call share the
- * body.
- */
+/** The immutable part of a call: the request body, which all its messages share, and the caller's own `data`. */
 export interface Asked extends Shared {
   readonly body: Plain;
   readonly data: Plain;
-  /** Nodes that could answer as well: further attempts go to them in turn. */
+  /** Alternative targets: later attempts go to them in turn. */
   readonly elsewhere: readonly NodeId[];
   /** The call names a group with several members. */
   readonly isToGroup: boolean;
   readonly sizes: Sizes | undefined;
 }
 
-/** A call. `data` and `answer` are set only while its end is reported. */
+/** One outgoing call. `data` and `answer` (the response body) are set only while its outcome is reported. */
 export interface Call {
   /** 0 after the call has ended. */
   id: number;
@@ -26,25 +23,29 @@ export interface Call {
   asked: Asked;
   data: Plain;
   startedAtUs: number;
-  /** The deadline of the call, and that of the request it serves; Infinity for no limit. */
+  /** The deadline of the call, and that of the incoming request that it serves; Infinity for none. */
   endsByUs: number;
   servedByUs: number;
+  /** Index of this record in `SimNode.calls`. */
   slot: number;
   toIndex: number;
   /** The number of calls from the source of the request up to this one. */
   hops: number;
   bytes: number;
+  /** Number of the logical (end-to-end) request that it serves; 0 for none. */
   request: number;
-  /** Key of its policies; empty for none. */
+  /** The key under which the node has declared the call's policies; empty for none. */
   key: string;
+  /** Control traffic, such as a health check, which is not counted as a request. */
   control: boolean;
   status: Status;
   answer: Plain;
+  /** What ended the call: see `CallEnd.by`. */
   by: string;
   attempts: number;
   /** Attempts not yet ended; unused without policies. */
   open: Attempt[];
-  /** The event of the next attempt, after a failure or because a policy delays it. */
+  /** The pending event that starts the next attempt: a retry, or the end of a wait that a policy imposed. */
   next: EventHandle;
 }
 
@@ -53,28 +54,33 @@ export interface Attempt {
   atUs: number;
   /** The innermost policy that let the attempt pass. */
   passed: Passed | null;
+  /** The pending event that ends the attempt (a timeout or a rejection), and the policy that set the timeout. */
   giveUp: EventHandle;
   givenUpBy: string;
+  /** The pending event that starts a hedged attempt. */
   hedge: EventHandle;
-  /** The callee is told when the attempt is given up. */
+  /** The callee gets a cancellation message when the attempt times out or is cancelled. */
   tellsCallee: boolean;
 }
 
-/** A policy that let an attempt pass, with its memo. A linked list, which attempts with equal memos share. */
+/**
+ * A policy that let an attempt pass, with the number (`memo`) that it wants back when the attempt ends. A linked list
+ * from the innermost policy outwards, which attempts with equal memos share.
+ */
 export interface Passed extends Shared {
   readonly id: string;
   readonly memo: number;
   readonly outer: Passed | null;
 }
 
-/** The memo of a policy on an attempt; null when the policy did not let it pass. */
+/** The memo that a policy attached to an attempt; null when the policy did not let it pass. */
 export function memoOf(attempt: Readonly<Pick<Attempt, 'passed'>>, policy: string): number | null {
   let { passed } = attempt;
   while (passed !== null && passed.id !== policy) passed = passed.outer;
   return passed && passed.memo;
 }
 
-/** The request of a call that has ended: it has no body and no data. */
+/** The payload of a call record that is not in use. */
 export const NOTHING_ASKED: Asked = {
   $shared: true,
   body: null,

@@ -1,6 +1,6 @@
 /**
- * Calls: requests of a node whose end is reported exactly once, in `onOutcome`. Policies may refuse a call, repeat
- * it, send a second copy of it, or give it up. Rules [K-C1] … in `SPEC.md`.
+ * Outgoing calls (RPCs). A call has one or more attempts, and its outcome is reported exactly once, to `onOutcome`.
+ * Policies may reject, delay, retry, hedge or time out its attempts. Rules [K-C1] … in `SPEC.md`.
  */
 import { attemptView } from './attempt-view';
 import type { CallOptions } from './contract';
@@ -63,8 +63,8 @@ export function startCall(
 }
 
 /**
- * [K-C13] A call that can reach nobody fails after a short delay. If it failed at once, a node that calls again
- * immediately would stop the simulated time.
+ * [K-C13] A call without a reachable target fails after a short delay. If it failed at once, a node that calls again
+ * immediately would keep simulated time from advancing.
  */
 function failForNobody(sim: Simulation, node: SimNode, call: Call): void {
   const attempt = openAttempt(sim, call);
@@ -72,14 +72,12 @@ function failForNobody(sim: Simulation, node: SimNode, call: Call): void {
   attempt.giveUp = later(sim, node, call, 'refused', atUs, attempt.number, '', 'failed');
 }
 
-/** The time at which the sender of a served request gives it up; Infinity for never. */
+/** The deadline of the incoming request that a call serves; Infinity for none. */
 function limitOf(served: Message | undefined): number {
   return served === undefined || served.deadlineUs === 0 ? Infinity : served.deadlineUs;
 }
 
-/**
- * Returns a free call record. Records are reused, because calls are the busiest path and new objects would cost time.
- */
+/** Returns a free call record. Records are reused to avoid allocations on the hottest path. */
 function takeCall(node: SimNode): Call {
   const free = node.freeCalls.pop();
   if (free !== undefined) return node.calls[free];
@@ -101,7 +99,7 @@ function sendAttempt(sim: Simulation, node: SimNode, call: Call, attempt: number
   transmit(sim, node, toIndex, role, type, null, asked.body, id, slot, attempt, request, bytes, deadlineUs);
 }
 
-/** Notes that a policy has let an attempt pass. Most attempts pass as the one before did, and share its list. */
+/** Records that a policy let an attempt pass. Most attempts pass as the previous one did, and share its list. */
 function notePassed(attempt: Attempt, policy: PolicyState, memo: number): void {
   const outer = attempt.passed;
   if (policy.passed?.memo !== memo || policy.passed.outer !== outer)
@@ -119,13 +117,13 @@ function openAttempt(sim: Simulation, call: Call): Attempt {
     hedge: NO_EVENT,
     tellsCallee: false,
   };
-  // The first `push` to a list reserves room for 17 items.
+  // A literal is smaller: the first `push` to an empty array reserves space for 17 items.
   if (call.open.length === 0) call.open = [attempt];
   else call.open.push(attempt);
   return attempt;
 }
 
-/** Asks every policy, from the outermost, and sends the attempt when all let it pass. */
+/** Consults every policy, outermost first, and sends the attempt if all let it pass. */
 function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly PolicyState[]): void {
   const attempt = openAttempt(sim, call);
   let giveUpAtUs = Infinity;
@@ -133,7 +131,7 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
   for (const policy of policies) {
     const verdict = before(sim, node, call, attempt, policy);
     if (verdict.do === 'refuse') {
-      // The end is told in an event of its own, so that no handler runs inside the call that it has just made.
+      // The rejection is a separate event, so that `onOutcome` never runs inside the handler that made the call.
       attempt.giveUp = later(
         sim,
         node,
@@ -169,7 +167,7 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
   sendAttempt(sim, node, call, attempt.number, limited ? giveUpAtUs : 0);
 }
 
-/** The latest time at which an attempt is given up, according to the verdict of a policy. */
+/** The time at which an attempt times out, according to one policy's decision. */
 function limitUs(sim: Simulation, node: SimNode, verdict: Extract<Before, { do: 'pass' }>): number {
   const { giveUpAfterUs, endsByUs = Infinity } = verdict;
   return giveUpAfterUs === undefined ? endsByUs : Math.min(ownTimeUs(sim, node, giveUpAfterUs), endsByUs);
@@ -188,7 +186,7 @@ function findAttempt({ open }: Call, number: number): Attempt | undefined {
   return undefined;
 }
 
-/** Undoes an attempt that a policy delays. The policies that already let it pass are told that it was cancelled. */
+/** Undoes an attempt that a policy delays. The policies that already let it pass see it as cancelled. */
 function withdraw(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
   reportPassed(sim, node, call, attempt, 'cancelled');
   close(call, attempt);
@@ -196,9 +194,8 @@ function withdraw(sim: Simulation, node: SimNode, call: Call, attempt: Attempt):
 }
 
 /**
- * Tells the policies that let an attempt pass how it ended, innermost first. Policies that are no longer in use are
- * not told.
- * @returns microseconds until the next attempt, as the outermost policy that asks for one says; null for none
+ * Reports how an attempt ended to the policies that let it pass, innermost first, unless they have been removed.
+ * @returns the retry delay in microseconds, from the outermost policy that wants a retry; null for none
  */
 function reportPassed(
   sim: Simulation,
@@ -219,7 +216,7 @@ function reportPassed(
   return retryAfterUs;
 }
 
-/** The true time at which the node's own clock will have advanced by this delay. */
+/** The simulation time at which the node's own clock will have advanced by this delay. */
 function ownTimeUs(sim: Simulation, node: SimNode, delayUs: number): number {
   return sim.world.nowUs + Math.max(0, Math.round(delayUs / node.clockRate));
 }
@@ -244,7 +241,7 @@ function before(sim: Simulation, node: SimNode, call: Call, attempt: Attempt, po
   return policyKind(sim, policy.id).before(context, policy.state, attemptView(call, attempt, 0));
 }
 
-/** The reply to a call has arrived. The reply is ignored when its call or attempt has already ended. */
+/** Handles a response. It is ignored when its call or attempt has already ended. */
 export function onReply(sim: Simulation, node: SimNode, message: Message): void {
   if (node.dead !== null) hearFrom(node, message);
   const call = findCall(node, message.callSlot, message.call);
@@ -262,10 +259,7 @@ export function onReply(sim: Simulation, node: SimNode, message: Message): void 
   if (attempt) endAttempt(sim, node, call, attempt, status, body, by);
 }
 
-/**
- * One attempt of a call has ended. The call ends too, unless the attempt is repeated or another attempt is open or
- * waits.
- */
+/** Ends one attempt. The call ends too, unless it is retried or another attempt is open or scheduled. */
 function endAttempt(
   sim: Simulation,
   node: SimNode,
@@ -289,7 +283,7 @@ function endAttempt(
   endCall(sim, node, call, status, body, by);
 }
 
-/** Tells the callee that the caller has given the attempt up, if a policy asks for that. */
+/** Sends the callee a cancellation message for the attempt, if a policy requires that. */
 function notifyCallee(sim: Simulation, node: SimNode, call: Call, attempt: Attempt): void {
   if (!attempt.tellsCallee || call.control) return;
   const { id, slot, request } = call;
@@ -317,7 +311,7 @@ function cancelAttempt(sim: Simulation, node: SimNode, call: Call, attempt: Atte
   reportPassed(sim, node, call, attempt, 'cancelled');
 }
 
-/** Gives a call up before its end. */
+/** Cancels a call. With `isSilent`, the callee is also marked as dead, as after a timeout. */
 export function cancelCall(sim: Simulation, node: SimNode, id: number, isSilent?: true): void {
   const call = node.calls.find((one) => one.id === id && id > 0);
   if (call === undefined) return;

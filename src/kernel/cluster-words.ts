@@ -1,12 +1,12 @@
-/** The words with which the ring, the log grid and the role timeline speak of a kind. Types only. */
+/** The terms that the cluster views (ring, log grid, role timeline) use for a consensus protocol. Types only. */
 export interface ClusterWords {
-  /** The name of the number that `changeMode` records: `term`, `ballot`, `view`. */
+  /** The protocol's name for the epoch number that `changeState` records: `term`, `ballot`, `view`. */
   epoch: string;
   /** The name of the node that leads: `leader`, `primary`. */
   leader: string;
-  /** The modes of the node's first machine, with the look of each and its words in a key. */
+  /** For each state of the node's first state machine: its drawing style, and its label in the legend. */
   roles: Readonly<Record<string, { look: ClusterLook; says: string }>>;
-  /** What the arc of a dial means: two short lines beside the ring, and their explanation. */
+  /** Explains the countdown arc around a node (`NodeKind.dial`): a short caption, and a longer text. */
   arc: { title: string; text: string };
 }
 

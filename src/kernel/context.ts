@@ -1,4 +1,7 @@
-/** The only context object. It always represents the node whose handler runs. */
+/**
+ * Implements `Context`, the API through which a node's handlers act; `contract.ts` documents its members. One object
+ * serves all nodes, and points at the node whose handler is running.
+ */
 import { cancelCall, startCall } from './calls';
 import type { CallOptions, Context, StateChange, PolicyUse } from './contract';
 import { sample, sampleZipf, type Distribution, type ZipfTable } from './distributions';
@@ -31,7 +34,7 @@ export class NodeContext implements Context {
   node!: SimNode;
   /** Indices of the metrics of each node by their short names. */
   private readonly metrics: NameList[];
-  /** Offsets of each node's random streams by purpose: a cache of the answers of `world.random`. */
+  /** Offsets of each node's random streams by purpose: a cache of look-ups in `world.random`. */
   private readonly streams: NameList[];
 
   constructor(sim: Simulation) {
@@ -41,7 +44,7 @@ export class NodeContext implements Context {
     this.streams = sim.model.nodes.map(() => ({ names: [], numbers: [] }));
   }
 
-  /** Clears the cache, because a seek can move the streams. */
+  /** Called when another world is restored, whose streams may have other offsets. */
   forgetStreams(): void {
     for (const streams of this.streams) {
       streams.names.length = 0;

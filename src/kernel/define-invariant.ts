@@ -1,16 +1,16 @@
-/** The common form of an invariant: it holds until it has written down why it is broken. */
+/** `defineInvariant`, the usual way to write an invariant: it holds until it stores a reason in `memo.broken`. */
 import { defineRawInvariant, type AnyInvariant, type Invariant } from './invariant';
 import type { SeenWorld } from './kinds';
 
-/** The reason why the invariant broke, in a sentence. It is empty while the invariant holds. */
+/** A sentence that says how the invariant was violated. Empty while the invariant holds. */
 type Broken = { broken: string };
 
 interface InvariantSpec<M> extends Omit<Invariant<M & Broken>, 'init' | 'check' | 'says'> {
-  /** What else it remembers. */
+  /** The initial memo (the invariant's own state), apart from `broken`. */
   init?: () => Omit<M, 'broken'>;
-  /** Sets `broken` when the invariant breaks. `only` is the only node that can have changed, or −1. */
+  /** Sets `broken` on a violation. `only` is the index of the only node that can have changed, or −1. */
   check?: (memo: M & Broken, world: SeenWorld, only: number) => void;
-  /** How far it has been checked, in words, while it holds. */
+  /** A sentence that says what has been checked so far, shown while the invariant holds. */
   holds: (memo: M) => string;
 }
 

@@ -1,4 +1,4 @@
-/** Joins a kind and its traits into the `NodeKind` that the event loop runs. */
+/** Composes a kind's own spec and its traits (mixins) into the `NodeKind` that the event loop runs. */
 import type { AnyNodeKind, Context, NodeSummary, NodeKind } from './contract';
 import type { Messages } from './exchange';
 import type { Message, Named } from './message';
@@ -10,17 +10,20 @@ type Disk<S> = 'durable' extends keyof S ? S['durable'] : undefined;
 type Joined = 'boot' | 'restart' | 'onTimer' | 'onWork' | 'detail' | keyof Behaviour<never, never>;
 type WithDefault = 'params' | 'onMessage' | 'summary' | 'inspect';
 
-/** What a kind says of itself. Without `onMessage` a request fails and a note is ignored; a source ignores both. */
+/**
+ * The argument of `defineNode`. Without `onMessage`, requests fail and one-way messages are ignored; a traffic source
+ * ignores both.
+ */
 export interface NodeSpec<P extends ParamSpecs, S, M extends Messages>
   extends
     Omit<NodeKind<P, S, M>, Joined | WithDefault>,
     Partial<Pick<NodeKind<P, S, M>, WithDefault>>,
     Behaviour<Context<P, M>, S> {
-  /** They start in this order, and hear of changed parameters in it. The kind itself comes last. */
+  /** Their `onStart` and `onParams` run in this order, before those of the kind itself. */
   traits?: readonly Trait<NoInfer<Context<P, M>>, NoInfer<S>>[];
   /** What is on the disk at the first start. The state keeps it in its field `durable`, which survives a crash. */
   disk?: (ctx: Context<P, M>) => Disk<NoInfer<S>>;
-  /** The state at each start. `isRestart`: the disk is that from before a crash. */
+  /** Creates the state at each start. `isRestart`: `durable` has survived a crash. */
   state: (ctx: Context<P, M>, durable: Disk<NoInfer<S>>, isRestart: boolean) => S;
 }
 
@@ -30,8 +33,8 @@ type AnyBehaviour = Behaviour<Context, unknown>;
 
 /**
  * Declares a node kind. The compiler checks the types of parameters, state and messages here; the result no longer
- * carries them. It finds the messages in the type of a handler; when only a trait has one, give the type arguments.
- * @throws Error when two traits take the same timer, work, message or call
+ * carries them. It infers `M` from a handler; when only a trait has one, give the type arguments.
+ * @throws Error when two traits handle the same timer, work, message or call
  */
 export function defineNode<const P extends ParamSpecs, S, M extends Messages = Messages>(
   typed: NodeSpec<P, S, M>,
@@ -93,7 +96,7 @@ function lastOf<T, K extends keyof T>(all: readonly T[], field: K): T[K] | undef
 
 type Table<T> = Readonly<Record<string, T>> | undefined;
 
-/** What the traits bring and the kind does not list itself, and then the kind's own. */
+/** The traits' entries that the kind does not override, followed by the kind's own. */
 function under<T>(own: Table<T> = {}, traits: readonly AnyTrait[], of: (trait: AnyTrait) => Table<T>) {
   const brought = traits.flatMap((trait) => Object.entries(of(trait) ?? {}));
   return { ...Object.fromEntries(brought.filter(([name]) => !Object.hasOwn(own, name))), ...own };
@@ -106,6 +109,7 @@ function groupsOf(all: readonly AnyBehaviour[]): NodeKind['groups'] {
   return Object.fromEntries(joined);
 }
 
+/** Merges tables by name. @throws Error when a name occurs twice */
 function tableOf<B, T>({ kind }: AnySpec, all: readonly B[], of: (one: B) => Table<T>): Map<string, T> {
   const table = new Map<string, T>();
   for (const [name, entry] of all.flatMap((one) => Object.entries(of(one) ?? {}))) {
@@ -115,7 +119,7 @@ function tableOf<B, T>({ kind }: AnySpec, all: readonly B[], of: (one: B) => Tab
   return table;
 }
 
-/** Gives an event to the trait that takes it, or else to the kind. */
+/** A handler that passes an event to the trait that is registered for it, or else to the kind's own handler. */
 function claimed<E>(
   spec: AnySpec,
   list: 'messages' | 'outcomes',
@@ -159,7 +163,7 @@ function inspected(traits: readonly AnyTrait[], state: unknown): Plain {
   });
 }
 
-/** The `onMessage` of a kind that answers nobody, though it is no source. */
+/** The `onMessage` of a kind that never responds, although it is not a traffic source. */
 export const ignore = (): void => undefined;
 
 /** The default of `onMessage`. */
@@ -167,7 +171,7 @@ export function failRequests(ctx: Pick<Context, 'reply'>, _state: unknown, messa
   if (message.role !== 'note') ctx.reply(message, 'failed');
 }
 
-/** Answers notes with a failure too. Stored runs of some released kinds have these answers. */
+/** Also responds to one-way messages with a failure. Stored runs of some released kinds depend on that. */
 export function failEverything(ctx: Pick<Context, 'reply'>, _state: unknown, message: Message): void {
   ctx.reply(message, 'failed');
 }

@@ -1,11 +1,11 @@
 /**
- * Random quantities, as plain data: what a knob chooses and a checkpoint holds.
- * Sampling takes the words of the streams and the offset of one of them (`random.ts`).
+ * Probability distributions, described as plain data so that knobs can select them and checkpoints can hold them.
+ * Sampling takes the generator state of all random streams (`words`) and the offset of one stream: see `random.ts`.
  */
 import { exp, ln, pow } from './maths';
 import { nextExponential, nextNormal, nextUniform } from './random';
 
-/** The available distributions of service times, latencies and patience. The user sets the mean of each. */
+/** The distributions available for service times, latencies and client patience. The user sets the mean. */
 export const DISTRIBUTIONS = [
   'constant',
   'uniform',
@@ -27,12 +27,11 @@ export interface Distribution {
 }
 
 /**
- * One value ≥ 0 with the given mean.
+ * Draws one value ≥ 0 with the given mean.
  *
- * Uniform runs from 0 to twice the mean. Normal is folded at 0, so that mean and cv hold for a cv below some .3.
- * Lognormal follows GT KAV-8: σ² = ln(1 + cv²). Hyperexponential has two
- * phases with balanced means and needs cv ≥ 1 (below, it is exponential). Pareto has the shape α that gives the
- * cv (α > 2) and a least value > 0.
+ * Uniform runs from 0 to twice the mean. Normal is folded at 0, so mean and cv hold for a cv below about 0.3. Lognormal
+ * has σ² = ln(1 + cv²). Hyperexponential has two phases with balanced means and needs cv ≥ 1 (below that, it is
+ * exponential). Pareto has the shape α that gives the cv (α > 2), and a minimum > 0.
  */
 export function sample(words: Int32Array, offset: number, distribution: Distribution): number {
   const { mean, cv } = distribution;
@@ -66,7 +65,7 @@ export function sample(words: Int32Array, offset: number, distribution: Distribu
   }
 }
 
-/** Parameters of the lognormal with this mean and coefficient of variation (GT KAV-8). */
+/** Parameters of the lognormal with this mean and coefficient of variation. */
 export function lognormalOf(mean: number, cv: number): { mu: number; sigma: number } {
   const variance = ln(1 + cv * cv);
   return { mu: ln(mean) - variance / 2, sigma: Math.sqrt(variance) };

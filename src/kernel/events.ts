@@ -1,8 +1,8 @@
-/** Pending events: their purposes, and the description of the next event. */
+/** The types of events in the queue, their encoding, and the description that `Simulation.peek` returns. */
 import type { Input } from './input';
 import type { Shared } from './plain';
 
-/** Kinds of pending events. */
+/** A message delivery, a node's timer, the end of a piece of work, or a timer of a call or policy. */
 export const EVENT = { deliver: 0, timer: 1, work: 2, call: 3 } as const;
 export const KIND_MASK = 15;
 export const KIND_BITS = 4;
@@ -12,7 +12,7 @@ export function eventMeta(kind: number, node: number): number {
   return kind | (node << KIND_BITS);
 }
 
-/** The purpose of a pending event of a call or of one of its policies. */
+/** The payload of an `EVENT.call`. `giveUp` is a timeout, `refused` a rejection, `policy` a policy's own timer. */
 export interface CallTimer extends Shared {
   readonly purpose: 'giveUp' | 'refused' | 'retry' | 'hedge' | 'wait' | 'policy';
   /** The slot of the call's record, and the number of the attempt. */
@@ -21,9 +21,9 @@ export interface CallTimer extends Shared {
   /** The policy concerned and its key, for `policy` and `refused`. */
   readonly key: string;
   readonly policy: string;
-  /** Name of the policy's timer; status that a refusal gives. */
+  /** For `policy`, the name of the timer; for `refused`, the status with which the attempt ends. */
   readonly name: string;
-  /** The call is no traffic, such as a health probe. */
+  /** The call is control traffic, such as a health check. */
   readonly control?: boolean;
 }
 

@@ -1,27 +1,26 @@
 /**
- * Types of the messages between the nodes of a system. A system declares its messages once, in `messages.ts`. The
- * context, received messages and ends of calls take their types from that declaration. These types do not exist at
- * run time.
+ * Compile-time types for the messages of a protocol. A module declares its messages once, in `messages.ts`; the types
+ * of `send`, `call`, `reply`, received messages and call outcomes are derived from that declaration.
+ *
+ * In these types a *question* is the body of a request, an *answer* that of a successful response, a *refusal* that of
+ * an error response, and a *note* is a one-way message.
  */
 import type { CallOptions } from './contract';
 import type { CallEnd, Good, Message, NodeId, Status } from './message';
 import type { Plain } from './plain';
 
-/**
- * One type of message: a question with its answer, a note, or both. `refusal` is the body of an answer that is not
- * good, where such an answer has one.
- */
+/** One type of message: a request with its response, a one-way message, or both. */
 export type Exchange =
   { question: Plain; answer: Plain; refusal?: Plain; note?: Plain } | { note: Plain; question?: undefined };
 
-/** The messages of a system by their types: `{ read: { question: { key: number }; answer: Row } }`. */
+/** The messages of a protocol by type: `{ read: { question: { key: number }; answer: Row } }`. */
 export type Messages = Readonly<Record<string, Exchange>>;
 
 declare const SIDES: unique symbol;
 
 /**
- * The messages of a node that stands between two systems. It receives and answers the messages of `In`, and it sends
- * those of `Out`. Both systems may give different messages the same type.
+ * The messages of a node that bridges two protocols. It receives and responds to the messages of `In`, and sends those
+ * of `Out`. The two may use the same type name for different messages.
  */
 export type Between<In, Out> = { readonly [SIDES]: { readonly in: In; readonly out: Out } };
 
@@ -31,7 +30,7 @@ export type Incoming<M> = M extends Between<infer In, unknown> ? In : M;
 /** The messages that a node sends. */
 export type Outgoing<M> = M extends Between<unknown, infer Out> ? Out : M;
 
-/** Types of the messages that are questions, and of those that are notes. */
+/** The type names of the requests, and of the one-way messages. */
 export type Questions<M> = { [T in keyof M]: M[T] extends { question: Plain } ? T : never }[keyof M] & string;
 type Notes<M> = { [T in keyof M]: M[T] extends { note: Plain } ? T : never }[keyof M] & string;
 
@@ -40,13 +39,13 @@ type NoteOf<E> = E extends { note: infer N extends Plain } ? N : never;
 type AnswerOf<E> = E extends { answer: infer A extends Plain } ? A : never;
 type RefusalOf<E> = E extends { refusal: infer R extends Plain } ? R | null : null;
 
-/** The body of a question of this message type, for helpers that send several types of questions. */
+/** The request body of a message type, for helpers that send several types of requests. */
 export type Question<M, T extends keyof M> = QuestionOf<M[T]>;
 
 /** The rest of the arguments: a body that may be null can be left out. */
 type Body<B> = null extends B ? [body?: B, bytes?: number] : [body: B, bytes?: number];
 
-/** The reply that belongs to a status. For an unknown message type the reply is unknown, too. */
+/** The response body for a message type and status. For an unknown message type it is any plain data. */
 type Back<M, T extends string, S extends Status> = string extends T
   ? Plain
   : T extends keyof M
@@ -55,13 +54,13 @@ type Back<M, T extends string, S extends Status> = string extends T
       : RefusalOf<M[T]>
     : null;
 
-/** The functions by which a node of a system sends messages. */
+/** The functions with which a node sends the messages of its protocol. */
 interface TypedTalk<M> {
   /** Sends a one-way message. */
   send<T extends Notes<M>>(to: NodeId, type: T, ...note: Body<NoteOf<M[T]>>): void;
-  /** Sends a request; `onOutcome` is called exactly once with its end. @returns the call's id, never 0. */
+  /** Sends a request; `onOutcome` is called exactly once with its outcome. @returns the call's id, never 0. */
   call<T extends Questions<M>>(to: NodeId, type: T, question: Question<M, T>, options?: CallOptions): number;
-  /** Answers a request received. */
+  /** Responds to a received request. */
   reply<T extends string, S extends Status>(
     message: Message<T>,
     status: S,
@@ -78,7 +77,7 @@ interface PlainTalk {
 
 declare const MESSAGES: unique symbol;
 
-/** Only the compiler uses the symbol: it finds the messages of a context by it. */
+/** The sending part of `Context`. The symbol exists only so that the compiler can infer `M` from a context. */
 export type Talk<M> = (string extends keyof M
   ? PlainTalk
   : Pick<TypedTalk<Outgoing<M>>, 'send' | 'call'> & Pick<TypedTalk<Incoming<M>>, 'reply'>) & {
@@ -89,8 +88,8 @@ type Request<T extends string, B> = Message<T, B> & { readonly role: 'request' |
 type Note<T extends string, B> = Message<T, B> & { readonly role: 'note' };
 
 /**
- * Stands for each type that a system does not list: scenarios may connect any nodes. A system whose nodes take messages
- * of every type lists their question and answer under this name. Otherwise nothing is known of their bodies.
+ * Stands for every message type that a protocol does not list, since scenarios may connect any nodes. A protocol whose
+ * nodes accept all types declares their bodies under this name. Otherwise those bodies are untyped.
  */
 export type OtherType = 'any other type';
 
@@ -99,20 +98,20 @@ type Other<M> =
     ? Message<OtherType, QuestionOf<M[OtherType]>> & { readonly role: Exclude<Message['role'], 'reply'> }
     : Message<OtherType>;
 
-/** A request that a node of a system has received. */
+/** A request that a node has received. */
 export type Asked<M, T extends Questions<M> = Questions<M>> = {
   [K in T]: Request<K, QuestionOf<M[K]>>;
 }[T];
 
-/** A note that a node of a system has received. */
+/** A one-way message that a node has received. */
 export type ReceivedNote<M, T extends Notes<M> = Notes<M>> = { [K in T]: Note<K, NoteOf<M[K]>> }[T];
 
-/** Any message that may arrive at a node of a system. Its `type` determines the type of its body. */
+/** Any message that may arrive at a node. Its `type` determines the type of its body. */
 export type Received<M> = string extends keyof M ? Message : Asked<M> | ReceivedNote<M> | Other<M>;
 
 type Reply<T extends string, E> = Message<T, AnswerOf<E> | RefusalOf<E>> & { readonly role: 'reply' };
 
-/** Any message between the nodes of a system: the subject of an entry of the trace, for invariants. */
+/** Any message of a protocol, responses included, as invariants find it in a trace entry. */
 export type Sent<M> = Received<M> | { [K in Questions<M>]: Reply<K, M[K]> }[Questions<M>];
 
 type EndOf<T extends string, E> = Omit<CallEnd, 'type' | 'status' | 'answer'> & { readonly type: T } & (
@@ -121,8 +120,8 @@ type EndOf<T extends string, E> = Omit<CallEnd, 'type' | 'status' | 'answer'> & 
   );
 
 /**
- * The end of a call that a node of a system has made. `type` and `status` determine the type of the answer. The
- * answer can always be null, since scenarios may connect any nodes.
+ * The outcome of a call that a node has made. `type` and `status` determine the type of the response body (`answer`).
+ * The body can always be null, since scenarios may connect any nodes.
  */
 export type Ended<M, T extends Questions<M> = Questions<M>> = string extends keyof M
   ? CallEnd

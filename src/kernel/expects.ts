@@ -1,6 +1,6 @@
 /**
- * Scenarios may connect any nodes, and two systems may give different messages the same type. So a kind names a field
- * for each body that it cannot do without. Rule [K-C15] in `SPEC.md`.
+ * Minimal validation of message bodies. Scenarios may connect any nodes, and two protocols may use the same type name
+ * for different messages. So a kind names one required field for each body. Rule [K-C15] in `SPEC.md`.
  */
 import type { Incoming, Messages, Outgoing } from './exchange';
 import { isGood, type Message } from './message';
@@ -12,11 +12,11 @@ type Fields<M, Part extends string> = string extends keyof M
   : { readonly [T in keyof M]?: FieldOf<M[T][keyof M[T] & Part]> };
 
 export interface Expects<M> {
-  /** A question without its field fails, and a note without it is ignored. The kind sees neither. */
+  /** A request without its field fails, and a one-way message without it is ignored. The kind sees neither. */
   received?: Fields<Incoming<M>, 'question' | 'note'>;
-  /** A good answer without its field counts as failed. It may still be null. */
+  /** A successful response whose body lacks its field counts as failed. A null body is allowed. */
   answers?: Fields<Outgoing<M>, 'answer'>;
-  /** The body of a bad answer without its field counts as null. */
+  /** The body of an error response that lacks its field is replaced by null. */
   refusals?: Fields<Outgoing<M>, 'refusal'>;
 }
 
@@ -26,7 +26,7 @@ export function lacks(body: Plain, field: string | undefined): boolean {
   return typeof body !== 'object' || body === null || Reflect.get(body, field) === undefined;
 }
 
-/** Tells whether a reply has a body from another system. */
+/** Tells whether the body of a response belongs to another protocol. */
 export function isForeignReply(
   expects: Expects<Messages> | undefined,
   { type, status, body }: Message,

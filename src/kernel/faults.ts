@@ -1,6 +1,7 @@
 /**
- * Applies inputs. The world stores each open clip together with the value that it has set, so that the end of the
- * clip undoes exactly that. Clips on one target combine. Rules [K-F1] … in `SPEC.md`.
+ * Applies inputs (faults, knob changes and user actions) to the world. An input that lasts is a *clip*. The world
+ * stores each open clip with the value that it has set, so that the clip's end undoes exactly that. Clips on one target
+ * combine. Rules [K-F1] … in `SPEC.md`.
  */
 import { unaffectedBy } from './contract';
 import { actionSpec, parseLinkTarget, parseParamTarget, parseSides, takesDown, type Input } from './input';
@@ -43,7 +44,7 @@ export function edgesOf(inputs: readonly Input[]): Edge[] {
   return edges.sort((a, b) => a.atUs - b.atUs || Number(b.ends) - Number(a.ends) || a.order - b.order);
 }
 
-/** Applies one edge. @returns the reason in a sentence when nothing happened, or null */
+/** Applies one edge. @returns a sentence that says why it had no effect, or null */
 export function applyEdge(sim: Simulation, edge: Edge): string | null {
   if (!edge.ends) return begin(sim, edge.input);
   const clip = sim.world.clips.find((open) => open.id === edge.input.id);
@@ -119,7 +120,7 @@ function beginOnNode(sim: Simulation, input: Input): string | null {
   return why === undefined ? null : `${node.id} ${why}, so nothing changes.`;
 }
 
-/** Actions on a node that do not last; undefined for those that do. */
+/** Applies an action that does not last. @returns as `applyEdge` does, or undefined for an action that lasts */
 function instantOnNode(sim: Simulation, node: SimNode, input: Input): string | null | undefined {
   switch (input.action) {
     case 'restart': {
@@ -251,7 +252,7 @@ function setParam(sim: Simulation, input: Input): string | null {
   return null;
 }
 
-/** The last open `set` of a knob wins over the scenario's value; a node's own knob and its group's are one. */
+/** Recomputes a parameter: the last open `set`, on the node or on its group, overrides the scenario's value. */
 function refreshParam(sim: Simulation, node: SimNode, param: string): void {
   const own = sim.model.nodes[node.index];
   const names = [`${own.id}.${param}`, `${own.group}.${param}`];
@@ -264,8 +265,8 @@ function refreshParam(sim: Simulation, node: SimNode, param: string): void {
 }
 
 /**
- * Replaces the process of a node on behalf of another node. The crashes and pauses of the old process do not affect
- * the new one.
+ * Restarts a node's process on behalf of another node, such as a supervisor. The crashes and pauses of the old process
+ * do not affect the new one.
  */
 export function startAnew(sim: Simulation, node: SimNode, by: string): void {
   if (!node.present) return;

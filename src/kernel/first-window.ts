@@ -1,4 +1,4 @@
-/** Index of the first window that ends after `us`. */
+/** Binary search in metrics windows sorted by time: the index of the first window that ends after `us`. */
 export function firstWindowAfter(windows: readonly { toUs: number }[], us: number): number {
   let low = 0;
   let high = windows.length;

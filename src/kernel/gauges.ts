@@ -1,4 +1,4 @@
-/** What gauges show when their node does not set them: before its start, while it is down or paused, between events. */
+/** The values of gauges while their node is absent, down or paused, and the periodic sampling of gauges. */
 import type { SeenNode } from './kinds';
 import { closeWindows, setGauge, type Metrics } from './metrics';
 import type { Simulation } from './simulation';
@@ -7,26 +7,29 @@ import type { ParamValues } from './params';
 import type { SimNode } from './world';
 
 /**
- * What a gauge is of:
- * - `disk`: what a crash leaves as it is. The gauge keeps its value while the node is down.
- * - `memory`: what a crash really ends, such as a queue or open connections. The gauge is 0 while the node is down.
+ * What a gauge measures:
+ * - `disk`: data that survives a crash. The gauge keeps its value while the node is down.
+ * - `memory`: what a crash destroys, such as a queue or open connections. The gauge is 0 while the node is down.
  * - `knowledge`: what the node believes. The gauge is unknown from a crash until the node sets it again.
  * - `members`: the nodes that are present. The gauge keeps its value until one joins or leaves while its node is down.
- * - `measurement`: what changes without the node, such as an age or a lag. The gauge is unknown until the node sets it,
- *   and again after each crash or pause. A gauge that says nothing is this.
+ * - `measurement` (the default): what changes without the node, such as an age or a lag. The gauge is unknown until
+ *   the node sets it, and again after each crash or pause.
  */
 export type GaugeOf = 'disk' | 'memory' | 'knowledge' | 'members' | 'measurement';
 
-/** What a kind gets when it samples its gauges. It can change nothing else. */
+/** The argument of `NodeKind.sample`, which may set gauges and change nothing else. */
 export interface Sampling<P = ParamValues> {
   readonly params: P;
   readonly nowUs: number;
-  /** All nodes, as an observer sees them. */
+  /** All nodes, read-only. */
   readonly nodes: readonly SeenNode[];
   readonly gauge: (metric: string, value: number) => void;
 }
 
-/** The value of a gauge in each condition of its node. A gauge that is left out keeps its value. */
+/**
+ * The value of a gauge in each condition of its node; an omitted gauge keeps its value. `uninformed`: the membership
+ * has changed while the node is down.
+ */
 const WHILE: Record<'absent' | 'down' | 'paused' | 'uninformed', Partial<Record<GaugeOf, number>>> = {
   absent: { disk: 0, memory: 0, knowledge: 0, members: 0, measurement: NaN },
   down: { memory: 0, knowledge: NaN, measurement: NaN },
@@ -34,7 +37,7 @@ const WHILE: Record<'absent' | 'down' | 'paused' | 'uninformed', Partial<Record<
   uninformed: { members: NaN },
 };
 
-/** Gives the gauges of a node the values that they have in a condition. */
+/** Sets a node's gauges to their values for a condition. */
 export function restGauges(
   model: Model,
   metrics: Metrics,
@@ -48,7 +51,7 @@ export function restGauges(
   }
 }
 
-/** Lets a node that runs sample its gauges, if its kind does that. */
+/** Calls the kind's `sample`, if it has one and the node is running. */
 export function sampleGauges({ model, world }: Simulation, node: SimNode, nowUs: number): void {
   const { sample } = model.nodes[node.index].kind;
   if (!sample || !node.up || node.pauses > 0) return;
@@ -61,7 +64,7 @@ export function sampleGauges({ model, world }: Simulation, node: SimNode, nowUs:
   sample({ params: node.params, nowUs, nodes: world.nodes, gauge }, node.state);
 }
 
-/** Closes the windows that end by `untilUs`, each after a sample. */
+/** Closes the metrics windows that end by `untilUs`, and samples the gauges before closing each. */
 export function closeSampled(sim: Simulation, untilUs: number, kept: boolean): void {
   const { metrics, nodes } = sim.world;
   while (metrics.closesAtUs <= untilUs) {

@@ -1,6 +1,7 @@
+/** Running counts by which the host of a simulation notices that something has happened, as when stepping. */
 import type { Message } from './message';
 
-/** Counts of what has happened so far, for stepping and for observers. They only grow and are not part of the state. */
+/** The counts only grow. They are not part of the world, so a rewind does not reset them. */
 export interface Happenings {
   stateChanges: number;
   inputs: number;

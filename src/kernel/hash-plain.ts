@@ -1,9 +1,10 @@
+/** Hashes message bodies, or any other plain data, into the trace hash. */
 import { hashNumber, hashWord, murmur3, type TraceHash } from './hash';
 import type { Plain } from './plain';
 
-/** Seed of the hashes of texts, so that the hash of an empty text is not 0. */
+/** Seed for hashing strings, so that the hash of an empty string is not 0. */
 const TEXT = 0x5f3759df;
-/** Words that represent values other than numbers and texts. The length of a list is added to its word. */
+/** The 32-bit words that stand for values other than numbers and strings. A list's length is added to its word. */
 const TRUE = 0x3c6ef372;
 const FALSE = 0x1b873593;
 const NOTHING = 0x27d4eb2f;
@@ -30,8 +31,8 @@ export function hashPlain(hash: TraceHash, value: Plain): void {
 }
 
 /**
- * Hashes the body of a typical message, whose fields are mostly small numbers, short texts, choices and empty lists.
- * The result equals that of `hashWord`, but the lanes stay in registers.
+ * Fast path for a typical message body, whose fields are mostly small integers, short strings, booleans and empty
+ * lists. The result equals that of `hashWord`, but the two halves of the hash stay in registers.
  */
 function hashFields(hash: TraceHash, record: Readonly<Record<string, Plain>>): void {
   let high = hash[0];
@@ -63,13 +64,12 @@ function hashFields(hash: TraceHash, record: Readonly<Record<string, Plain>>): v
 
 const TEXTS_KEPT = 256;
 /**
- * A cache of recent texts with their hashes, because bodies name the same few nodes again and again. It is not part
- * of the state.
+ * A cache of recent strings and their hashes, because bodies repeat the same few node ids. It is not part of the world.
  */
 const texts = new Array<string>(TEXTS_KEPT).fill('');
 const words = new Int32Array(TEXTS_KEPT).fill(murmur3('', TEXT));
 
-/** The hash of a text, as one word. */
+/** The 32-bit hash of a string. */
 function wordOf(text: string): number {
   const { length } = text;
   const place = length === 0 ? 0 : (text.charCodeAt(length - 1) + 31 * length) & (TEXTS_KEPT - 1);

@@ -67,7 +67,7 @@ export function createTraceHash(): TraceHash {
   return Int32Array.of(0x243f6a88, 0x85a308d3);
 }
 
-/** Mixes one 32-bit word into both lanes. The multipliers stand here as literals, which the engine folds in. */
+/** Mixes one 32-bit word into both lanes. The multipliers are literals, so that the JIT can fold them in. */
 export function hashWord(hash: TraceHash, word: number): void {
   const high = hash[0] ^ word;
   const low = hash[1] + word;
@@ -75,7 +75,7 @@ export function hashWord(hash: TraceHash, word: number): void {
   hash[1] = Math.imul(((low << 17) | (low >>> 15)) ^ 0x7f4a7c15, 0x85ebca77);
 }
 
-/** Mixes a number of any size: a small whole one as it is, others by their bits. */
+/** Mixes in any number: a 32-bit integer as it is, others by their IEEE 754 bits. */
 export function hashNumber(hash: TraceHash, value: number): void {
   if ((value | 0) === value) hashWord(hash, value);
   else {

@@ -1,4 +1,4 @@
-/** All that kinds, traits, policies and invariants import from the kernel. */
+/** The kernel's entry point for node kinds, traits, policies and invariants. */
 export { askedBetween } from './asked';
 export type { ClusterWords } from './cluster-words';
 export type {

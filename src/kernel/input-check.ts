@@ -1,6 +1,6 @@
 /**
- * Checks that a model has everything that an input names, and accepts its arguments. This is known before a run. Only
- * the run shows whether the input has an effect at its time.
+ * Static validation of an input against a model: its targets exist and its arguments are valid. Only the run shows
+ * whether the input has an effect at its time.
  */
 import {
   actionSpec,
@@ -75,7 +75,7 @@ function linkProblem({ nodeIndex, nodes, linkMatrix }: Model, target: string): s
   return null;
 }
 
-/** Links and files hold no longer value. */
+/** The longest value that shared links and files can hold. */
 const LONGEST_TEXT = 200;
 
 function actionProblem({ nodes, nodeIndex }: Model, { target, args }: Input): string | null {
@@ -86,7 +86,7 @@ function actionProblem({ nodes, nodeIndex }: Model, { target, args }: Input): st
   return length <= LONGEST_TEXT ? null : `A text has at most ${LONGEST_TEXT} characters, not ${length}.`;
 }
 
-/** As `inputProblem`, for an input that a user types. A word that the action would ignore is also a problem. */
+/** As `inputProblem`, for an input that a user types. An argument that the action would ignore is an error too. */
 export function typedProblem(model: Model, input: Input): string | null {
   const problem = inputProblem(model, input);
   if (problem !== null || input.action !== 'do') return problem;

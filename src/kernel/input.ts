@@ -1,6 +1,6 @@
 /**
- * Inputs: what a user gives a run. Faults, knob changes, spikes and actions are all clips on the timeline; the
- * words are the same in menus, on the command line and in links.
+ * Inputs: the faults, knob changes, traffic spikes and node actions that a user applies to a run. An input that lasts
+ * is a *clip* on the timeline. Action names and target syntax are the same in menus, the command line and links.
  */
 import type { ParamValue } from './params';
 import { formatDuration, US_PER_S } from './time';
@@ -8,11 +8,12 @@ import { formatDuration, US_PER_S } from './time';
 export interface Input {
   id: string;
   atUs: number;
-  /** End of the clip; null while it is open. Instants have none. */
+  /** When it ends; null for a clip without a set end, and for an input that does not last. */
   untilUs: number | null;
   action: string;
   target: string;
   args: readonly ParamValue[];
+  /** A muted input stays in the log but has no effect. */
   muted: boolean;
 }
 

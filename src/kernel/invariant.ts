@@ -1,3 +1,4 @@
+/** Invariants, which are checked while a run executes: their interface, triggers and status. See also `watch.ts`. */
 import type { Picture, NodeView } from './contract';
 import type { Finding } from './finding';
 import { ENTRY_KINDS, type EntryKind, type TraceEntry } from './trace';
@@ -8,30 +9,28 @@ import type { Plain } from './plain';
 /**
  * When an invariant is checked: after an event with an entry of this kind, or
  * - `state`: a node has reported that state which invariants read has changed,
- * - `request`, `reply`: a request is sent, a reply is delivered. Most messages of a protocol are neither.
+ * - `request`, `reply`: a request is sent, a response is delivered. Most messages of a protocol are neither.
  */
 export type Occasion = EntryKind | 'state' | 'request' | 'reply';
 
-/** Codes of the occasions. The codes of the trace entries come first. */
+/** The triggers, indexed by their codes. The codes of trace entries come first. */
 const OCCASIONS: readonly Occasion[] = [...ENTRY_KINDS, 'state', 'request', 'reply'];
 export const STATE_CHANGED = OCCASIONS.indexOf('state');
 export const REQUEST_SENT = OCCASIONS.indexOf('request');
 export const REPLY_DELIVERED = OCCASIONS.indexOf('reply');
 
-/** An event by its number, the first event of a microsecond, or the arrival or loss of a message. */
+/** A reference to an event: its number, the first event at a time, or the arrival or loss of a message. */
 export type Blamed = number | { atUs: number } | { event: number; link: number; number: number };
 
 /**
- * An invariant that is checked during the run. Its memo is plain data and part of every checkpoint, so a check may use
- * the history and several kinds of nodes. The invariant can only read the world.
+ * An invariant that is checked during the run. Its own state, the *memo*, is plain data and part of every checkpoint,
+ * so a check may use history and several kinds of nodes. The invariant can only read the world.
  */
 export interface Invariant<M = unknown> {
   id: string;
   title: string;
   explain: string;
-  /**
-   * The occasions after which the invariant is checked. It sees the trace entry first; the occasion `state` has no entry.
-   */
+  /** When it is checked. `observe` sees the trace entry first; the trigger `state` has no entry. */
   on: readonly Occasion[];
   init: () => M;
   /** Receives each such entry. The invariant must not keep the entry, because the record is reused. */
@@ -41,16 +40,16 @@ export interface Invariant<M = unknown> {
    * @param only index of the only node that can have changed, or −1 when others can have changed too
    */
   check: (memo: M, world: SeenWorld, only: number) => boolean;
-  /** The reason why the invariant broke, in words, or how far it has been checked. */
+  /** A sentence that says how the invariant was violated, or what has been checked so far. */
   says: (memo: M) => string;
   /**
-   * Earlier events that took part when the invariant broke, such as the first of two loads. *Why?* tells their
+   * Earlier events that contributed to the violation, such as the first of two loads. The *Why?* panel shows their
    * causes too.
    */
   blames?: (memo: M) => readonly Blamed[];
-  /** For an invariant that is about one case: that case, once it is found. */
+  /** For an invariant that reports one concrete violation: that violation, once it is found. */
   finding?: (memo: M) => Finding | null;
-  /** The picture that a view draws of what the invariant has counted. */
+  /** Provides a view with data from the memo. */
   picture?: Picture<NodeView, M>;
 }
 
@@ -62,7 +61,7 @@ export function defineRawInvariant<M extends Plain | object>(invariant: Invarian
   return invariant as unknown as AnyInvariant;
 }
 
-/** The invariants that are checked after an occasion. */
+/** The invariants that one trigger causes to be checked. */
 export interface Waiting {
   /** One bit for each of these invariants; 1 for the first invariant of the model. */
   readonly bits: number;
@@ -73,7 +72,7 @@ export interface Waiting {
 const MOST = 32;
 
 /**
- * The invariants that are checked after each occasion, by the code of the occasion.
+ * The subscribers of each trigger, indexed by the trigger's code.
  * @throws Error when there are more than 32 invariants
  */
 export function waitingFor(invariants: readonly AnyInvariant[]): Waiting[] {
@@ -95,7 +94,7 @@ export interface InvariantState {
   brokenAtEvent: number;
 }
 
-/** The state of an invariant in words: why it broke, or how far it has been checked. */
+/** The status of an invariant for display. `says` is the result of `Invariant.says`. */
 export interface InvariantStanding {
   id: string;
   /** −1 while it holds. */
@@ -105,10 +104,10 @@ export interface InvariantStanding {
   shows?: InvariantView;
 }
 
-/** The picture of an invariant, under the name that a `shown.ts` gives it. */
+/** An invariant's data for a view, under the name that the module's `view.ts` gives that view. */
 export type InvariantView = Pick<NodeView, 'name' | 'picture'>;
 
-/** The picture that an invariant gives of its memo, if it gives one. */
+/** The view data that an invariant derives from its memo, if any. */
 export function viewOfInvariant({ picture }: AnyInvariant, memo: unknown): InvariantView | undefined {
   const drawn = picture?.draw(memo, {}, null) ?? null;
   return picture === undefined || drawn === null ? undefined : { name: picture.name, picture: drawn };
@@ -116,13 +115,13 @@ export function viewOfInvariant({ picture }: AnyInvariant, memo: unknown): Invar
 
 type Run = { model: { readonly invariants: readonly AnyInvariant[] }; world: Readonly<World> };
 
-/** The case that an invariant has found so far. */
+/** The finding of the first invariant that can report one; null while it has none. */
 export function findingIn({ model, world }: Run): Finding | null {
   const index = model.invariants.findIndex(({ finding }) => finding);
   return index < 0 ? null : (model.invariants[index].finding?.(world.invariants[index].memo) ?? null);
 }
 
-/** The standings of all invariants of a run. */
+/** The status of every invariant of a run. */
 export function standings({ model, world }: Run): InvariantStanding[] {
   return model.invariants.map((invariant, index) => {
     const { memo, brokenAtUs, brokenAtEvent } = world.invariants[index];
@@ -131,7 +130,7 @@ export function standings({ model, world }: Run): InvariantStanding[] {
   });
 }
 
-/** Tells whether a run is checked for one case. Its faults may be those of a search, and not the user's. */
+/** Tells whether a model has an invariant that reports a `Finding`. The run's faults may then come from a search. */
 export function seeksCase({ invariants }: Run['model']): boolean {
   return invariants.some(({ finding }) => finding);
 }

@@ -1,6 +1,6 @@
 /**
- * A killed process. Its machine still runs, so it resets the open calls to the process and refuses new ones. Rules
- * [K-L12] … in `SPEC.md`.
+ * The `kill` fault. The process is dead but its machine still runs, so open calls to it are reset and new connections
+ * are refused. Rules [K-L12] … in `SPEC.md`.
  */
 import type { Call } from './call-record';
 import type { SeenNode } from './kinds';
@@ -12,7 +12,7 @@ import type { SimNode } from './world';
 
 type Attempted = Pick<Message, 'type' | 'call' | 'callSlot' | 'attempt' | 'request'>;
 
-/** The process is killed and its machine answers. After a crash the machine is silent, too. */
+/** Tells whether the process is killed while its machine still responds. A crash silences the machine too. */
 export function isKilled({ present, kills, crashes }: SeenNode): boolean {
   return present && kills > 0 && kills === crashes;
 }
@@ -20,7 +20,7 @@ export function isKilled({ present, kills, crashes }: SeenNode): boolean {
 /** Closes the connections of a node that is about to be killed. */
 export function closeConnections(sim: Simulation, node: SimNode): void {
   sim.kindOf(node).onKill?.(sim.enter(node), node.state);
-  // A request in flight ends when it arrives, and an answer in flight still counts.
+  // A request in flight fails when it arrives, and a response in flight is still delivered.
   const inFlight = new Set<string>();
   forEachInFlight(sim, ({ role, from, to, call, attempt }) => {
     if (role !== 'note') inFlight.add([role === 'reply' ? to : from, call, attempt].join());
@@ -42,12 +42,12 @@ function openAttempts({ id, key, open }: Call): number[] {
   return key === '' ? [1] : open.map(({ number }) => number);
 }
 
-/** A message has arrived at a node that is down. It is lost, and the caller of a killed process is told so. */
+/** Drops a message that arrives at a node that is down. The caller of a killed process gets a connection error. */
 export function arriveAtDown(sim: Simulation, node: SimNode, message: Message): void {
   sim.drop(message, 'down');
   if (!isKilled(node) || message.role === 'note' || message.role === 'reply') return;
   const { sentAtUs, from } = message;
-  // Over a link without latency, a caller that tries again at once would stop the simulated time.
+  // Over a link without latency, a caller that retries at once would keep simulated time from advancing.
   const extraUs = sentAtUs === sim.world.nowUs ? NOBODY_US : 0;
   close(sim, node, sim.node(from), message, sentAtUs < node.sinceUs ? 'reset' : 'refused', extraUs);
 }

@@ -10,15 +10,15 @@ export type KindName<S> = string & { readonly [STATE]?: S };
 /** The name of a policy kind, which knows the type of its state. */
 export type PolicyName<S> = PolicyStage & { readonly [STATE]?: S };
 
-/** A node as other code may read it. The state is available only through a function that names the kind. */
+/** A read-only node. Its state is available only through `stateOf` and `diskOf`, which check the kind. */
 export type SeenNode = Readonly<Omit<SimNode, 'state'>>;
 
-/** The world as promises see it. */
+/** The read-only world that invariants and views get. */
 export type SeenWorld = Readonly<Omit<World, 'nodes'>> & { readonly nodes: readonly SeenNode[] };
 
 /**
- * Names a kind, with the type of its state: `export const QUEUE = kindName<QueueState>('queue')`. A room with several
- * kinds keeps the names in `kinds.ts`, so that an invariant loads no kind.
+ * Names a kind, with the type of its state: `export const QUEUE = kindName<QueueState>('queue')`. A module with several
+ * kinds keeps the names in `kinds.ts`, so that an invariant can use them without importing the kinds.
  */
 export function kindName<S>(name: string): KindName<S> {
   return name;

@@ -100,7 +100,7 @@ export function pow(x: number, y: number): number {
 
 export const PI = 3.141592653589793;
 
-/** Sine of 2π × turns: a full wave per unit, which spares the reduction by an inexact π. */
+/** Sine of 2π × turns. Working in turns avoids range reduction by an inexact π. */
 export function sinTurns(turns: number): number {
   let part = turns - Math.floor(turns);
   let sign = 1;

@@ -1,11 +1,12 @@
+/** Messages between nodes, the statuses with which requests end, and the outcome of a call. */
 import type { Plain, Shared } from './plain';
 
 export type NodeId = string;
 
 /**
  * The ways in which a request can end. They are counted at the node that received the request and, for logical
- * requests, at their source. `degraded` is a good end: an answer from a fallback. `lost`: the node died while it had
- * the request.
+ * (end-to-end) requests, at their source. `degraded` is a success with a response from a fallback. `lost`: the node
+ * died while it held the request.
  */
 export const STATUSES = [
   'completed',
@@ -19,7 +20,7 @@ export const STATUSES = [
 ] as const;
 export type Status = (typeof STATUSES)[number];
 
-/** Place of a status in `STATUSES`, for counters and hashes. */
+/** Index of a status in `STATUSES`, for counters and hashes. */
 export const STATUS_INDEX = Object.fromEntries(STATUSES.map((status, index) => [status, index])) as Record<
   Status,
   number
@@ -27,12 +28,12 @@ export const STATUS_INDEX = Object.fromEntries(STATUSES.map((status, index) => [
 
 export type Good = 'completed' | 'degraded';
 
-/** A good end: an answer of the service or of a fallback. */
+/** Tells whether a status is a success, from the service itself or from a fallback. */
 export function isGood(status: Status): boolean {
   return status === 'completed' || status === 'degraded';
 }
 
-/** Type of the note with which a caller reports that it has given an attempt up. */
+/** Type of the one-way message with which a caller cancels an attempt. */
 export const CANCEL = 'cancel';
 
 /** A packet on a link. Never changes after it was sent; checkpoints share it. */
@@ -42,16 +43,16 @@ export type Message<T extends string = string, B = Plain> = Shared & {
   readonly link: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The type of the message in its protocol: `request`, `probe`, `read`… A reply repeats the type of its request. */
+  /** Its type in the protocol: `request`, `probe`, `read`… A response repeats the type of its request. */
   readonly type: T;
-  /** `control`: a request that is no traffic, such as a health probe, and is not counted. */
+  /** `control`: a request that is not counted as traffic, such as a health check. `note`: a one-way message. */
   readonly role: 'request' | 'control' | 'reply' | 'note';
-  /** The end of the request, on a reply; null on other messages. */
+  /** How the request ended, on a response; null on other messages. */
   readonly status: Status | null;
   readonly body: B;
   /**
-   * The number of the call. On a request and its cancellation it is a call of the sender, on a reply a call of the
-   * receiver; 0 on a note.
+   * The id of the call: the sender's call on a request or cancellation, the receiver's on a response. 0 on other
+   * one-way messages.
    */
   readonly call: number;
   /** The slot in which the caller keeps the record of the call. */
@@ -62,18 +63,18 @@ export type Message<T extends string = string, B = Plain> = Shared & {
   /** On a request, the number of calls from its source up to this one; 0 on other messages. */
   readonly hops: number;
   readonly sentAtUs: number;
-  /** The true time at which the sender gives the attempt up. 0 means never; all messages except requests have 0. */
+  /** The simulation time at which the attempt times out at the sender. 0 means never; only requests have a deadline. */
   readonly deadlineUs: number;
   readonly bytes: number;
   readonly sizes?: Sizes;
   /**
-   * On the failed reply that the machine of a killed process sends. After `reset` the request may have had its effect;
-   * after `refused` it has had none.
+   * Set on the error response from the machine of a killed process. After `reset` the request may have taken effect;
+   * after `refused` it has not.
    */
   readonly connection?: 'reset' | 'refused';
 };
 
-/** [K-N12] The bytes of a `write`, and of the good answer to a `read`, on the whole way of a request. */
+/** [K-N12] The size in bytes of a `write`, and of a successful response to a `read`, on every hop of a request. */
 export type Sizes = { readonly write?: number; readonly read?: number };
 
 /** The name and data that a timer or a piece of work was set with. Never changes. */
@@ -85,30 +86,30 @@ export type Named = Shared & {
 export type Timer = Named;
 export type Work = Named;
 
-/** The end of a call, as the caller receives it. The handler must read the record at once, because it is reused. */
+/** The outcome of a call, as `onOutcome` receives it. The handler must not keep the record, because it is reused. */
 export interface CallEnd {
   readonly to: NodeId;
   readonly type: string;
   /** The data that the caller attached to the call. */
   readonly data: Plain;
   readonly status: Status;
-  /** The answer, or null. */
+  /** The response body, or null. */
   readonly answer: Plain;
   /**
-   * The policy that refused or gave up, such as `circuit-breaker`; `reset` or `refused` when the process of the callee
-   * is killed; empty when the answer came from the callee.
+   * What ended the call: the policy that rejected it or timed it out, such as `circuit-breaker`; `reset` or `refused`
+   * when the callee's process is killed; empty when the callee responded.
    */
   readonly by: string;
   readonly attempts: number;
   readonly startedAtUs: number;
 }
 
-/** The call has failed because the process of the callee is killed. */
+/** Tells whether the call failed because the callee's process is killed. */
 export function isClosed({ by }: Pick<CallEnd, 'by'>): boolean {
   return by === 'reset' || by === 'refused';
 }
 
-/** The callee itself has said nothing: it was silent for too long, or its process is killed. */
+/** Tells whether the callee did not respond: the call timed out, or the callee's process is killed. */
 export function isUnanswered(end: Pick<CallEnd, 'status' | 'by'>): boolean {
   return end.status === 'timedOut' || isClosed(end);
 }
@@ -119,7 +120,7 @@ export function isUnanswered(end: Pick<CallEnd, 'status' | 'by'>): boolean {
  */
 export type LossReason = 'cut' | 'down' | 'loss' | 'input';
 
-/** A lost message, as it stands in the trace. */
+/** The subject of a `drop` entry in the trace. */
 export interface LostMessage {
   readonly message: Message;
   readonly why: LossReason;
@@ -129,7 +130,7 @@ type Answered<E extends { readonly answer: unknown }> = E extends { readonly sta
   ? E & { readonly answer: NonNullable<E['answer']> }
   : never;
 
-/** Tells whether a call ended well and with an answer. */
+/** Tells whether a call succeeded and has a response body. */
 export function isAnswered<E extends Pick<CallEnd, 'status' | 'answer'>>(end: E): end is Answered<E> {
   return isGood(end.status) && end.answer !== null;
 }

@@ -1,4 +1,4 @@
-/** The specs of metrics, as kinds write them. */
+/** Shorthands with which node kinds declare their metrics. */
 import type { MetricSpec } from './contract';
 
 type Better = MetricSpec['better'];

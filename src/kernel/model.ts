@@ -1,6 +1,6 @@
 /**
- * The model of a run: behaviour and topology. A model never changes during its runs. All runs, branches and replays of
- * a scenario share it. The scenario layer makes it from data.
+ * The model: the immutable part of a simulation, that is node behaviour and topology. The scenario layer builds it from
+ * data, and all runs, branches and replays of a scenario share it. The mutable part is in `world.ts`.
  */
 import type { AnyNodeKind, MetricSpec } from './contract';
 import type { Distribution } from './distributions';
@@ -11,7 +11,7 @@ import { NameTable } from './names';
 import type { ParamValues } from './params';
 import type { AnyPolicyKind } from './policy';
 
-/** A node as the scenario has it. */
+/** A node as the scenario defines it. */
 export interface ModelNode {
   id: NodeId;
   kind: AnyNodeKind;
@@ -22,7 +22,7 @@ export interface ModelNode {
   params: ParamValues;
   memoryLimitBytes: number;
   zone?: string;
-  /** What its kind reads beside the parameters. */
+  /** Configuration other than parameters, such as routes. */
   tables?: object;
 }
 
@@ -63,14 +63,11 @@ export interface Model extends ModelParts {
   nodeMetrics: readonly NodeMetrics[];
   /** Indices of the nodes whose kinds sample gauges. */
   samplers: readonly number[];
-  /** By code of the occasion: indices of the invariants that wait for it. */
+  /** For each trigger, by its code: the invariants that are checked after it. */
   waiting: readonly Waiting[];
-  /**
-   * Hashes of the names that the runs use. All runs of the model share this cache, so that a search computes them
-   * once.
-   */
+  /** Hashes of the names that runs use. All runs of the model share this cache, so a search computes them once. */
   names: NameTable;
-  /** Indices of the run's first request counter, its response time, and its time to any answer. */
+  /** Metric indices: the first run-wide request counter, the latency of successes, and the latency of all requests. */
   runRequests: number;
   responseTime: number;
   answerTime: number;
@@ -78,8 +75,9 @@ export interface Model extends ModelParts {
 
 export interface NodeMetrics {
   requests: number;
-  /** The gauges that it sets, those of the whole run too. */
+  /** The gauges that the node sets, run-wide ones included. */
   gauges: readonly { index: number; of: MetricSpec['of'] }[];
+  /** Indices of its kind's metrics, by their short names. */
   own: NameList;
 }
 
@@ -102,7 +100,7 @@ const ANSWER_TIME: MetricSpec = {
   better: 'less',
 };
 
-/** A node or link does not fit the rest of the model. The number is its index, from 0. */
+/** A node or link is inconsistent with the rest of the model. `index` is its position, from 0. */
 export class ModelProblem extends Error {
   override readonly name = 'ModelProblem';
   readonly part: 'node' | 'link';
@@ -136,7 +134,7 @@ export function createModel(parts: ModelParts): Model {
   const responseTime = registerMetric(catalog, 'responseTimeMs', RESPONSE_TIME);
   const answerTime = registerMetric(catalog, 'answerTimeMs', ANSWER_TIME);
   const { seed, nodes, links, policies, invariants, warmUpUs } = parts;
-  // The fields are named one by one, because the engine compiles the busiest code for one shape of the model.
+  // The fields are listed one by one, so that every model has the same object shape and hot code stays optimised.
   return {
     seed,
     nodes,

@@ -1,8 +1,9 @@
+/** Creates the records of state machine transitions. */
 import type { StateChange } from './contract';
 
 /**
- * Makes the record of a change of state, with its time and epoch. The fields are named one by one, because spreading
- * the argument would make every record slow.
+ * Adds the time and epoch to a transition. The fields are listed one by one, because spreading the argument would make
+ * every record slow.
  */
 export function recordChange(
   atUs: number,

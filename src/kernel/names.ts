@@ -1,4 +1,4 @@
-/** Names of messages, timers and work, with their hashes. This is a cache, not part of the state. */
+/** A cache of the names of messages, timers and work, with their hashes. It is not part of the world. */
 import { murmur3 } from './hash';
 import type { Named } from './message';
 import type { NameList } from './model';
@@ -13,7 +13,7 @@ export class NameTable {
   private readonly others = new Map<string, number>();
   private readonly shared = { names: [] as string[], lists: [] as Named[][] };
 
-  /** Hash of a name, remembered: the first few in a list, which is faster to search than a map. */
+  /** The cached hash of a name. The first few names are in a list, which is faster to search than a map. */
   hash(name: string): number {
     const { names, numbers } = this.first;
     for (let i = 0; i < names.length; i++) if (names[i] === name) return numbers[i];
@@ -22,7 +22,7 @@ export class NameTable {
     return (numbers[names.length - 1] = murmur3(name) | 0);
   }
 
-  /** As `hash`, for a name that is rarely needed: it takes no place in the short list. */
+  /** As `hash`, for a rarely used name, which should not occupy the short list. */
   hashRare(name: string): number {
     let hash = this.others.get(name);
     if (hash !== undefined) return hash;

@@ -1,110 +1,116 @@
-/** The words that node kinds and policies give to the narration. Types only. */
+/**
+ * What node kinds and policies contribute to the narration, the text that tells the user what a fault has caused. Types
+ * only. In the templates, `{me}` is the node itself and `{it}` the other node concerned; each `says` is a text for the
+ * user.
+ */
 import type { SeenNode } from './kinds';
 
-/** A metric of impact that the requests of clients do not show, and the words after its number. */
+/** A metric of impact that client requests do not reveal. `one` and `many` are the texts that follow its number. */
 export interface Impact {
-  /** A gauge of what waits or is behind, or a counter of what went wrong. */
+  /** A gauge of backlog or lag, or a counter of errors. */
   metric: string;
   one: string;
   many: string;
-  /** A lasting loss: no healing undoes it. The line tells it before any good news. */
+  /** A permanent loss, which no recovery undoes. The narration reports it before any good news. */
   stays?: true;
 }
 
 /**
- * Modes that are a system's answer to a fault, as sentences without their full stop. `{me}` is the node, `{it}` the node
- * that the machine is about: `{me} stopped asking {it}`.
+ * The states in which a state machine is reacting to a fault, each with a sentence without a full stop:
+ * `{me} stopped asking {it}`.
  */
 export type Answers = Readonly<Record<string, string>>;
 
-/** The mode of a machine in which all is well, and the sentence for all others, with `{me}` and `{it}`. */
+/** The healthy state of a state machine (`mode`), and the sentence template for all its other states. */
 export interface Until {
   mode: string;
   says: string;
 }
 
-/** A node and the newest fault, as its kind sees them when it explains what followed. */
+/** A node and the latest fault: what `KindNarration.explains` gets. */
 export interface Trouble<S, P> {
   me: string;
   /** Null while the node is down. */
   state: S | null;
   params: P;
-  /** The node that the fault has hit, or the other end of a link of this node; else empty. */
+  /** The node that the fault has hit, or the other end of this node's faulty link; otherwise empty. */
   it: string;
-  /** `it` gives no answer at all. */
+  /** `it` does not respond at all. */
   isGone: boolean;
-  /** Clients send to this node themselves. */
+  /** Clients call this node directly. */
   facesClients: boolean;
   /** The time on the clock of this node. */
   clockUs: number;
-  /** A counter of this node, since the fault. */
+  /** The increase of one of this node's counters since the fault. */
   count: (metric: string) => number;
 }
 
-/** A node that is or was gone, in its whole system. */
+/** A node that is or was unavailable (`gone`), and all the nodes of its system. */
 export interface Absence {
   gone: SeenNode;
   nodes: readonly SeenNode[];
-  /** A counter of a node, since the fault. */
+  /** The increase of a node's counter since the fault. */
   count: (node: SeenNode, metric: string) => number;
 }
 
-/** An action of a node's kind that the user has chosen. */
+/** A node action that the user has run: what `KindNarration.afterAction` gets. */
 export interface Acted {
   action: string;
-  /** The node that has acted, and all that are present. */
+  /** The node that ran the action, and all present nodes. */
   actor: SeenNode;
   nodes: readonly SeenNode[];
   /** No other fault is open. */
   isAlone: boolean;
-  /** A counter of the run, by its full name, since the action. */
+  /** The increase of a counter, given by its full name, since the action. */
   count: (metric: string) => number;
 }
 
-/** Words of the narration about the nodes of a kind. Nothing here is about one fault or one lab. */
+/** The narration for the nodes of a kind. Nothing here is specific to one fault or one lab. */
 export interface KindNarration<S = unknown, P = unknown> {
-  /** The worst first: only one of them is said. */
+  /** Worst first: only one of them is reported. */
   impact?: readonly Impact[];
-  /** The mode that one node has for all others, and what follows its name when it has it. */
+  /** The state of being the leader, and the text that follows the name of the node in that state. */
   leads?: {
     mode: string;
     says: string;
-    /** Id of the invariant that a change of the leader can break. The line also says when it has held. */
+    /** Id of the invariant that a change of leader can violate. The narration also reports when it has held. */
     risks?: string;
   };
   answers?: Answers;
-  /** A healed fault is not over until the machines of the node are back in this mode. */
+  /** Recovery from a healed fault is not complete until the node's state machines are back in this state. */
   until?: Until;
-  /** The node's own part in the impact, with `{me}` and `{it}`; null when it has none. It is asked only when there is harm. */
+  /** A template for how the node contributes to the impact, or null. Called only when there is impact. */
   explains?(trouble: Trouble<S, P>): string | null;
-  /** While requests queue because no worker is free: the nodes and groups that each worker waits for. Else empty. */
+  /**
+   * While requests queue because no worker is free: the nodes and groups that each worker waits for. Otherwise empty.
+   */
   stalledBy?(state: S, params: P): string[][];
   /**
-   * The state of the system while the node is gone, where that tells more than lost requests; else null. Ids in braces
-   * become links: `{c1}`.
+   * Describes the system while the node is unavailable, if there is more to say than lost requests; otherwise null. Ids
+   * in braces become links: `{c1}`.
    */
   whileGone?: (absence: Absence) => string | null;
   /**
-   * What has followed from one of the kind's actions, where the requests of clients do not show it; else null. Ids in
-   * braces become links.
+   * Describes effects of one of the kind's actions that client requests do not reveal; otherwise null. Ids in braces
+   * become links.
    */
   afterAction?: (acted: Acted) => { says: string; tone: 'calm' | 'good' | 'warn' | 'bad' } | null;
-  /** Tells whether readers now get answers that are out of date. Their card counts these as good, so it warns. */
+  /** Tells whether readers now get stale data. Their card counts such reads as successes, so it shows a warning. */
   servesOld?: (state: S) => boolean;
-  /** What a slow node of this kind does to others, where no answer shows it. */
+  /** How a slow node of this kind affects others, where no response reveals it. */
   whileSlow?: string;
-  /** What another node, which was gone and runs again, still waits for; null when it is fully back. */
+  /** What another node, which has restarted, still waits for; null when it has fully recovered. */
   untilBack?: (absence: Absence) => string | null;
-  /** How the node has recovered, once all is well again. */
+  /** How the node recovered, once the system is healthy again. */
   whenBack?: (absence: Absence) => string | null;
-  /** Why clients may notice nothing when one of several is gone: what follows a colon. */
+  /** Why clients may notice nothing when one of several nodes is down. The text follows a colon. */
   spare?: string;
-  /** It repeats failed calls by itself, without the setting `retry`. */
+  /** The kind retries failed calls by itself, without the knob `retry`. */
   retries?: true;
-  /** The work that nobody does while the node is down, when no request shows that: a clause of its own. */
+  /** A clause that names the work left undone while the node is down, when no request reveals it. */
   missed?: string;
-  /** The work that goes on meanwhile. It is said only while each of these counters grows, at any node. */
+  /** The work that continues meanwhile. It is reported only while each of these counters grows at some node. */
   goesOn?: { says: string; counters: readonly string[] };
-  /** When it is needed at all, if it is not all the time: what follows *it is needed only*. */
+  /** For a node that is not needed all the time: the text that follows "it is needed only". */
   neededOnly?: string;
 }

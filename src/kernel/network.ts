@@ -1,6 +1,6 @@
 /**
- * The network: one-way links with latency, bandwidth and rules. A rule decides on each message: pass, deliver later,
- * or drop. Rules are applied in order and their delays add up.
+ * The network: one-way links with latency, bandwidth and fault rules. A rule may pass, delay, duplicate or drop each
+ * message. Rules are applied in order and their delays add up.
  */
 import { sample } from './distributions';
 import { isGood, type Message, type NodeId, type Status } from './message';
@@ -28,10 +28,10 @@ import { hashPlain } from './hash-plain';
 import { US_PER_S } from './time';
 import type { LinkRule, SimLink, SimNode } from './world';
 
-/** Size of a message when its sender names none. */
+/** Size of a message when its sender gives none. */
 export const DEFAULT_BYTES = 200;
 
-/** [K-N12] The size of an answer whose sender names none. */
+/** [K-N12] The size of a response when its sender gives none. */
 export function answerBytes({ sizes, type }: Message, status: Status): number {
   return sizes?.read && type === 'read' && isGood(status) ? sizes.read : DEFAULT_BYTES;
 }
@@ -88,11 +88,12 @@ export function transmit(
   dispatch(sim, link, message, 0);
 }
 
+/** Tells whether a one-way message carries new information, unlike a heartbeat or an acknowledgement. */
 function isNews(sim: Simulation, from: SimNode, note: Message): boolean {
   return sim.model.nodes[from.index].kind.noteMeaning?.(note) === 'news';
 }
 
-/** Puts a message on its link. It takes `extraUs` longer than the link makes it take. */
+/** Traces a message and puts it on its link. `extraUs` is added to the link's own delay. */
 export function dispatch(sim: Simulation, link: SimLink, message: Message, extraUs: number): void {
   const { type, role, body } = message;
   sim.emit(ENTRY.send, link.index, sim.model.names.hash(type) + message.number, message);
@@ -122,7 +123,7 @@ function judge(sim: Simulation, link: SimLink, message: Message, ownUs: number):
   for (let i = 0; i < copies; i++) launch(sim, link, message, extraUs, overtaken);
 }
 
-/** The verdict of a rule on one message: drop it, deliver it twice, or deliver it so many microseconds later. */
+/** What a rule does to one message: drop it, deliver it twice, or delay it by this many microseconds. */
 function verdictOf(sim: Simulation, link: SimLink, rule: LinkRule): 'drop' | 'twice' | number {
   switch (rule.kind) {
     case 'cut':
@@ -197,7 +198,7 @@ export function forEachInFlight(
   });
 }
 
-/** The message of a number in flight on a link, or null. */
+/** The message in flight on a link that has this number, or null. */
 export function findInFlight(sim: Simulation, link: SimLink, number: number): InFlight | null {
   const { queue } = sim.world;
   let found: InFlight | null = null;

@@ -1,4 +1,7 @@
-/** What an observer knows of a run, and no node can: for figures such as stale reads. No node acts on it. */
+/**
+ * The observer, a test oracle: global knowledge that no real node could have, for metrics such as stale reads. No node
+ * may base its behaviour on it.
+ */
 import type { SeenNode } from './kinds';
 import { LATENCY_OF, latencyPlace, recordLatency } from './latencies';
 import type { Model } from './model';
@@ -8,17 +11,17 @@ import { talkedTo } from './talks';
 import { US_PER_MS } from './time';
 import type { World } from './world';
 
-/** The part of a kind in reads and writes. By default its nodes pass both on to all that their parameters name. */
+/** A kind's role in the flow of reads and writes. By default a node forwards both to all that its parameters name. */
 export interface DataWay<P = ParamValues> {
-  /** Reads and writes end here. With `together`, the members of a group are copies or parts of one store. */
+  /** Reads and writes end here. With `together`, the members of a group are replicas or shards of one store. */
   store?: 'alone' | 'together';
-  /** The size of a store's answer to a read, where it has one of its own. */
+  /** The size of a store's response to a read, if the store defines one. */
   answerBytes?: (params: P) => number | undefined;
   /** Tells whether a source sends no reads. */
   onlyWrites?: (params: P) => boolean;
   /** The nodes or groups that get requests though no parameter names them. */
   alsoTo?: (tables?: object) => readonly string[];
-  /** The nodes or groups whose answers it may pass on. Those of the first one that leads to a store count. */
+  /** The nodes or groups whose responses it may forward. The first of them that leads to a store counts. */
   answersFrom?: (
     params: P,
     op: Operation,
@@ -46,7 +49,7 @@ export class Observer {
     return this.run.world.seed;
   }
 
-  /** The number of the present event. */
+  /** The number of the current event. */
   get events(): number {
     return this.run.world.events;
   }
@@ -56,7 +59,7 @@ export class Observer {
     return this.run.cause;
   }
 
-  /** Notes that all nodes share. They outlast crashes, and are part of checkpoints and not of the trace hash. */
+  /** Named data that all nodes share. It survives crashes, and is part of checkpoints but not of the trace hash. */
   notes<T extends Plain>(name: string, init: () => T): T {
     const { notes } = this.run.world;
     const known = notes.get(name);
@@ -66,7 +69,7 @@ export class Observer {
     return made;
   }
 
-  /** Something other than a request, such as a job, has waited so long for a node. What is lost has no wait. */
+  /** Records how long something other than a request, such as a job, waited for a node. Lost items are not recorded. */
   waited(id: string, tookUs: number): void {
     const { model, world } = this.run;
     const place = latencyPlace(model.nodeIndex.get(id) ?? 0, LATENCY_OF.wait);
@@ -74,8 +77,8 @@ export class Observer {
   }
 
   /**
-   * The stores whose data a node or group answers with, each under one name. Where there is none, the nodes at which
-   * its requests end.
+   * The names of the stores whose data a node or group serves. If there is no store, the nodes at which its requests
+   * end.
    */
   storesBehind(name: string, op: Operation): string[] {
     const ends = this.endsOf(name, op, new Map());
@@ -83,7 +86,7 @@ export class Observer {
     return [...new Set((stores.length > 0 ? stores : ends).map((end) => end.name))].sort();
   }
 
-  /** The size of the data that a node or group answers reads with, where its store says it. */
+  /** The size of a node's or group's read responses, if the store behind it defines one. */
   answerBytes(name: string): number | undefined {
     const { model, world } = this.run;
     const index = model.groups.get(this.storesBehind(name, 'read')[0])?.[0];
@@ -92,7 +95,7 @@ export class Observer {
       : model.nodes[index].kind.data?.answerBytes?.(world.nodes[index].params);
   }
 
-  /** @param known each name is followed once, however many ways lead to it. A way that comes back to it has no end */
+  /** @param known results so far, so that each name is followed once. A cycle contributes no endpoint */
   private endsOf(name: string, op: Operation, known: Map<string, End[]>): End[] {
     if (!known.has(name)) known.set(name, []).set(name, [...new Set(this.follow(name, op, known))]);
     return known.get(name) ?? [];
@@ -119,7 +122,7 @@ export class Observer {
     });
   }
 
-  /** The nodes that the reads of a node can get to now: over links that are not cut, and through nodes that run. */
+  /** The nodes that a node's reads can reach now: over links that are not cut, and through running nodes. */
   reachedByReads(from: SeenNode): SeenNode[] {
     const { model, world } = this.run;
     const isOpen = (a: number, b: number): boolean =>

@@ -16,9 +16,7 @@ interface CommonSpec {
   advice?: readonly Advice[];
 }
 
-/**
- * A sentence of advice for values that are allowed but unwise. It appears when all conditions named here are true.
- */
+/** A warning (`says`) about values that are allowed but unwise. It is shown when all its conditions hold. */
 export interface Advice {
   is?: readonly ParamValue[];
   above?: number;
@@ -53,7 +51,7 @@ export interface NumberSpec extends CommonSpec {
   /** The effects of a value that is too low and of one that is too high, where the range does not show them. */
   low?: string;
   high?: string;
-  /** The value must not be higher, or lower, than another parameter. Such a combination is refused. */
+  /** The value must not be higher, or lower, than another parameter. Such a combination is rejected. */
   atMost?: Bound;
   atLeast?: Bound;
   /** Sliders move on a logarithmic scale. */
@@ -75,13 +73,13 @@ export interface SwitchSpec extends CommonSpec {
   breaks?: string;
 }
 
-/** What goes along a drawn link. The types are for people: on the wire, the first three are reads and writes. */
+/** The type of a link drawn in the builder. It only guides the user: the first three all carry reads and writes. */
 export type PortType = 'requests' | 'data' | 'events' | 'members';
 
-/** How the builder draws a reference. Of several references with the same port, a new link fills the first list. */
+/** How the builder draws a reference. If several references have the same port, a new link goes to the first list. */
 export interface Port {
   type: PortType;
-  /** The node cannot work while the port is free. */
+  /** The node cannot work while the port is unconnected. */
   required?: true;
   /** The link is drawn from the named node to this one. */
   reversed?: true;
@@ -100,19 +98,16 @@ export interface RefSpec extends CommonSpec {
   isOwnGroup?: true;
   /** The value is a list of names, separated by spaces. */
   many?: true;
-  /** The named nodes also talk to one another. With a condition, only the members that belong together do. */
+  /** The named nodes also talk to one another: all of them, or in subgroups under a condition. */
   meet?: true | Meeting;
   /** Without it, the reference is a port of its own type. */
   port?: Port;
 }
 
-/**
- * Members of a group that talk to one another, if other parameters of the node that names the group have certain
- * values.
- */
+/** Subgroups whose members talk to one another, while other parameters of the referring node have certain values. */
 export interface Meeting {
   when: readonly Condition[];
-  /** The parameter with the number of consecutive members that belong together. */
+  /** The parameter that holds the size of a subgroup. A subgroup consists of consecutive members. */
   together: string;
 }
 
@@ -206,8 +201,8 @@ export function paramProblem(name: string, spec: ParamSpec, value: unknown): str
 }
 
 /**
- * Converts a value to the type of its parameter. The words of a choice can look like numbers or booleans, and typed
- * input arrives as such. A value that does not fit is returned unchanged.
+ * Converts a value to the type of its parameter. The options of a choice can look like numbers or booleans, and a
+ * user's input is parsed as such. A value that does not fit is returned unchanged.
  */
 export function heldValue<T>(spec: ParamSpec, value: T): T | string {
   if (spec.type !== 'choice' || typeof value === 'string') return value;

@@ -25,7 +25,7 @@ export type Shared = {
   readonly $shared: true;
 };
 
-/** A large shared value. Several may share a page, and the budget of checkpoints counts it once. */
+/** A large shared value, split into pages. Values may share a page; the checkpoints' memory budget counts it once. */
 export type Paged = Shared & { readonly $pages: readonly Int32Array[] };
 
 /** An append-only list: checkpoints share `items` and keep their own `length`. */
@@ -109,8 +109,8 @@ function className(value: object): string {
 
 /**
  * Finds violations of the rules of plain data: a function, a class instance, or a mutable object that is referenced
- * twice.
- * @returns sentences with the path of each finding; empty when there is none. For tests, since it visits everything.
+ * twice. It visits everything, so it is meant for tests.
+ * @returns a sentence with the path of each violation; empty when there is none
  */
 export function findImpurities(root: unknown): string[] {
   const findings: string[] = [];

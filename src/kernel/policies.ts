@@ -1,4 +1,7 @@
-/** The policies of a node's calls: their storage, and the one context object that all of them share. */
+/**
+ * Stores the call policies (retry, timeout, circuit breaker…) of a node, and implements `PolicyContext`. A node has one
+ * list of policies per *key*, a name that it passes with each call.
+ */
 import type { CallTimer } from './events';
 import type { StateChange, PolicyUse } from './contract';
 import { defaultParams, type ParamValues } from './params';
@@ -64,7 +67,7 @@ export function usePolicies(sim: Simulation, node: SimNode, key: string, uses: r
   }
 }
 
-/** A cache, because a search starts thousands of nodes a second. */
+/** A cache, because a fault search starts thousands of nodes a second. */
 const defaults = new WeakMap<AnyPolicyKind, ParamValues>();
 
 function defaultsOf(kind: AnyPolicyKind): ParamValues {
@@ -90,7 +93,7 @@ function orderOf(sim: Simulation, id: string): number {
   return POLICY_ORDER.indexOf(policyKind(sim, id).id);
 }
 
-/** The only policy context. It represents the policy whose function runs. */
+/** One context object serves all policies, and points at the policy whose function is running. */
 export class CallPolicyContext implements PolicyContext {
   readonly sim: Simulation;
   node!: SimNode;

@@ -1,7 +1,7 @@
 /**
- * Policies act between a node and the calls it makes. A policy consists of functions over plain state, which the
- * caller stores. Policies are always applied in the same order, outermost first, whatever order the node lists them
- * in.
+ * The interface of call policies: client-side middleware such as retry, timeout or circuit breaker. A policy consists
+ * of functions over plain state, which the calling node stores. Policies always apply in `POLICY_ORDER`, outermost
+ * first, whatever order the node lists them in.
  */
 import type { PolicyName } from './kinds';
 import type { MachineView, StateChange } from './contract';
@@ -30,7 +30,7 @@ export interface AttemptView {
   readonly call: number;
   readonly to: NodeId;
   readonly type: string;
-  /** 1 for the first try. */
+  /** 1 for the first attempt. */
   readonly attempt: number;
   readonly startedAtUs: number;
   readonly attemptAtUs: number;
@@ -50,24 +50,24 @@ export interface AttemptView {
 export type Before =
   | {
       do: 'pass';
-      /** Give the attempt up when no answer has arrived after this time. */
+      /** Time the attempt out when no response has arrived after this long. */
       giveUpAfterUs?: number;
       /** The whole call must end by this time, including further attempts and the waits between them. */
       endsByUs?: number;
-      /** Tell the callee when the attempt is given up or cancelled. */
+      /** Send the callee a cancellation message when the attempt times out or is cancelled. */
       tellsCallee?: boolean;
-      /** Send another copy when no answer has arrived after this time. */
+      /** Start a hedged attempt when no response has arrived after this long. */
       hedgeAfterUs?: number;
       /** A value that `after` receives. */
       memo?: number;
     }
   | { do: 'refuse'; status: Status }
-  /** Ask the policies again after this time. */
+  /** Consult the policies again after this long. */
   | { do: 'wait'; forUs: number };
 
 /** Lets the attempt through. */
 export const PASS: Before = Object.freeze({ do: 'pass' });
-/** Refuses the attempt. */
+/** Rejects the attempt. */
 export const REFUSE: Before = Object.freeze({ do: 'refuse', status: 'rejected' });
 
 /** The actions that a policy can take besides deciding. */
@@ -77,15 +77,15 @@ export interface PolicyContext<P extends ParamSpecs = ParamSpecs> {
   uniform(): number;
   setTimer(name: string, delayUs: number): EventHandle;
   cancelTimer(handle: EventHandle): void;
-  /** Lets a waiting call ask the policies again now; false when the call no longer waits. */
+  /** Makes a waiting call consult its policies again now; false when the call no longer waits. */
   askAgain(call: number): boolean;
   changeState(change: Omit<StateChange, 'atUs'>): void;
   log(text: string, facts?: NoteFacts): void;
-  /** Tells a step of the policy. `say` is called only while somebody steps through the run. */
+  /** Describes a step of the policy. `format` is called only while the user is stepping through the run. */
   step<F>(say: Wording<F>, fact: F): void;
-  /** Somebody steps through the run. Facts that cost time are needed only then. Nothing else may depend on it. */
+  /** The user is stepping through the run. Use it only to skip computing costly facts for `step`. */
   readonly isHeard: boolean;
-  /** The last step of the policy's machine. */
+  /** The latest transition of the policy's state machine. */
   readonly lastChange: StateChange | null;
 }
 
@@ -99,7 +99,7 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   init: (ctx: PolicyContext<P>) => S;
   before: (ctx: PolicyContext<P>, state: S, attempt: AttemptView) => Before;
   /**
-   * The attempt has ended. Only policies that let it pass are told, innermost first.
+   * Called when the attempt has ended, for the policies that let it pass, innermost first.
    * @returns microseconds until another attempt, or null to let the call end
    */
   after?: (ctx: PolicyContext<P>, state: S, attempt: AttemptView, status: Status) => number | null;
@@ -109,13 +109,13 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
     Record<string, { title: string; help: string; run: (ctx: PolicyContext<P>, state: S) => string | null }>
   >;
   machine?: (state: S, params: ParamsOf<P>) => MachineView;
-  /** Modes of its machine that answer a fault, in words. */
+  /** For the narration: the states in which it is reacting to a fault, and (`until`) its healthy state. */
   answers?: Answers;
   until?: Until;
-  /** What happens when a timer fires, by its name, without a full stop: `the breaker of {me} has waited long enough`. */
+  /** For stepping: a clause for each timer, by name: `the breaker of {me} has waited long enough`. */
   events?: Readonly<Record<string, string>>;
   inspect: (state: S, params: ParamsOf<P>) => Plain;
-  /** Fields of that data that take the place of the main fields of its node. */
+  /** The fields of `inspect` to show in place of its node's `mainFields`. */
   mainFields?: readonly string[];
 }
 

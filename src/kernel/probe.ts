@@ -1,15 +1,15 @@
-/** Health probes: the one question that nodes of every kind answer. Rule [K-R4] in `SPEC.md`. */
+/** Health checks (probes): the one request that nodes of every kind understand. Rule [K-R4] in `SPEC.md`. */
 import type { Message } from './message';
 
 export const PROBE = 'probe';
 
-/** A probe asks for a report only when somebody needs one. */
+/** The body of a health check. It requests a utilisation report only when the sender needs one. */
 export type ProbeQuestion = { readonly report: true } | null;
 
 export type Probe = Message<typeof PROBE, ProbeQuestion>;
 
 export type ProbeAnswer = {
-  /** The requests that the node has and has not answered yet. */
+  /** The number of requests that the node has received and not yet responded to. */
   readonly load: number;
   /** The share of the traffic that the node wants. */
   readonly weight: number;
@@ -19,7 +19,7 @@ export type ProbeAnswer = {
   readonly report?: SelfReport;
 };
 
-/** The work of a node up to a time. Two reports give a utilisation. */
+/** A node's cumulative busy time. Two reports give its utilisation between them. */
 export type SelfReport = {
   /** Total working time of its workers, divided by their number. */
   readonly busyUs: number;

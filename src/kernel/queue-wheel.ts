@@ -68,8 +68,8 @@ export function moveInFront(q: EventQueue, slot: number, atUs: number): boolean 
 }
 
 /**
- * Stores the time of the event taken last. It stands just before the head of the front and is lost when the front is
- * rebuilt.
+ * Saves the time of the event taken last. It lies just before the head of the front, and would be lost when the front
+ * is rebuilt.
  */
 export function noteTaken(q: EventQueue): void {
   if (q.frontHead > 0) q.takenUs = q.frontAtUs[q.frontHead - 1];

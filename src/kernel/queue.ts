@@ -34,8 +34,8 @@ export { ARG, AT, CAUSE, LINK_STRIDE, META, NO_EVENT, PARKED_US, STRIDE } from '
 export type { EventHandle, EventQueue } from './queue-layout';
 
 /**
- * An empty queue with room for `capacity` events before it grows. All its arrays are in one buffer: each buffer costs
- * as much as an event, and a search makes thousands of queues per second. An array that grows gets its own buffer.
+ * An empty queue that holds `capacity` events before it grows. Its arrays share one buffer: a buffer costs as much as
+ * an event, and a fault search creates thousands of queues a second. An array that grows gets its own buffer.
  */
 export function createQueue(capacity = 32): EventQueue {
   const front = 2 * SMALL_FRONT;
@@ -153,7 +153,7 @@ export function earliest(q: EventQueue): number {
   return q.frontSlot[q.frontHead];
 }
 
-/** Takes the event that `earliest` has just named. Its slot stays readable until the next push. */
+/** Removes the event that `earliest` has just returned. Its slot stays readable until the next push. */
 export function takeEarliest(q: EventQueue): void {
   releaseSlot(q, q.frontSlot[q.frontHead++]);
   if (q.frontHead === q.frontTail) {
@@ -193,7 +193,7 @@ export function forEachPending(q: EventQueue, visit: (slot: number) => void): vo
   }
 }
 
-/** The slots of all pending events in the order they will be taken. It copies the queue: for faults and for display. */
+/** The slots of all pending events in the order in which they will be taken. Slow: it copies the queue. */
 export function pendingInOrder(q: EventQueue): number[] {
   const copy = copyQueue(q);
   const slots: number[] = [];

@@ -9,7 +9,7 @@
 import { exp, ln } from './maths';
 import { murmur3 } from './hash';
 
-/** All streams of a run: four words each, found by name. Plain data, part of every checkpoint. */
+/** All streams of a run: four 32-bit words of generator state each. Plain data, part of every checkpoint. */
 export interface RandomStreams {
   words: Int32Array;
   /** Stream name to the index of its first word. */
@@ -22,8 +22,8 @@ export function createStreams(): RandomStreams {
 }
 
 /**
- * The offset of a stream, created on first use. Streams whose names are the same behind a `=` draw the same numbers,
- * each at its own pace: `a/=ops` and `b/=ops`.
+ * The offset of a stream, which is created on first use. Streams whose names are equal after a `=` yield the same
+ * sequence, independently of each other: `a/=ops` and `b/=ops`.
  * @param seed unsigned 32-bit integer: the seed of the run
  * @param name for example `clients/arrivals`
  */

@@ -1,4 +1,4 @@
-/** The event loop: takes the earliest event, or the next edge of an input, and handles it. */
+/** The discrete-event loop: takes the earliest event, or the next start or end of an input, and handles it. */
 import { onCallTimer, onReply } from './calls';
 import { NodeContext } from './context';
 import { CallPolicyContext } from './policies';
@@ -33,10 +33,7 @@ export interface SimulationOptions {
   recorder?: Recorder | null;
   /** Seed of the run, when it is not the model's. */
   seed?: number;
-  /**
-   * Parts that the run leaves out: promises, metrics, their past beside the totals, or the trace hash. For sweeps and
-   * searches.
-   */
+  /** What to skip, for speed in sweeps and searches. `windows`: closing metrics windows; `past`: storing them. */
   without?: readonly ('invariants' | 'windows' | 'past' | 'hash')[];
 }
 
@@ -53,25 +50,24 @@ export class Simulation {
   /** Called when a message is put on its link, also one that is then lost. */
   onSend: ((message: Message) => void) | null = null;
   /**
-   * A counter per node that grows whenever something happens to the node. The page uses it to find the summaries that
-   * changed.
+   * A version counter per node, which grows when anything happens to it. The page uses it to find changed summaries.
    */
   readonly touched: Int32Array;
   readonly context: NodeContext;
   readonly policyContext: CallPolicyContext;
   readonly watch: InvariantWatch;
-  /** Handlers of each node, in one shape for all kinds. */
+  /** Each node's handlers, with the defaults filled in. */
   readonly handlers: readonly Handlers[];
   /** Number of the event that caused the current one. */
   cause = 0;
-  /** The steps that nodes tell are added to this list. Null while nobody listens. */
+  /** Collects the protocol steps that nodes describe. Null unless the user is stepping through the run. */
   heard: ProtocolStep[] | null = null;
 
-  /** A cache of node indices by the end of their ids, which avoids most look-ups in the map. */
+  /** A cache of node indices by the last character of their ids, which avoids most look-ups in the map. */
   private readonly lastAsked = new Array<number>(16).fill(0);
   private edges: readonly Edge[] = [];
   private edgeUs = Infinity;
-  /** The trace hash of the world, and its metrics while windows close. Null when the run leaves them out. */
+  /** Shortcuts to the world's trace hash and metrics. Null when `without` turns them off. */
   hash: TraceHash | null = null;
   private windows: Metrics | null = null;
   private readonly without: NonNullable<SimulationOptions['without']>;
@@ -164,7 +160,7 @@ export class Simulation {
 
   /**
    * Handles all events up to and including `untilUs`, at most `limit` of them.
-   * @param toChange ends after the event in which a mode has changed or an invariant broken
+   * @param stopAtChange stop after an event with a state transition or an invariant violation
    * @returns the number of events that were handled
    * @throws RunStopped when an event cannot be handled
    */
@@ -196,8 +192,8 @@ export class Simulation {
       const meta = queue.links[slot * LINK_STRIDE + META];
       const node = nodes[meta >> KIND_BITS];
       if (isPaused(node)) {
-        // A step without a time limit sets an event of a paused node aside only if another event follows. Otherwise
-        // the event would be set aside before its time.
+        // Without a time limit, defer a paused node's event only if another event follows. Otherwise the event would be
+        // deferred before it is due.
         if (untilUs === Infinity && this.nextUs() === Infinity) break;
         park(queue, slot, node);
         continue;
@@ -314,13 +310,13 @@ export class Simulation {
     this.watch.show(code, node, subject);
   }
 
-  /** Words for the log: what happened, in the system's terms. A better sentence leaves the hash as it is. */
+  /** Writes a log entry. It is not hashed, so rewording a log message does not change the trace hash. */
   log(node: number, text: string, facts: NoteFacts | undefined): void {
     const note: Note = { $shared: true, text, ...facts };
     this.emitUnhashed(ENTRY.log, node, note);
   }
 
-  /** Records a change of state, or an event that was refused. `machine` is empty for the mode of the node itself. */
+  /** Records a transition, or an event whose guards all failed. `machine` is empty for the node's own state. */
   noteChange(
     node: SimNode,
     machine: string,

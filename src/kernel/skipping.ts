@@ -1,4 +1,7 @@
-/** [K-C16] A caller that skips dead nodes remembers who did not answer, and probes them until they do. */
+/**
+ * [K-C16] Passive health checking: a caller marks nodes that fail to respond as dead, skips them, and sends them health
+ * checks until they respond again.
+ */
 import { isGood, type Message, type NodeId } from './message';
 import { DEFAULT_BYTES, transmit } from './network';
 import { PROBE } from './probe';
@@ -11,20 +14,20 @@ export function markDead({ dead }: SimNode, id: NodeId): void {
   if (dead && !dead.has(id)) dead.set(id, 0);
 }
 
-/** Late answers count too: their sender lives. */
+/** Updates the sender's mark from a response. A late response counts too: it shows that the sender is alive. */
 export function hearFrom(node: SimNode, { from, status, connection }: Message): void {
   if (connection) markDead(node, from);
   else if (isGood(status ?? 'completed')) node.dead?.delete(from);
 }
 
-/** Tells whether a node gets no call now. It gets a probe instead, when one is due. */
+/** Tells whether calls should skip a node. If so, it also sends that node a health check when one is due. */
 export function skips(sim: Simulation, node: SimNode, id: NodeId): boolean {
   const probeAtUs = node.dead?.get(id);
   if (probeAtUs === undefined) return false;
   const { nowUs } = sim.world;
   if (probeAtUs <= nowUs) {
     node.dead?.set(id, nowUs + PROBE_EVERY_US);
-    // No call has this number, so only `hearFrom` sees the answer.
+    // No call has this id, so only `updateLiveness` sees the response.
     const call = ++node.callsMade;
     transmit(sim, node, sim.indexOf(id), 'control', PROBE, null, null, call, 0, 1, 0, DEFAULT_BYTES, 0);
   }

@@ -1,16 +1,16 @@
 /**
- * A list of numbers that are mostly 0. It holds the place and value of each other number, in order of places. Most
- * nodes do nothing most of the time, and hundreds of such lists are kept.
+ * A sparse vector: index and value of each non-zero number, in order of index. Metrics windows use it, because most
+ * nodes are idle most of the time and hundreds of windows are kept.
  */
 export type Sparse = readonly number[];
 
 /**
- * A shared buffer in which lists are built. The result is a slice, which has no spare capacity; a list that grew by
- * appending has some.
+ * A shared buffer in which arrays are built. The result is a slice, which has no spare capacity, unlike an array that
+ * grew by appending.
  */
 const room = [0.5];
 
-/** The numbers of a list that are not 0. */
+/** Converts a dense vector to a sparse one. */
 export function sparse(numbers: Float64Array): Sparse {
   let used = 0;
   for (let place = 0; place < numbers.length; place++) {
@@ -21,7 +21,7 @@ export function sparse(numbers: Float64Array): Sparse {
   return room.slice(0, used);
 }
 
-/** The number at a place. */
+/** The value at an index. */
 export function valueAt(numbers: Sparse, place: number): number {
   for (let i = 0; i < numbers.length && numbers[i] <= place; i += 2) {
     if (numbers[i] === place) return numbers[i + 1];
@@ -29,7 +29,7 @@ export function valueAt(numbers: Sparse, place: number): number {
   return 0;
 }
 
-/** Two lists added up, each number times the weight of its list. */
+/** The weighted sum of two sparse vectors. */
 export function addSparse(a: Sparse, weightA: number, b: Sparse, weightB: number): Sparse {
   let used = 0;
   for (let i = 0, j = 0; i < a.length || j < b.length;) {

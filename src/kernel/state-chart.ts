@@ -1,6 +1,6 @@
-/** The chart of a machine, as views draw it. Types only. */
+/** The description of a state machine from which views draw its diagram. Types only. */
 
-/** One edge of a state machine in the chart: the event, its guard and the next mode. */
+/** One transition: its source state, event, guard and target state. */
 export interface ChartEdge {
   from: string;
   event: string;
@@ -9,15 +9,15 @@ export interface ChartEdge {
   to: string;
   /** What happens, in plain words: `times out`. */
   says?: string;
-  /** The options without which it is not drawn. */
+  /** It is drawn only while these options (`MachineView.options`) are on. */
   needs?: string[];
 }
 
-/** A machine as plain data, taken from the machine that runs. */
+/** A state machine as plain data, derived from the machine that runs. `modes` are its states. */
 export interface StateChart {
   id: string;
   initial: string;
-  /** The event with which a node leaves the initial mode as soon as it starts. */
+  /** The event with which a node leaves the initial state as soon as it starts. */
   start?: string;
   modes: { id: string; title: string; help: string; needs?: string[] }[];
   edges: ChartEdge[];

@@ -1,3 +1,4 @@
+/** The error with which a run stops when an event cannot be handled. */
 import type { Simulation } from './simulation';
 import { formatDuration } from './time';
 import { TooMuch } from './too-much';
@@ -21,9 +22,7 @@ export class RunStopped extends Error {
   }
 }
 
-/**
- * The project's own errors have a readable sentence. Errors of the language name details that only the code knows.
- */
+/** Errors that the project throws on purpose have a readable message. Others, such as a TypeError, need context. */
 function reasonOf(cause: unknown, node: string): string {
   const text = cause instanceof Error ? cause.message : String(cause);
   if (cause instanceof TooMuch || (cause instanceof Error && cause.constructor === Error)) return text;

@@ -1,13 +1,17 @@
-/** What the card of a node shows. Types only. */
+/** The summary of a node: what its card in the diagram shows. Types only. */
 
+/** Selects a colour. `calm` is the neutral one. */
 export type Tone = 'calm' | 'good' | 'warn' | 'bad' | 'muted' | 'chosen';
 export type Glyph =
   'clients' | 'balancer' | 'gateway' | 'service' | 'cache' | 'database' | 'queue' | 'server';
 
-/** Something measured, drawn from the run's metrics over a short trailing window. */
+/** A value computed from the run's metrics over a short trailing window. */
 export interface Reading {
   metric: string;
-  /** `rate` per second of a counter, `mean` of a gauge or histogram, `p99` of a histogram, `last` of a gauge, `ratio` of two counters. */
+  /**
+   * `rate` per second of a counter, `mean` of a gauge or histogram, `p99` of a histogram, `last` of a gauge, `ratio` of
+   * two counters.
+   */
   stat: 'rate' | 'mean' | 'p99' | 'last' | 'ratio';
   /** The metric to divide by, for `ratio`. */
   over?: string;
@@ -17,13 +21,15 @@ export interface Reading {
 
 /** The display of a node on the canvas. One generic component draws every summary. */
 export interface NodeSummary {
-  /** The `unit` has room for about 12 letters. */
+  /** The main number. About 12 characters of `unit` fit. */
   headline: { value: number | string | Reading; unit: string; help: string };
-  /** About 18 letters. Where it does not fit, the card shows its part before ` · `, or leaves it to the tip. */
+  /**
+   * A status badge of about 18 characters. If it does not fit, the card cuts it at ` · ` or leaves it to the tooltip.
+   */
   chip?: { text: string; tone: Tone };
-  /** For nodes that compete for a role: whether this one leads or has the lock. Its card stands out. */
+  /** For nodes that compete for a role: whether this one is the leader or holds the lock. Its card is highlighted. */
   leads?: boolean;
-  /** At most three. `ratio` on 0 … 1 fills the bar; a pool is drawn place by place instead. */
+  /** At most three bars. `ratio` (0 to 1) fills a bar; with `places`, a pool is drawn slot by slot instead. */
   meters: {
     label: string;
     text: string | Reading;
@@ -32,7 +38,7 @@ export interface NodeSummary {
     tone?: Tone;
     places?: Tone[];
   }[];
-  /** Visible places: a queue, permits, cache slots, a breaker's window. */
+  /** A row of cells: a queue, permits, cache slots, a breaker's window. `hidden` counts those not drawn. */
   slots?: { label: string; tones: Tone[]; hidden: number };
   /** The last thing that happened, in the system's terms. */
   note?: string;

@@ -1,4 +1,4 @@
-/** Finds the nodes that talk to each other because of a node's parameters. They need links. */
+/** Derives the links that a node needs from its parameters that refer to other nodes. */
 import type { NodeId } from './message';
 import type { Model } from './model';
 import { isRelevant, namesIn, type ParamSpecs, type ParamValues, type RefSpec } from './params';
@@ -41,7 +41,7 @@ function meetings({ meet }: RefSpec, values: ParamValues, named: readonly NodeId
   );
 }
 
-/** The first two nodes that would have to talk if a node had these parameters, and have no link; null for none. */
+/** The first pair of nodes that these parameter values would make talk, but that has no link; null for none. */
 export function firstApart(model: Model, node: number, values: ParamValues): [NodeId, NodeId] | null {
   const { nodes, nodeIndex, groups, linkMatrix } = model;
   const membersOf = (name: string): NodeId[] => (groups.get(name) ?? []).map((index) => nodes[index].id);

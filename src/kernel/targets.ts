@@ -1,6 +1,6 @@
 /**
- * The targets of the attempts of a call. The first attempt goes to the node that was called, the others to the
- * alternatives.
+ * Chooses the target of each attempt of a call. The first attempt goes to the node that was called, or to one member of
+ * a group; later attempts go to the alternatives.
  */
 import type { CallOptions } from './contract';
 import { isUnanswered, type NodeId, type Status } from './message';
@@ -12,16 +12,16 @@ import { skips } from './skipping';
 import { memoOf, NOTHING_ASKED, type Attempt, type Call } from './call-record';
 import type { SimNode } from './world';
 
-/** The delay before a call without a target fails. */
+/** The delay before a call without a reachable target fails. */
 export const NOBODY_US = 1_000;
 
-/** A request may pass so many nodes more than the scenario has. Beyond that it goes round in a circle. */
+/** A request may make this many hops more than the scenario has nodes. Beyond that it counts as a routing loop. */
 const SPARE_HOPS = 32;
 
 /**
- * [K-C14] The members of a group in the order in which a node asks them. The node itself is left out. The list is
- * empty for a name that is no group.
- * @param by decides who is first; chance does when it is left out
+ * [K-C14] The members of a group in the order in which a node tries them, without the node itself. Empty for a name
+ * that is not a group.
+ * @param affinity decides which member is first; random when omitted
  */
 export function membersInTurn(sim: Simulation, node: SimNode, group: string, by?: number): NodeId[] {
   const { nodes } = sim.world;
@@ -29,14 +29,14 @@ export function membersInTurn(sim: Simulation, node: SimNode, group: string, by?
   if (members.length === 0) return [];
   const living = node.dead?.size ? members.filter((i) => !skips(sim, node, nodes[i].id)) : members;
   const asked = living.length > 0 ? living : members;
-  // [K-C17]
+  // [K-C17] The most recent leader comes first.
   if (members.some((i) => nodes[i].leadsSinceUs >= 0))
     return asked.toSorted((a, b) => nodes[b].leadsSinceUs - nodes[a].leadsSinceUs).map((i) => nodes[i].id);
   const first = by === undefined ? drawMember(sim, node, asked.length) : placeFor(by, members, asked);
   return asked.map((_, i) => nodes[asked[(first + i) % asked.length]].id);
 }
 
-/** [K-C16] A number keeps its member. Only the numbers of a dead one are spread over the others. */
+/** [K-C16] A key sticks to its member. Only the keys of a dead member are spread over the others. */
 function placeFor(by: number, members: readonly number[], asked: readonly number[]): number {
   const number = Math.abs(Math.trunc(by));
   const own = asked.indexOf(members[number % members.length || 0]);
@@ -48,13 +48,13 @@ function drawMember(sim: Simulation, node: SimNode, count: number): number {
   return nextBelow(sim.world.random.words, offset, count);
 }
 
-/** The index of the node that gets a note to a node or a group; −1 for nobody. */
+/** The index of the node that receives a one-way message to a node or group; −1 for none. */
 export function receiverIndex(sim: Simulation, node: SimNode, to: string): number {
   const index = sim.indexOf(to);
   return index >= 0 ? index : sim.indexOf(membersInTurn(sim, node, to).at(0) ?? '');
 }
 
-/** Stores what a call asks, and whom. @returns false when nobody can be asked [K-C13] */
+/** Stores the payload and the targets of a call. @returns false when no target is reachable [K-C13] */
 export function aim(
   sim: Simulation,
   node: SimNode,
@@ -107,8 +107,9 @@ export function targetIndex(sim: Simulation, call: Call, attempt: number): numbe
 }
 
 /**
- * [K-C14] When the first member of a group is silent or killed, one other member is asked at once. With a retry policy, the policy
- * decides instead. @returns 0 for a second attempt, null for none
+ * [K-C14] When the first member of a group times out or is killed, the call fails over to one other member at once,
+ * unless a retry policy decides instead.
+ * @returns the delay until the second attempt, which is 0; null for no failover
  */
 export function failOverUs(
   sim: Simulation,

@@ -1,19 +1,19 @@
 /**
- * Tasks of views that do not belong to a run, such as a race on a list. A task runs in steps, so that the user can
- * cancel it between two steps.
+ * Types of background tasks that views run outside any simulation, such as a race on a list. A task runs in steps, so
+ * that the user can cancel it between two steps.
  */
 import type { Plain } from './plain';
 
-/** The question and answer of each step of a task, declared in the `shown.ts` of a room. */
+/** The request (`ask`) and result (`answer`) of each step of a task, declared in a module's `view.ts`. */
 export type TaskSteps = Readonly<Record<string, { ask: Plain; answer: Plain }>>;
 
-/** The other arguments of a step. */
+/** What the host gives a step besides its request. */
 export interface StepMeans {
-  /** The file that belongs to the question. */
+  /** The file that was sent with the request. */
   file: Uint8Array | null;
-  /** A step that takes seconds calls this function now and then. */
+  /** A heartbeat. A step that takes seconds calls it now and then, so that the page knows the worker is alive. */
   onWay: () => void;
-  /** Tells whether a step that can be continued later may still go on. */
+  /** Tells whether a resumable step is still within its time budget. */
   mayGoOn: () => boolean;
 }
 

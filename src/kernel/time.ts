@@ -1,4 +1,4 @@
-/** Simulated time is an integer number of microseconds since the start of the run, held in a double. */
+/** Units, parsing and formatting of simulated time, which is a whole number of microseconds since the run's start. */
 export const US_PER_MS = 1_000;
 export const US_PER_S = 1_000_000;
 

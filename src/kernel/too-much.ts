@@ -1,9 +1,9 @@
-/** A scenario asks for more than any run can do. The message says what to change. */
+/** A scenario exceeds a hard limit of the simulator. The message says what to change. */
 export class TooMuch extends Error {
   override readonly name = 'TooMuch';
 }
 
-/** [K-T9] With more events than these at one time, nodes answer each other without end. */
+/** [K-T9] More events than this at one instant mean a livelock: nodes exchange messages without time passing. */
 export const MOST_AT_ONCE = 1_000_000;
 
 export function standstill(node: string): TooMuch {

@@ -1,10 +1,11 @@
 /**
- * The trace: canonical entries of everything that happened. Only the running hash is state. The entries go to
- * invariants that ask for their kind, and to a recorder: a bounded ring buffer that a host may attach.
+ * The trace: entries for everything that happened. Only their running hash is part of the world. The entries go to the
+ * invariants that subscribe to their kind, and to a recorder: a bounded ring buffer that a host may attach.
  */
 import type { NodeId } from './message';
 import type { Shared } from './plain';
 
+/** `mode` is a state transition, `node` a lifecycle change, `call` a timer of a call, `invariant` a violation. */
 export const ENTRY_KINDS = [
   'deliver',
   'timer',
@@ -38,17 +39,17 @@ export interface TraceEntry {
   event: number;
   cause: number;
   atUs: number;
-  /** Index of the node, or of the link for `drop`; −1 for none. */
+  /** Index of the node, or of the link for `send` and `drop`; −1 for none. */
   node: number;
-  /** The subject of the entry: the message, timer, work, input, change or note. Never changes. */
+  /** The message, timer, work, input, change or log entry. Never changes. */
   subject: unknown;
 }
 
-/** Facts about a note, as fields: nothing reads them back from its words. */
+/** Structured fields of a log entry, so that no code has to parse its text. */
 export interface NoteFacts {
-  /** The node that the note is about, when another node writes it. */
+  /** The node that the entry is about, when another node writes it. */
   about?: NodeId;
-  /** The note repeats for each message, key, request or order, so it is no news about the system. */
+  /** Verbose: the entry repeats for each message, key, request or order, and says nothing new about the system. */
   detail?: true;
 }
 
@@ -57,7 +58,7 @@ export interface Note extends NoteFacts, Shared {
   readonly text: string;
 }
 
-/** A ring buffer of the last entries. It is not part of the state: a replay rebuilds it. */
+/** A ring buffer of the latest entries. It is not part of the world: a replay rebuilds it. */
 export interface Recorder {
   size: number;
   /** Entries from number `first` to before number `written` can be read; at most `size` of them. */
@@ -132,8 +133,8 @@ export function entryAt(r: Recorder, index: number): TraceEntry {
 }
 
 /**
- * The number of entries of the same event after this place of the ring. It identifies an entry within its event, even
- * when the first entries of the event are no longer kept.
+ * The number of entries of the same event after this position in the ring. It identifies an entry within its event,
+ * even when the first entries of the event have been overwritten.
  */
 export function laterInEvent({ events, size, written }: Recorder, at: number): number {
   const end = written % size;

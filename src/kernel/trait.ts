@@ -1,4 +1,4 @@
-/** A trait is behaviour that many kinds share, such as a pool of workers. A kind names it once, and gets all of it. */
+/** A trait is a mixin: behaviour that many kinds share, such as a worker pool. `defineNode` composes traits. */
 import type { NodeSummary, MetricSpec, PolicyUse } from './contract';
 import type { CallEnd, Message, Timer, Work } from './message';
 import type { ParamSpecs, PortType } from './params';
@@ -9,7 +9,7 @@ import type { Probe } from './probe';
 export type Handler<C, S, E> = (ctx: C, state: S, event: E) => void;
 export type Handlers<C, S, E> = Readonly<Record<string, Handler<C, S, E>>>;
 
-/** The least that the context of a trait has. */
+/** The minimum that a trait requires of its context. */
 export type WithParams = { readonly params: object };
 
 /** What traits and kinds both declare, for nodes with the context `C` and the state `S`. */
@@ -23,13 +23,13 @@ export interface Behaviour<C extends WithParams, S> {
   policies?: readonly AnyPolicyKind[];
   /** The policies of calls by their key. They are set before the node starts, and follow its parameters. */
   calls?: Readonly<Record<string, (params: C['params']) => readonly PolicyUse[]>>;
-  /** Timers whose firing starts something new, such as an arrival: where *Why?* ends. */
+  /** Timers that start a new causal chain, such as an arrival. The *Why?* panel traces causes no further back. */
   roots?: readonly string[];
-  /** The node has its state. `isRestart`: it has found its disk after a crash. */
+  /** Called once the state has been created. `isRestart`: the disk has survived a crash. */
   onStart?: (ctx: C, state: S, isRestart: boolean) => void;
   /** A knob has changed, or a spike has begun or ended, while the node runs. */
   onParams?: (ctx: C, state: S) => void;
-  /** A health probe has arrived. By default a node answers at once, and a source does not answer. */
+  /** A health check has arrived. By default a node responds at once, and a traffic source does not respond. */
   onProbe?: Handler<C, S, Probe>;
   /** By the name of the timer. The name is part of the trace hash. */
   timers?: Handlers<C, S, Timer>;
@@ -38,20 +38,20 @@ export interface Behaviour<C extends WithParams, S> {
 }
 
 export interface Trait<C extends WithParams, S> extends Behaviour<C, S> {
-  /** A kind that lists one of them itself gives it its own words, default and place. */
+  /** A kind that lists one of these parameters itself overrides its texts, default and position. */
   params?: ParamSpecs;
-  /** The messages that it takes, by their type. The kind gets the others. */
+  /** Handlers by message type. The kind gets all other messages. */
   messages?: Handlers<C, S, Message>;
-  /** The ends of its own calls, by the text that it gave them as `data`. The kind gets the others. */
+  /** Handlers for the outcomes of its own calls, by the string that it passed as `data`. The kind gets the others. */
   outcomes?: Handlers<C, S, CallEnd>;
-  /** The words for its timers and its work, as in `steps.events` of a kind. */
+  /** Descriptions of its timers and work, as in `steps.events` of a kind. */
   events?: Readonly<Record<string, string>>;
-  /** The card of a kind without one of its own. */
+  /** The summary for a kind without one of its own. */
   summary?: (state: S, params: C['params']) => NodeSummary;
-  /** For a kind without `inspect`: what *Inspect* shows in place of fields of the state. */
+  /** For a kind without `inspect`: fields that the *Inspect* panel shows in place of those of the state. */
   inspect?: (state: S) => Readonly<Record<string, Plain>>;
-  /** The name of the detail of a kind without one of its own. */
+  /** Name of the detail that the node's expanded card shows. */
   detail?: string;
-  /** The links that may be drawn to a kind that does not say so itself. */
+  /** The default for `NodeKind.takes`. */
   takes?: PortType;
 }

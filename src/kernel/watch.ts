@@ -1,4 +1,4 @@
-/** Shows trace entries to the invariants that observe them, and checks the invariants after the event. */
+/** Passes trace entries to the invariants that observe them, and checks those invariants after the event. */
 import { STATE_CHANGED, waitingFor, type Waiting } from './invariant';
 import type { Simulation } from './simulation';
 import { ENTRY, ENTRY_KINDS, type TraceEntry } from './trace';
@@ -13,9 +13,9 @@ export class InvariantWatch {
   pending = 0;
   private readonly sim: Simulation;
   private readonly waiting: readonly Waiting[];
-  /** Another node than the one of the event has started, stopped, joined or left. */
+  /** A lifecycle change has occurred in this event, so nodes other than the event's own may have changed. */
   private spread = false;
-  /** The entry that observers see. One record is reused, so that the busiest path allocates no memory. */
+  /** The entry passed to `observe`. One object is reused, so that the hottest path allocates no memory. */
   private readonly shown: TraceEntry = {
     kind: 'deliver',
     event: 0,
@@ -30,12 +30,12 @@ export class InvariantWatch {
     this.waiting = on ? sim.model.waiting : NOBODY;
   }
 
-  /** A node has reported a change of state. Invariants that wait for `state` must be checked. */
+  /** A node has reported a change of state. Invariants with the trigger `state` must be checked. */
   stateChanged(): void {
     this.pending |= this.waiting[STATE_CHANGED].bits;
   }
 
-  /** Shows an entry to the invariants that wait for its kind, or for a narrower occasion such as `request`. */
+  /** Passes an entry to the invariants that subscribe to its kind, or to a narrower trigger such as `request`. */
   show(code: number, node: number, subject: unknown, occasion = code): void {
     const { bits, watchers } = this.waiting[occasion];
     if (bits === 0) return;

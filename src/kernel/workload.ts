@@ -17,8 +17,8 @@ export interface Shape {
 const STEPS = 128;
 
 /**
- * Rate ÷ base rate at a time. `ramp` climbs from 1 to the peak over one period and stays; `sine` swings between
- * 1/peak-ward low and peak around the base; `burst` is at the peak for the first tenth of every period.
+ * Rate ÷ base rate at a time. `ramp` climbs from 1 to the peak over one period and stays there; `sine` oscillates
+ * around 1, up to the peak and never below 0; `burst` is at the peak for the first tenth of every period.
  */
 export function shapeFactor(shape: Shape, atUs: number): number {
   switch (shape.name) {

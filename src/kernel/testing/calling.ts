@@ -1,4 +1,4 @@
-/** One node that calls another, under policies that follow a script: for tests of calls. */
+/** A fixture for tests of calls: one node calls another, under scripted policies. */
 import type { AnyNodeKind, Context } from '../contract';
 import type { Input } from '../input';
 import type { CallEnd, Message, Status } from '../message';
@@ -6,15 +6,15 @@ import { definePolicy, PASS, type AnyPolicyKind, type PolicyKind, type PolicySta
 import type { Simulation } from '../simulation';
 import { MS, plannedKind, tinyKind, tinyLink, tinyRun, type Moment } from './tiny';
 
-/** The callee's task: end with this status after this time of work. */
+/** What the callee does: it works for `tookMs`, then responds with the status `ends`. */
 export interface Task {
   ends: Status | 'never';
   tookMs?: number;
-  /** Answers so many times. */
+  /** The number of copies of the response. */
   times?: number;
 }
 
-/** A policy that records every question and every reported end. */
+/** A policy that logs every call of its `before` and `after` to `notes`. */
 export function scripted(id: PolicyStage, notes: string[], parts: Partial<PolicyKind> = {}): AnyPolicyKind {
   return definePolicy({
     title: id,
@@ -34,7 +34,7 @@ export function scripted(id: PolicyStage, notes: string[], parts: Partial<Policy
   });
 }
 
-/** The result of a run: outcomes in words, tasks that the callee received, and notes of policies. */
+/** The result of a run, as lines of text: the calls' outcomes, what the callee received, and the policies' log. */
 export interface Calling {
   sim: Simulation;
   outcomes: string[];
@@ -57,13 +57,13 @@ const callee = (received: string[]): AnyNodeKind =>
       const { ends, times = 1 } = message.body as unknown as Task;
       if (ends === 'never') return;
       ctx.reply(message, ends, { answer: message.call });
-      // Sends the duplicates that a duplicating link would deliver. They differ from the reply that counts.
+      // Sends the duplicates that a duplicating link would deliver. They differ from the response that counts.
       for (let i = 1; i < times; i++)
         ctx.reply({ ...message, role: 'control' }, ends, { answer: message.call });
     },
   });
 
-/** A call of the plan. */
+/** Calls the callee `b`. For use in a plan. */
 export function call(ctx: Context, task: Task): number {
   return ctx.call('b', 'request', { ...task }, { policies: 'key', data: task.ends });
 }
@@ -73,7 +73,7 @@ const words = (ctx: Context, end: CallEnd): string => {
   return `${ctx.nowUs / MS} ${end.status}${by} after ${end.attempts} in ${(ctx.nowUs - end.startedAtUs) / MS}`;
 };
 
-/** Runs a plan of the caller `a`; each way to the callee `b` takes 1 ms. */
+/** Runs a plan on the caller `a`. Each direction of its link to the callee `b` takes 1 ms. */
 export function runCalls(
   plan: readonly Moment[],
   make: (notes: string[]) => readonly AnyPolicyKind[] = () => [],

@@ -1,4 +1,7 @@
-/** A small world in which every kind of event happens: nodes that call one another at random, and random faults. */
+/**
+ * A fixture for property tests, in which every type of event occurs: nodes call one another at random, under random
+ * faults.
+ */
 import fc from 'fast-check';
 import type { Context } from '../contract';
 import type { Input } from '../input';
@@ -17,7 +20,7 @@ interface Chatter {
 const gap = { name: 'exponential', mean: 5 * MS, cv: 1 } as const;
 const service = { name: 'lognormal', mean: 2 * MS, cv: 1 } as const;
 
-/** Gives an attempt up after 30 ms, and counts the attempts it has seen. */
+/** Times an attempt out after 30 ms, and counts the attempts it has seen. */
 const timeout = definePolicy({
   id: 'timeout',
   title: 'Timeout',
@@ -27,7 +30,7 @@ const timeout = definePolicy({
   inspect: () => null,
 });
 
-/** Tries a failed call once more. */
+/** Retries a failed call once. */
 const retry = definePolicy({
   id: 'retry',
   title: 'Retry',
@@ -90,7 +93,7 @@ export const chatterKind = tinyKind<ParamSpecs, Chatter>({
   },
 });
 
-/** Counts deliveries and breaks at the hundredth: an invariant with a memo. */
+/** An invariant with a memo: it counts deliveries and is violated by the hundredth. */
 const hundred = defineRawInvariant<{ seen: number }>({
   id: 'hundred',
   title: 'Fewer than a hundred',
@@ -104,7 +107,7 @@ const hundred = defineRawInvariant<{ seen: number }>({
   says: (memo) => `${memo.seen} messages`,
 });
 
-/** Three nodes of a group that ask one another, and a fourth that may join. */
+/** Three nodes of a group that call one another, and a fourth that may join. */
 export function chatter(seed = 1): TinyParts {
   const ids = ['a', 'b', 'c', 'd'];
   return {
@@ -158,7 +161,7 @@ const somethingOnLink = fc.constantFrom(
   ['heal'],
 );
 
-/** Anything a user may do to the chatter within 400 ms, in the order of time. */
+/** Generates arbitrary inputs for this fixture that start within 400 ms, sorted by time. */
 export const chatterInputs: fc.Arbitrary<Input[]> = fc
   .array(
     fc.oneof(

@@ -1,4 +1,4 @@
-/** Listens to the steps that the nodes of a run tell. */
+/** A test helper that steps through a run and collects the protocol steps that its nodes describe. */
 import { expect } from 'vitest';
 import type { NextEvent } from '../events';
 import type { Message } from '../message';
@@ -13,8 +13,8 @@ export interface HeardEvent {
 }
 
 /**
- * Handles the events of a run up to a time, and gives each when it is over. The same run without a listener must
- * then have the same hash.
+ * Handles the events of a run up to a time, and yields each with its steps. At the end it asserts that `control`, the
+ * same run without a step log, has the same hash.
  */
 export function* heardEvents(sim: Simulation, unheard: Simulation, untilUs: number): Generator<HeardEvent> {
   for (let next = sim.peek(); next && next.atUs <= untilUs; next = sim.peek()) {

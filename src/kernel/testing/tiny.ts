@@ -1,6 +1,4 @@
-/**
- * Small models for tests of the kernel: nodes that follow a plan, and links without delay unless the test sets one.
- */
+/** Small models for kernel tests: nodes that follow a plan, and links without delay unless the test sets one. */
 import type { AnyNodeKind, Context, NodeKind } from '../contract';
 import type { Input } from '../input';
 import type { AnyInvariant } from '../invariant';
@@ -29,7 +27,7 @@ export function tinyKind<P extends ParamSpecs, S>(parts: Partial<NodeKind<P, S>>
   return { ...nothing, ...parts } as unknown as AnyNodeKind;
 }
 
-/** An action of a node at a time after its start, in milliseconds of its clock. */
+/** An action of a node at a time after its start, in milliseconds of its own clock. */
 export type Moment<S = unknown> = readonly [atMs: number, act: (ctx: Context, state: S) => void];
 
 /** A node kind that follows a plan. Timers with other names go to the kind's own `onTimer`. */
@@ -77,7 +75,7 @@ export function mesh(ids: readonly string[], nature: Parameters<typeof tinyLink>
 }
 
 export interface TinyParts {
-  /** Kinds of the nodes by id, or more of a node. */
+  /** The nodes by id: a kind, or a kind with further fields of the node. */
   nodes: Readonly<Record<string, AnyNodeKind | ({ kind: AnyNodeKind } & Partial<ModelNode>)>>;
   /** By default every node has a link without delay to every other node. */
   links?: readonly ModelLink[];
@@ -105,7 +103,7 @@ export function tinyModel(parts: TinyParts): Model {
   });
 }
 
-/** A run, and the sentences of its refused inputs. */
+/** A run, and the reasons for which inputs had no effect. */
 export interface TinyRun {
   sim: Simulation;
   refusals: string[];
@@ -121,7 +119,7 @@ export function tinyRun(parts: TinyParts, inputs: readonly Input[] = [], untilMs
   return { sim, refusals };
 }
 
-/** An input without an end. Its id is made of its words. */
+/** An input without an end. Its id consists of its action, target and time. */
 export function at(ms: number, action: string, target = '', ...args: ParamValue[]): Input {
   const id = `${action} ${target} ${ms}`;
   return { id, atUs: ms * MS, untilUs: null, action, target, args, muted: false };
