@@ -1,3 +1,4 @@
+/** The entry point of the page: applies the theme, sets up offline use and `window.faultline`, and mounts the app. */
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../ui/theme/tokens.css';

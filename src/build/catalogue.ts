@@ -1,4 +1,7 @@
-/** What the build needs to know: the specs of all kinds, without their code, the labs, the outages and the skill. */
+/**
+ * The data that the build needs: the specs of all node kinds without their code, the labs, the outages and the
+ * instructions for coding assistants (the *skill*).
+ */
 import type { KindSpec } from '../builder/kinds';
 import { SKILL } from '../builder/skill';
 import { loadGuide } from '../labs/guides';

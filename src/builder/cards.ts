@@ -1,4 +1,7 @@
-/** The cards of a drawing: a group is one card, and so is a part of three kinds. */
+/**
+ * The cards that the builder shows for a scenario. A group of nodes is one card, and so is a component that consists of
+ * three node kinds.
+ */
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { partOf, type Part } from './palette';
 

@@ -2,7 +2,7 @@ import type { Scenario } from '../scenario/types';
 import type { Kinds } from './kinds';
 import type { Edit } from './settle';
 
-/** What the line says of a drawing. The name of a card stands in braces. */
+/** What the narration says of a drawing. The name of a card stands in braces. */
 export interface Finding {
   about: 'gap' | 'trap' | 'overload' | 'ready';
   says: string;

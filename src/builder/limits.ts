@@ -12,7 +12,7 @@ export interface Limits {
   /** Nodes and groups that can be linked. Only their `free` parameters can change. */
   given: Readonly<Record<string, { free?: readonly string[] }>>;
   zones?: readonly string[];
-  /** € a month. A drawing may cost more for a while, but no fix leads there. */
+  /** € a month. A drawing may cost more for a while, but no suggested fix leads there. */
   budget?: number;
 }
 

@@ -1,4 +1,4 @@
-/** What the line says of the load of a drawing: who would be full first, and what would leave room. */
+/** What the narration says of the load of a drawing: who would be full first, and what would leave room. */
 import { withoutGuess } from '../scenario/guessed';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, cardsOf, changed } from './cards';

@@ -1,4 +1,4 @@
-/** The parts that can be drawn. Prices are round numbers for teaching, in € a month for each member. */
+/** The components that the builder offers. Prices are round numbers for teaching, in € a month for each instance. */
 import type { ParamValues } from '../kernel/params';
 import type { ScenarioNode } from '../scenario/types';
 import { standsFor } from './stands-for';

@@ -34,7 +34,7 @@ interface Case {
   isLost: boolean;
   /** How many times its work the card should be able to do, when it is overloaded without a failure. */
   needs: number | null;
-  /** The calm p99 of whole requests. */
+  /** The baseline p99 of whole requests. */
   p99Ms: number;
 }
 

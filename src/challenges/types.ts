@@ -1,4 +1,4 @@
-/** A challenge as data, and what its verdict is made of. */
+/** The types of a design challenge and of the verdict on a solution. */
 import type { ParamValues } from '../kernel/params';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 

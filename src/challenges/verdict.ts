@@ -1,4 +1,4 @@
-/** Hands out seeds and sums up their runs. It makes no runs: the host brings those who do. */
+/** Judges a design: hands out seeds, and aggregates the results of their runs. The caller executes the runs. */
 import { costOf } from '../builder/cost';
 import {
   SEEDS,

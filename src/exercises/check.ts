@@ -1,4 +1,7 @@
-/** Leads a check: the run without faults, the kept failures, the seeds, and shrinking. Threads make the runs. */
+/**
+ * Checks a learner's solution: a run without faults, the saved failing runs, the seeds, and the shrinking of a failure.
+ * Worker threads execute the runs.
+ */
 import { distinctWarnings } from '../nodes/own-code/warnings';
 import { drawMoves } from '../run/search/moves';
 import type { Aim } from '../scenario/outcome';

@@ -1,4 +1,4 @@
-/** The exercises. */
+/** The list of coding exercises. */
 import type { FaultSet, WorkloadName } from '../nodes/own-code/rules';
 import type { Fit } from './fitting';
 import { raftFrom, STARTERS } from './starters';

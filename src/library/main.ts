@@ -1,4 +1,4 @@
-/** Faultline for programs. Results are what the command line prints with `--json`. */
+/** The public API of the `faultline` package. Results are what the command line prints with `--json`. */
 import { tmpdir } from 'node:os';
 import { checkSweep } from '../run/sweep/sweep';
 import { OWN_NAME, readOptions, readSimulate, readSystem } from './arguments';

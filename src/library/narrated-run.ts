@@ -1,4 +1,4 @@
-/** One run, with the line that the page shows at its end. */
+/** One run, with the narration that the page shows at its end. */
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
@@ -10,7 +10,7 @@ import { summarise } from '../run/metrics/view';
 import type { Catalogue } from '../scenario/catalogue';
 import type { SignalScope } from '../scenario/signals';
 
-/** The line goes back once, to the newest fault. A few checkpoints shorten that way. */
+/** The narration goes back once, to the newest fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;
 /** Checkpoints are taken by a clock that runs so much slower than the real one, and so they are rare. */
 const RARER = 100;
@@ -52,7 +52,7 @@ export function lightSession(catalogue: Catalogue, plan: SweepPlan): Session {
   );
 }
 
-/** The line needs only the marks of the trace. Its other entries would keep old messages in memory. */
+/** The narration needs only the marks of the trace. Its other entries would keep old messages in memory. */
 export function advanceLightly(session: Session, untilUs: number): void {
   while (session.playheadUs < untilUs) {
     session.advance(Math.min(untilUs, session.playheadUs + STEP_US));

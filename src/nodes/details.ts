@@ -1,4 +1,4 @@
-/** The details of node kinds, found by their folders. Each is loaded when a card of its kind is opened. */
+/** The detail views of node kinds, found by their folders. Each is loaded when a card of its kind is opened. */
 import { nodeKinds } from './index';
 import type { KindDetail } from './serving/details/contract';
 

@@ -1,4 +1,4 @@
-/** Every invariant can break: each room has one run per promise in which it breaks, and names what took part. */
+/** Every invariant can break: each module has one run per invariant in which it breaks, and names what took part. */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../kernel/invariant';
 import { US_PER_S } from '../kernel/time';

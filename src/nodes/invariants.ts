@@ -1,4 +1,7 @@
-/** All invariants, found by their files in the rooms of the systems. Each invariant is loaded when a run needs it. */
+/**
+ * All invariants, discovered from the files `<module>/invariants/<id>.ts`. Each invariant is loaded when a run needs
+ * it.
+ */
 import type { AnyInvariant } from '../kernel/invariant';
 
 interface InvariantModule {
@@ -15,7 +18,7 @@ export const invariantIds: readonly string[] = [...files.keys()];
 /** The invariants that have been loaded, by id. */
 export const invariants: ReadonlyMap<string, AnyInvariant> = loaded;
 
-/** Loads several promises at the same time. Returns null when they are already loaded. Unknown ids are ignored. */
+/** Loads several invariants at the same time. Returns null when they are already loaded. Unknown ids are ignored. */
 export function loadInvariants(ids: Iterable<string>): Promise<void> | null {
   const wanted = new Set(ids);
   const missing = [...files].filter(([id]) => wanted.has(id) && !loaded.has(id));

@@ -1,4 +1,4 @@
-/** The tasks that rooms do for their views. */
+/** The tasks that modules run for their views. */
 import type { Plain } from '../kernel/plain';
 import type { StepMeans } from '../kernel/tasks';
 import { keyRaceTask } from './caching/key-lists/key-race-task';

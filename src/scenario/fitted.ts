@@ -2,7 +2,7 @@
 import type { ChartSpec, Lab, Scenario } from './types';
 
 /**
- * The lab with another scenario. Parts that need missing nodes are removed: experiments, presets, promises, and
+ * The lab with another scenario. Parts that need missing nodes are removed: experiments, presets, invariants, and
  * charts of their metrics.
  */
 export function labWith(lab: Lab, scenario: Scenario): Lab {

@@ -19,7 +19,7 @@ export type Fact =
    */
   | (Measure<'count' | 'rate' | 'mean' | 'p50' | 'p99' | 'now'> &
       Bounds & { fromSec?: number; over?: readonly string[] })
-  /** The node runs, and this one of its machines, or else any, is in this mode. */
+  /** The node runs, and this one of its machines, or else any, is in this state. */
   | { node: string; machine?: string; mode: string }
   | { node: string; up: boolean }
   | { promise: string; held: boolean }

@@ -1,169 +1,204 @@
-/** The three lesson steps of a lab as data: its own trouble, the fix, and what the fix costs. */
+/**
+ * The types in which a lab declares its lesson, and the functions that turn it into runs. A lesson has three steps: for
+ * a pattern a failure, its fix and the trade-off (`FixLesson`); for a protocol a fault that it tolerates, one that
+ * stops it, and a rule that it needs (`ProtocolLesson`). `labs/retries/lesson.ts` is an example.
+ *
+ * The user starts each step with a button. That instant is the *press*: the times of a step are simulated seconds after
+ * it. Each step compares one number, its *figure*, between two runs. `run/lesson/judge.ts` checks the result.
+ */
 import type { KnobValues } from './build';
 import type { Measure } from './measure';
 import { COUNTED_US, PLAIN_GRID, type StepGrid } from './signals';
 import type { Invitation, Lab } from './types';
 
-/** The real seconds after which the window of a figure ends by default. */
+/** The default length of a figure's window, in wall-clock seconds at the lab's pace. */
 export const WATCHED_SEC = 8;
 
-/** A lab opens this far into its run, so that there is something to see at once. */
+/** A lab opens this many simulated seconds into its run, so that there is something to see at once. */
 export const OPENS_AT_SEC = 10;
 
-/** The lab's own press, with which a lesson step is the same each time. */
+/** The default seed and press time of a lab, which make a lesson step reproducible. */
 export function ownPress({ scenario, opensAtSec = OPENS_AT_SEC }: Lab): { seed: number; atSec: number } {
   return { seed: scenario.seed, atSec: opensAtSec + 1 };
 }
 
-/** A measure in a window that counts from the press. `broken` names an invariant, and is 1 when it breaks after the press. */
+/**
+ * A metric, aggregated over a window after the press. With the stat `broken`, `metric` is the id of an invariant, and
+ * the value is 1 if that invariant is violated after the press.
+ */
 export interface Figure extends Measure<'count' | 'max' | 'last' | 'mean' | 'p95' | 'broken'> {
-  /** What is counted, as it stands behind the number: `requests failed`. */
+  /** The label that follows the number: `requests failed`. */
   says: string;
+  /** The start of the window. Default: the press. */
   fromSec?: number;
-  /** By default the window ends after eight real seconds at the lab's pace. */
+  /** The end of the window. Default: `WATCHED_SEC` times the lab's pace. */
   toSec?: number;
 }
 
-/** What a press does to the run. */
+/** The faults and other inputs that a lesson step injects. */
 export interface Trouble {
   /**
-   * In the words of the command line, with times from the press, in tenths of a second. `$leader` is whoever leads at
-   * the press, and `$1`, `$2`, … are the others of its group.
+   * In the syntax of the command line, such as `0s..2s slow api 1000`. Times are relative to the press, in multiples of
+   * 0.1 s. `$leader` is the leader at the press, and `$1`, `$2`, … are the other nodes of its group.
    */
   inputs: readonly string[];
-  /** The press waits for this, for up to three seconds. */
+  /** Delays the inputs until this gauge is above the value, for at most three seconds. */
   when?: { gauge: string; above: number };
 }
 
 /**
- * The lab's own words for a lesson step. In sentences `{api}` is a node, and `{#total request|requests}` a number of the run
- * with its words. `{#total.before}` is that of the other run at the same moment; it comes first, and names its setting.
- * `{#figure}` is the figure of the claim, and other names are those of `figures`. A role such as `{$leader}` must stand
- * in the lesson step's inputs. A line has two sentences and at most 130 letters.
+ * The narration of a lesson step, and other options for its presentation. A narration has two sentences and at most 130
+ * characters. It may contain these placeholders:
+ * - `{api}`: a node. A role such as `{$leader}` must also occur in the step's inputs.
+ * - `{#total request|requests}`: a number from the run, with its singular and plural label. `{#figure}` is the step's
+ *   figure, and other names are keys of `figures`.
+ * - `{#total.before}`: the same number in the comparison run at the same time. Put it first, and name its setting:
+ *   `{#total.before without a budget}, {#total with it}`.
  */
 export interface LessonStepWords {
-  /** The trouble as it stands on its band in the chart: `api stalls`. */
+  /** The label of the fault's band in the chart: `api stalls`. */
   trouble?: string;
-  /** The line while the lesson step plays. It states no outcome, and is true at every moment. */
+  /** The narration while the step plays. It must be true at every moment, so it states no outcome. */
   during?: string;
-  /** The line once the run has borne out the claim. */
+  /** The narration once the run has confirmed the step's claim. */
   outcome?: string;
-  /** Id of the invariant whose break the picture and the line explain. Until the pause, the top bar tells no other. */
+  /** The id of the invariant whose violation the step explains. Until the pause, the top bar reports no other. */
   breaks?: string;
-  /** Notes for a speaker. */
+  /** Speaker notes for presentation mode. */
   notes?: string;
-  /** The time from the press at which the outcome is told, and the run pauses. By default the end of the window. */
+  /** When the outcome is shown and the run pauses. Default: the end of the figure's window. */
   atSec?: number;
-  /** Ids of the nodes and groups that the lesson step is about, where several systems are drawn. They are outlined. */
+  /** The ids of the nodes and groups to outline, in a diagram that shows several systems. */
   about?: readonly string[];
-  /** What this lesson step shows in place of the lab's first picture. */
+  /** The cards and view that this step shows, in place of the lab's `opening`. */
   picture?: Pick<Lab, 'opening'>;
-  /** The names of the two runs, as they stand behind a number: `with LRU`. */
+  /** The labels that follow a number from the comparison run (`before`) and the shown run (`now`): `with LRU`. */
   before?: string;
   now?: string;
 }
 
 type Named = Pick<Figure, 'says' | 'metric'>;
 
-/** What the lesson chart draws. */
+/** A figure with the options for drawing it in the lesson's chart. */
 export interface Counted extends Figure {
-  /** The chart's title, where the words behind the number make none. */
+  /** The title of the chart, if `says` does not make a good one. */
   title?: string;
-  /** The good outcome, for a chart of its own. `less` is taken off, such as the answers to a thief. */
+  /** The successes, drawn in a separate chart. The metric `less` is subtracted, such as responses to an attacker. */
   opposite?: Named & { less?: string };
-  /** Rejections or the like, for the same chart. */
+  /** A second series for the chart of `opposite`, such as rejections. */
   beside?: Named;
-  /** A trouble that acts later than its input is marked when this counter counts: `c1 pauses`. */
+  /**
+   * For a fault that takes effect later than its input: the chart marks when this counter first counts (`c1 pauses`).
+   */
   acts?: Named;
 }
 
+/** What every lesson step has. */
 interface Pressed {
-  /** The words on the main button. */
+  /** The label of the button that starts the step. */
   button: string;
   words?: LessonStepWords;
 }
 
+/** What both types of lesson have: the state in which the lab opens, and options for all three steps. */
 interface Opened {
-  /** The knobs that switch the defence off. */
+  /** The knob values with which the lab opens. They turn off the protection that the lesson teaches. */
   opening?: KnobValues;
-  /** The first picture while the lesson steps are offered, where guides and the released knobs need a wider one. */
+  /**
+   * The cards and view shown during the lesson, if the lab's `opening` has to show more for guides and released knobs.
+   */
   picture?: Pick<Lab, 'opening'>;
-  /** The line before the first press. It is true of the opening knobs. */
+  /** The narration before the first step. It must be true with the knob values of `opening`. */
   invitation?: Invitation;
-  /** Notes for a speaker, on the opening. */
+  /** Speaker notes for the opening slide. */
   notes?: string;
-  /** What differs in the chart from the impact. */
+  /** Overrides for the chart, which by default draws the figure `impact`. */
   chart?: Partial<Counted>;
-  /** What has happened when an invariant is broken, in the words of the picture, by its id. The main one comes first. */
+  /** By invariant id, what a violation means in this lab: `A customer was charged twice`. List the main one first. */
   broken?: Readonly<Record<string, string>>;
-  /** More numbers for the sentences, by name. */
+  /** More figures for placeholders in the narration, by name. */
   figures?: Readonly<Record<string, Figure>>;
 }
 
-/** A pattern that fixes something. */
+/** The lesson of a pattern: a failure (`break`), its fix (`cure`), and the trade-off (`price`). */
 export interface FixLesson extends Opened {
+  /** Step 1: injects the fault, and compares the run with a baseline without it. */
   break: Pressed & Trouble;
-  /** The opening and the trouble that older links to the steps have, and the inputs of their price. */
+  /** The knobs and inputs of an earlier release, so that links shared from it keep their narration. */
   formerly?: Trouble & { opening: KnobValues; price?: Pick<Trouble, 'inputs'> };
-  /** `atLeast`: the smallest harm that shows the trouble, where that is not three. */
+  /** The damage that the fault does. `atLeast` is the smallest value that counts as a failure; default 3. */
   impact: Figure & { atLeast?: number };
-  /** Other knobs, or the figure of a rival that stands beside the harmed system. */
+  /**
+   * Step 2: the same fault with the fix. The fix is either other `knobs`, or a second system that runs beside the
+   * failing one, and whose figure is `rival`.
+   */
   cure: Pressed & {
     knobs?: KnobValues;
     rival?: Counted;
-    /** The name of the fix, as it stands behind "with" and "without": `a budget`. */
+    /** The name of the fix, as it follows "with" and "without": `a budget`. */
     setting?: string;
-    /** The chart's words for the figure of the impact, where the outcome compares that and not the totals. */
+    /** The chart's label for the figure `impact`. Set it if the outcome compares that figure and not the totals. */
     recovery?: string;
   };
+  /** Step 3: a figure that is worse with the fix. `rival` is the same figure for the second system, if there is one. */
   price: Pressed & {
     figure: Figure;
     rival?: Counted;
-    /** A second trouble in place of the first; empty for none. Left out, the figure is read in the same two runs. */
+    /**
+     * Inputs that replace those of step 1; empty for no fault. If omitted, the figure is read from the runs of step 2.
+     */
     inputs?: readonly string[];
-    /** Knobs with which the fix is done wrong. That is compared with the fix done right. */
+    /** Knob values that misconfigure the fix. The step then compares them with the correct fix. */
     pitfall?: KnobValues;
-    /** The fix does nothing against the second trouble. */
+    /** The step shows a limit and not a cost: the fix does not help against these inputs. */
     isLimit?: true;
-    /** Whether the price is a wrong result or an outage, and not a wait, a refusal or more work. Default: see `isCost`. */
+    /** True for a wrong result or an outage; false for latency, rejections or extra work. Default: see `isCost`. */
     isDamage?: boolean;
-    /** What differs in the chart from the figure. */
+    /** Overrides for the chart, which by default draws `figure`. */
     chart?: Partial<Counted>;
   };
 }
 
 interface ProtocolLessonStep extends Pressed, Trouble {
-  /** The name of the step: what happens in it, in two words. */
+  /** The title of the step: what happens in it, in two words. */
   title: string;
   figure: Figure;
 }
 
-/** A protocol holds, stops holding, and loses a rule. */
+/** The lesson of a protocol. */
 export interface ProtocolLesson extends Opened {
+  /** Step 1: under a fault that it tolerates, the protocol makes progress (the figure is above 0) and stays safe. */
   holds: ProtocolLessonStep;
+  /** Step 2: under a worse fault it makes no progress (the figure is 0), but stays safe. */
   limit: ProtocolLessonStep;
+  /** Step 3: without one of its rules it is unsafe. The figure is above 0 without the rule, and 0 with it. */
   rule: ProtocolLessonStep & {
-    /** The knobs that break the rule. With `atPress` they are turned then, and else the run begins with them. */
+    /**
+     * The knob values that disable the rule. They apply from the start of the run, or with `atPress` from the press.
+     */
     knobs: KnobValues;
     atPress?: true;
-    /** Knobs of the runs with and without the rule. */
+    /** Knob values for both runs, with and without the rule. */
     setting?: KnobValues;
   };
 }
 
 export type Lesson = FixLesson | ProtocolLesson;
 
-/** One run of a lesson step, and the figure that is read in it. */
+/** One of the two runs of a lesson step, and the figure that is measured in it. */
 export interface Play extends Trouble {
   knobs: KnobValues;
-  /** Knobs that are turned at the press. */
+  /** Knob values that are set at the press. */
   turned?: KnobValues;
   figure: Figure;
-  /** It gets the very inputs of this run, at the same microsecond. */
+  /** Another run whose inputs this one repeats exactly, at the same microsecond. */
   like?: Play;
 }
 
-/** A lesson step as the run that it shows, the run that it is compared with, and what it claims of their figures. */
+/**
+ * A lesson step in the form that is run: the shown run (`now`), the comparison run (`before`), and the claim about
+ * their figures. A protocol's steps have the same three ids as a pattern's.
+ */
 export interface LessonStep extends Pressed {
   id: 'break' | 'cure' | 'price';
   claim: 'harms' | 'cures' | 'costs' | 'remains' | 'goesOn' | 'stops' | 'isUnsafe';
@@ -175,10 +210,10 @@ export function lessonStepsOf(lesson: Lesson): LessonStep[] {
   return 'impact' in lesson ? ofCure(lesson) : ofProtocol(lesson);
 }
 
-/** A first step that lasts no longer than this has short windows. */
+/** If the first step lasts at most `sec`, the charts aggregate over windows of `windowUs`. */
 const SHORT_STEP = { sec: 2, windowUs: 200_000 };
 
-/** The windows of the signals during a step: they begin at its press. */
+/** The aggregation windows of the charts during a step, aligned to its press. */
 export function stepGridOf(lab: Lab, lesson: Lesson, pressUs: number, untilUs: number): StepGrid {
   const [{ words, now }] = lessonStepsOf(lesson);
   const sec = Math.min(words?.atSec ?? Infinity, now.figure.toSec ?? WATCHED_SEC * lab.scenario.pace);
@@ -186,7 +221,7 @@ export function stepGridOf(lab: Lab, lesson: Lesson, pressUs: number, untilUs: n
   return { windowUs, originUs: pressUs - (pressUs % COUNTED_US), untilUs };
 }
 
-/** The lesson steps as older links have them; null where they are the same. */
+/** The lesson as it was for links from an earlier release (see `formerly`); null if it has not changed. */
 export function formerLesson(lesson: Lesson): Lesson | null {
   if (!('impact' in lesson) || !lesson.formerly) return null;
   const { opening, price, ...trouble } = lesson.formerly;
@@ -198,7 +233,8 @@ function pressed({ button, words }: Pressed): Pressed {
 }
 
 /**
- * What the chart counts in a run of a lesson step. Null for failed requests, where the figure is no harm or has no course.
+ * What the lesson's chart draws for one run of a step. Null selects the default chart: for a figure that is an
+ * invariant, which has no time series, and for a protocol whose `chart` names no metric.
  * @param figure the figure of that run
  */
 export function countedOf(lesson: Lesson, id: LessonStep['id'], figure: Counted): Counted | null {
@@ -207,19 +243,22 @@ export function countedOf(lesson: Lesson, id: LessonStep['id'], figure: Counted)
     id === 'price' ? (isCure ? priceChart(lesson) : lesson.chart) : isCure ? lesson.chart : undefined;
   const isRival = isCure && id !== 'break' && figure === lesson[id].rival;
   const says = figure.says.replace(/ (in the last|in|after) ([\d.]+ s|second)$/, '');
-  // Words such as "after it is well" are true of the figure's window only.
+  // A label that was not shortened, such as "… after it is well", is true only from the start of the figure's window.
   const fromSec = says === figure.says ? figure.fromSec : undefined;
   const { metric, stat, opposite, beside } = figure;
   const counted = { says, metric, stat, fromSec, ...(isRival ? opposite && { opposite, beside } : own) };
   return counted.stat !== 'broken' && (isCure || own?.metric !== undefined) ? counted : null;
 }
 
-/** The third step keeps what the first two show around their impact. */
+/** The chart of the third step inherits `opposite`, `beside` and `acts` from that of the first two. */
 function priceChart({ chart: { opposite, beside, acts } = {}, price }: FixLesson): Partial<Counted> {
   return { opposite, beside, acts, ...price.chart };
 }
 
-/** Tells whether the figure of a step is a cost, which is amber. Failures, pitfalls and limits are harm, unless the lab says otherwise. */
+/**
+ * Whether a step's figure is a cost (drawn in amber) and not damage. Only a trade-off can be a cost. Failed requests,
+ * pitfalls and limits are damage, unless `isDamage` says otherwise.
+ */
 export function isCost(lesson: Lesson, id: LessonStep['id']): boolean {
   if (id !== 'price' || !('impact' in lesson)) return false;
   const { pitfall, isLimit, isDamage, figure } = lesson.price;

@@ -95,7 +95,7 @@ export interface Moment {
   hash: string | null;
   /** The lesson steps lead the visitor: the number of the last one played, from 1, or 0 for none. */
   beat?: number;
-  /** The time at which the button of that beat was pressed. Its first input may come later, or never. */
+  /** The time at which the button of that lesson step was pressed. Its first input may come later, or never. */
   pressUs?: number;
   /** The stretch of time that the chart shows, and the width of its columns. A narrow page chooses its own. */
   chart?: { fromUs: number; toUs: number; columnUs: number };

@@ -28,7 +28,7 @@ export interface MetricCondition {
 export type OutcomeCondition =
   /** An invariant of the lab breaks. */
   | { invariant: string }
-  /** At least this many nodes of a group are up and in this mode at the same time. */
+  /** At least this many nodes of a group are up and in this state at the same time. */
   | { mode: string; of: string; atLeast: number }
   | MetricCondition;
 

@@ -1,4 +1,4 @@
-/** Scenarios and labs as data: the start of a run, and the display of a lab. */
+/** The types of a scenario (the system that a run starts from) and of a lab (a scenario with its presentation). */
 import type { NodeView } from '../kernel/contract';
 import type { DistributionName } from '../kernel/distributions';
 import type { ParamValue } from '../kernel/params';
@@ -379,7 +379,7 @@ export interface RunView {
   lastSec: (metric: string) => number;
   /** Invariants of the lab, by id. */
   held: (invariant: string) => boolean;
-  /** The picture `V` of a `shown.ts` as an invariant of the lab gives it. @throws Error when none does */
+  /** The picture `V` of a `view.ts` as an invariant of the lab gives it. @throws Error when none does */
   picture: <V extends NodeView>(name: V['name']) => V['picture'];
 }
 

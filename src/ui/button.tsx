@@ -1,3 +1,4 @@
+/** The shared buttons of the page, with text or with an icon. */
 import type { ButtonHTMLAttributes, ReactNode } from 'react';
 import styles from './button.module.css';
 import { classes } from './classes';

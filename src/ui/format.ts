@@ -1,4 +1,4 @@
-/** Writes numbers and times for the page. */
+/** Formats numbers and times for the page. */
 
 /**
  * A number with about three significant digits and at most four decimal places. Without a value, the text is a dash.

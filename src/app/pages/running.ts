@@ -1,4 +1,7 @@
-/** All of the page that needs a run. It is one file of the build, which the gallery loads after its first words. */
+/**
+ * The parts of the page that need a running simulation. They form one chunk of the build, which the gallery loads after
+ * it has shown its text.
+ */
 import { keepFocus } from './shell/keep-focus';
 
 export { Drop } from './gallery/drop';

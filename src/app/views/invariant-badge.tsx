@@ -26,7 +26,7 @@ async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
   await showChain({ about: 'event', event: brokenAtEvent });
 }
 
-/** Says that promises are broken, and shows how they broke. */
+/** Says that invariants are violated, and shows how. */
 export function InvariantBadge() {
   const known = useLab((state) => state.opened?.invariants) ?? NONE;
   const lesson = useLab(lessonFor);
@@ -55,7 +55,7 @@ export function InvariantBadge() {
         <span>
           Promise broken
           <span>
-            {/* The chart of a step shows when the harm was done. A check may find it later. */}
+            {/* The chart of a step shows when the damage was done. A check may find it later. */}
             {step === null && ` at ${formatSince(main.brokenAtUs)}`}: {wordsOf(main.id)}
           </span>
         </span>

@@ -9,7 +9,7 @@ import { useShownCards } from '../state/open-views';
 
 /**
  * The nodes that the first picture is limited to; null for all. Without another view beside them, a selected node that
- * the picture lacks brings all of them. So does a fault on such a node, unless beats or a guide lead the visitor.
+ * the picture lacks brings all of them. So does a fault on such a node, unless a lesson or a guide lead the visitor.
  */
 export function useOpeningCards(opening: Opening | null): readonly string[] | null {
   const cards = opening?.cards ?? null;

@@ -1,4 +1,4 @@
-/** Where the steps of the protocols pause, the data behind the marks shows what the line claims. */
+/** Where the steps of the protocols pause, the data behind the marks shows what the narration claims. */
 import { expect, it } from 'vitest';
 import type { Transactions } from '../../nodes/commit/view';
 import type { Board, Clash } from '../../nodes/serving/view';

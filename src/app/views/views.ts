@@ -1,4 +1,7 @@
-/** The views beside the topology. The folders of this directory define them, and each is loaded when it is opened. */
+/**
+ * The registry of views: visualisations of a run beside the node diagram. Each is a folder here whose `index.tsx`
+ * exports `View`, and is loaded when it is opened.
+ */
 import type { ComponentType } from 'react';
 import { part, type Part } from '../state/loading/part';
 

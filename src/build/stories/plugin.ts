@@ -1,4 +1,4 @@
-/** Adds the story pages to the build, and to the development server. */
+/** A Vite plugin that adds the story pages (static articles on labs and outages) to the build and the dev server. */
 import { extname } from 'node:path';
 import type { Plugin } from 'vite';
 import { loadCatalogue } from '../load-catalogue.ts';

@@ -43,7 +43,10 @@ export async function* runsOfSteps(id: string): AsyncGenerator<StepRun> {
   yield* guide ? runsOfStops(id, lab, guide) : runsOfLesson(id, lab, await loadLesson(id));
 }
 
-/** The calm system stands at the press, so that a reader who goes on from its link gets the numbers of the story. */
+/**
+ * The baseline run is paused where the first lesson step starts, so that a reader who goes on from its link gets the
+ * numbers of the story.
+ */
 export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null): AsyncGenerator<StepRun> {
   const { scenario, invariants } = lab;
   const press = ownPress(lab);
@@ -96,7 +99,7 @@ export async function* runsOfLesson(id: string, lab: Lab, lesson: Lesson | null)
   }
 }
 
-/** The line at the start of a lesson step, without its sentences that count: their numbers are still zero. */
+/** The narration at the start of a lesson step, without its sentences that count: their numbers are still zero. */
 function setupOf(lesson: Lesson, staged: StagedLessonStep): string {
   const parts = lessonStepSentence(lesson, staged, staged.now.atUs)?.parts ?? [];
   const count = '{#}';

@@ -22,7 +22,7 @@ export interface StoryStep {
 }
 
 export interface Illustrated {
-  /** The calm system and each lesson step of a lab, or each stop of an outage. */
+  /** The baseline and each lesson step of a lab, or each stop of an outage. */
   steps: readonly StoryStep[];
   /** A PNG of 1200 × 630. */
   preview: Uint8Array;

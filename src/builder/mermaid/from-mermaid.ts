@@ -1,4 +1,7 @@
-/** Makes a system of a flowchart. All that is guessed or left out has a row in a table, and can be chosen otherwise. */
+/**
+ * Converts a Mermaid flowchart to a scenario. Every guess and omission is listed in a table, where the user can
+ * override it.
+ */
 import type { Checked } from '../../patterns/reading/checked';
 import { checkScenario, LIMITS } from '../../scenario/schema';
 import { emptyScenario, type Scenario } from '../../scenario/types';

@@ -15,7 +15,7 @@ const MOST_PRESSES = 80;
 
 export const pick = <T>(all: readonly T[], n: number): T => all[n % all.length];
 
-/** Presses *Do it for me* until the line offers nothing more. */
+/** Presses *Do it for me* until the narration offers nothing more. */
 export function finished(scenario: Scenario, presses = 0): Scenario {
   if (presses >= MOST_PRESSES) throw new Error('Do it for me comes to no end.');
   const fix = check(kinds, scenario).fixes.at(0)?.edit;

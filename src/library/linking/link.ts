@@ -1,4 +1,6 @@
-/** Makes one program of a file and all that it imports. Each file keeps its lines, so they can be named. */
+/**
+ * Links a source file and all its imports into one program. Line numbers are preserved, so that errors can cite them.
+ */
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, dirname, relative } from 'node:path';

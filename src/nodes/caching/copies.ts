@@ -1,4 +1,4 @@
-/** Copies as slots, for the details of caches and their levels. */
+/** Copies as slots, for the detail views of caches and their levels. */
 import { diskOf, stateOf, US_PER_S, type SeenNode } from '../../kernel/index';
 import type { CacheEntry } from '../../patterns/cache/index';
 import type { Versioned } from '../../patterns/caching-strategies/index';

@@ -1,4 +1,4 @@
-/** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
+/** Names of the node kinds with the types of their state, for other code that reads the nodes. */
 import { kindName } from '../../kernel/index';
 import type { ApplicationState } from './application/state';
 import type { CacheNodeState } from './cache/state';

@@ -1,4 +1,4 @@
-/** The words of the line about transactions while a node is gone. */
+/** What the narration says about transactions while a node is gone. */
 import { stateOf, type Absence } from '../../kernel/index';
 import { counted, linked } from '../serving/phrases';
 import { countsOf } from './commit-participant/summary';

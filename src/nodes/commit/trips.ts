@@ -13,7 +13,7 @@ export function tripName(transaction: number): string {
   return `trip ${transaction}`;
 }
 
-/** Tells whether the attempt after so long a wait is told again. */
+/** Tells whether the attempt after so long a wait is narrated again. */
 export function isReminder(waitedUs: number, betweenUs: number): boolean {
   return waitedUs >= REMINDER_US && waitedUs % REMINDER_US < betweenUs;
 }

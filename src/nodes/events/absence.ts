@@ -1,4 +1,4 @@
-/** The words of the line about events while a node is gone. */
+/** What the narration says about events while a node is gone. */
 import { diskOf, type Absence } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { storedIn } from './behind';

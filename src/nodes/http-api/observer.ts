@@ -62,7 +62,7 @@ function rowOf(node: SeenNode, state: Readonly<ClientState>, world: SeenWorld): 
   ];
 }
 
-/** Clients by the statuses of their responses, and by the impact that no status shows. */
+/** Clients by the statuses of their responses, and by the damage that no status shows. */
 export function drawResponses(world: SeenWorld): MatrixPicture {
   return {
     title: `Responses, last ${LATELY_SEC} s`,

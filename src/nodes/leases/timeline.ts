@@ -101,7 +101,7 @@ export function leaseOf(seen: Watched, lease: Omit<Lease, 'is' | 'group' | 'last
 
 type Belief = Pick<LeaseSpan, 'token' | 'fromUs' | 'untilUs'> & { isOpen: boolean; hasRunOut?: boolean };
 
-/** The times in which a node was in the mode of a holder. @param lease null while the node is down */
+/** The times in which a node was in the state of a holder. @param lease null while the node is down */
 function heldBy({ node, recent, nowUs }: Watched, lease: Believed | null): Belief[] {
   const all: Belief[] = [];
   const knownUs = recent().at(0)?.atUs ?? 0;

@@ -35,7 +35,7 @@ function bucketsOf({ byKey, settings }: Limiters, { node, nowUs, world }: Watche
     }));
 }
 
-/** Whose requests are refused. It is an impact when those are ordinary clients. */
+/** Whose requests are rejected. It counts as damage when those are ordinary clients. */
 function noteOf({ world }: Watched, all: readonly Vessel[]): Remark | undefined {
   const empty = all.filter(({ level, limit }) => level < (limit ?? 0) / 5).map(({ name }) => name);
   if (empty.length === 0) return undefined;

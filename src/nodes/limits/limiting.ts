@@ -31,7 +31,7 @@ export function createDeciding(): Deciding {
 /** After this time, a verdict with more remaining requests replaces the one that is shown. */
 const SHOWN_US = 1_000_000;
 
-/** Notes a verdict. Each event has at most one verdict, so promises see all of them. */
+/** Notes a verdict. Each event has at most one verdict, so invariants see all of them. */
 export function noteVerdict(deciding: Deciding, verdict: LimitDecision): void {
   deciding.latest = verdict;
   const { tightest } = deciding;

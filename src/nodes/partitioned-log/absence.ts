@@ -1,4 +1,4 @@
-/** The words of the line about partitions while a consumer or a broker is gone. */
+/** What the narration says about partitions while a consumer or a broker is gone. */
 import { diskOf, type Absence } from '../../kernel/index';
 import { ownedBy } from '../../patterns/partitioned-log/index';
 import { counted, linked, listed } from '../serving/phrases';

@@ -17,7 +17,7 @@ export function isImpacted({ last }: Account, { nowUs, secondUs }: Watched): boo
   return last.some(({ atUs, isWrong }) => isWrong && atUs > nowUs - IMPACT_SEC * secondUs);
 }
 
-/** The first account that is being harmed, or else the first of all. */
+/** The first account with an error, or else the first of all. */
 export function followedIn(books: Books, seen: Watched): number {
   const impacted = [...books].flatMap(([id, account]) => (isImpacted(account, seen) ? id : []));
   return impacted.length > 0 ? Math.min(...impacted) : 0;

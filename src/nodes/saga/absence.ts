@@ -1,4 +1,4 @@
-/** The words of the line about orders while a node is gone. */
+/** What the narration says about orders while a node is gone. */
 import { diskOf, stateOf, type Absence } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';

@@ -1,7 +1,7 @@
 /** The utilisation of servers, computed from their answers to probes. */
 import type { ProbeAnswer, ProbeQuestion, SelfReport } from '../../kernel/index';
 
-/** What the answers of one server have told of its work. */
+/** What the responses of one server have reported about its load. */
 export type Watched = {
   report: SelfReport | null;
   /** From 0 to 1; null while it is not known. */
@@ -29,7 +29,7 @@ function busyShare(before: SelfReport, now: SelfReport): number | null {
   return Math.min(1, (now.busyUs - before.busyUs) / (now.atUs - before.atUs));
 }
 
-/** The mean utilisation of servers, as far as they have told it; null when none has. */
+/** The mean utilisation of servers, as far as they have reported it; null when none has. */
 export function meanUtilisation(servers: readonly Watched[]): number | null {
   const told = servers.flatMap(({ utilisation }) => utilisation ?? []);
   return told.length > 0 ? told.reduce((total, share) => total + share, 0) / told.length : null;

@@ -11,7 +11,7 @@ export const routedBy = ({ tables }: Pick<Context, 'tables'>): string[] =>
 
 /**
  * The node or group whose route takes a request; empty for the usual servers.
- * @param lot from 0 to 1. Chance draws it when it is left out
+ * @param lot from 0 to 1. It is drawn at random when it is left out
  */
 export function chooseRoute(ctx: Routing, message: Message, lot?: number): string {
   const { routing } = ctx.tables as ServiceTables;

@@ -141,7 +141,7 @@ export type Believer = {
   instead?: Omit<Statement, 'about'>;
 };
 
-/** A cell. Without a tone, a belief is calm when it has the words of the truth, and bad otherwise. */
+/** A cell. Without a tone, a belief is `calm` when its text equals the truth, and `bad` otherwise. */
 export type Statement = {
   about: string;
   /** One or two short words. */
@@ -207,7 +207,7 @@ export type MatrixCell = {
 };
 
 /**
- * Rows and columns of marks, with a count at the edge: ballots by acceptors, observers by members. A promise draws a
+ * Rows and columns of marks, with a count at the edge: ballots by acceptors, observers by members. An invariant draws a
  * whole board, or the view joins the rows of all nodes.
  */
 export type Board = { name: 'board'; ask: null; picture: BoardPicture };
@@ -227,7 +227,7 @@ export type Answers = { name: 'answers'; ask: string | null; picture: AnswersPic
 export type AnswersPicture = {
   /** What the node collects them for: `Phase 1`. */
   title: string;
-  /** `promise`, `promises`. */
+  /** Singular and plural, such as Paxos's `promise`, `promises`. */
   noun: readonly [one: string, many: string];
   from: readonly string[];
   needs: number;

@@ -1,4 +1,4 @@
-/** What the line says of the whole feed: while one of its nodes is gone, and after an action of the celebrity. */
+/** What the narration says of the whole feed: while one of its nodes is gone, and after an action of the celebrity. */
 import { diskOf, type Absence, type Acted, type SeenNode, type KindNarration } from '../../kernel/index';
 import { heldUp, writerOf, type Spread } from '../../patterns/feed/backlog';
 import { CELEBRITY } from '../../patterns/feed/follows';

@@ -1,4 +1,4 @@
-/** What an observer of all nodes knows about a vote: for the line and the invariants. */
+/** What an observer of all nodes knows about a vote: for the narration and the invariants. */
 import { diskOf, stateOf, type Absence, type SeenNode } from '../../kernel/index';
 import type { PartitionLog } from '../../patterns/partitioned-log/index';
 import type { Tally } from '../../patterns/tally/index';

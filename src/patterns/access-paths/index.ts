@@ -1,4 +1,6 @@
-/** The paths on which families of databases reach their data. Rules [AP1] … in `SPEC.md`. */
+/**
+ * Access paths: the queries and shard reads that a task needs in each family of databases. Rules [AP1] … in `SPEC.md`.
+ */
 export { PEOPLE, shardOf } from './data';
 export { AMOUNT } from './paths';
 export { beginPath, takeAnswer, TASKS } from './paths';

@@ -1,4 +1,4 @@
-/** Who may do what, from which device. Rules [AC1] … in `SPEC.md`. */
+/** Authorisation: decides each request from the user's role, the device and the risk. Rules [AC1] … in `SPEC.md`. */
 import { isSafe, segmentsOf, type HttpRequest } from '../edge/http';
 
 /** The rights of each role. A star stands for any resource or any action. */

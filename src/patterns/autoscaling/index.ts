@@ -1,4 +1,7 @@
-/** Autoscaling: one mechanism, and two rules for the wanted number of workers. Rules [AS1] … in `SPEC.md`. */
+/**
+ * Autoscaling: computes the desired number of servers from backlog or utilisation, and decides which to start or stop.
+ * Rules [AS1] … in `SPEC.md`.
+ */
 export { wantedForBacklog } from './backlog';
 export type { BacklogRules } from './backlog';
 export { changeOfWorkers } from './change';

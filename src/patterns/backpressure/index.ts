@@ -1,4 +1,7 @@
-/** Bounded buffers, the rules for full buffers, and demand. Rules [BK1] … in `SPEC.md`. */
+/**
+ * Backpressure: bounded buffers, overflow policies, and demand that subscribers signal to publishers.
+ * Rules [BK1] … in `SPEC.md`.
+ */
 export { createBuffer, buffered, freePlaces, offer, setBound, take } from './buffer';
 export type { Buffer, Offered, Overflow } from './buffer';
 export { askFor, isNew, outstanding, receive, subscribe, UNLIMITED } from './subscriber';

@@ -1,4 +1,4 @@
-/** Loaders that collect the loads of a round into batches. Rules of behaviour: `SPEC.md`. */
+/** Data loaders: collect the loads of single keys into one batch query for each round. Rules: `SPEC.md`. */
 
 export type LoaderSettings = {
   readonly batches: boolean;

@@ -46,7 +46,7 @@ export function giveBack(pool: Pool): void {
 /**
  * [BH4] Tells the longest waiting call that a permit is free. Call this when a permit was returned, and also when one
  * was taken, because several may be returned at the same time.
- * @param tell returns false when the call no longer waits, so that the next one is told
+ * @param tell returns false when the call no longer waits, so that the next one is notified
  */
 export function tellNext(pool: Pool, tell: (who: number) => boolean): void {
   if (pool.taken >= pool.size) return;

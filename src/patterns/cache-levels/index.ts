@@ -1,4 +1,4 @@
-/** Several caches behind each other: the copies that pass between two levels, and their age. Rules: `SPEC.md`. */
+/** Multi-level caching: how entries move between the tiers, and how they age. Rules: `SPEC.md`. */
 export {
   createLevel,
   forget,

@@ -1,4 +1,4 @@
-/** Renews copies in a cache without sending many equal requests to the database. Rules of behaviour: `SPEC.md`. */
+/** Refreshes cache entries without a stampede of identical requests to the database. Rules: `SPEC.md`. */
 export {
   createRefresh,
   factsOf,

@@ -1,4 +1,7 @@
-/** Numbered rooms, the timelines of devices, their events, and presence. Rules [CH1] … in `SPEC.md`. */
+/**
+ * Chat: rooms with sequenced messages, the timelines of devices, their events, and presence.
+ * Rules [CH1] … in `SPEC.md`.
+ */
 export { canRead, eventOf } from './events';
 export type { PostedEvent } from './events';
 export { gatheredNotices, singleNotices } from './presence';

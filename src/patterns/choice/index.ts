@@ -1,4 +1,4 @@
-/** The choice of a database. Rules [CH1] … in `SPEC.md`. */
+/** Ranks databases for an application, by weighted criteria. Rules [CH1] … in `SPEC.md`. */
 export { advise, PATHS } from './advice';
 export type { Advice, Answers } from './advice';
 export type { Candidate, Cost } from './questions';

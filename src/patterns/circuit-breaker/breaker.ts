@@ -21,11 +21,11 @@ export type Breaker = {
    */
   generation: number;
   /**
-   * The counted results: those of the closed mode, or those of the trial calls. An open breaker keeps the results
+   * The counted results: those of the closed state, or those of the trial calls. An open breaker keeps the results
    * that opened it.
    */
   window: SlidingWindow;
-  /** Permits taken by trial calls in this half-open mode. */
+  /** Permits taken by trial calls in this half-open state. */
   permitsUsed: number;
   /** Number of results so far that came too late to count. */
   ignored: number;
@@ -121,7 +121,7 @@ export function forgetCall(breaker: Breaker, generation: number): void {
   if (breaker.mode === 'halfOpen' && generation === breaker.generation) breaker.permitsUsed--;
 }
 
-/** Microseconds until the mode ends by itself, when `endMode` must be called; null when no timer is needed. */
+/** Microseconds until the state ends by itself, when `endMode` must be called; null when no timer is needed. */
 export function modeTimeLeftUs({ mode, sinceUs, settings }: Breaker, nowUs: number): number | null {
   const { halfOpenBy, openTimeUs, maxHalfOpenUs } = settings;
   if (mode === 'open' && halfOpenBy === 'timer') return Math.max(0, sinceUs + openTimeUs - nowUs);
@@ -129,7 +129,7 @@ export function modeTimeLeftUs({ mode, sinceUs, settings }: Breaker, nowUs: numb
   return null;
 }
 
-/** The timer of the mode has fired; null when the breaker is neither open nor half-open. */
+/** The timer of the state has fired; null when the breaker is neither open nor half-open. */
 export function endMode(breaker: Breaker, nowUs: number): Change | null {
   const type = breaker.mode === 'halfOpen' ? 'halfOpenTimeEnds' : 'openTimeEnds';
   return act(breaker, { type }, nowUs);
@@ -183,7 +183,7 @@ function act(breaker: Breaker, event: BreakerEvent, nowUs: number): Change | nul
   return changeOf(mode, event, step);
 }
 
-/** Starts a mode. Calls that were allowed earlier now belong to an older generation. */
+/** Starts a state. Calls that were allowed earlier now belong to an older generation. */
 function enter(breaker: Breaker, mode: BreakerStateName, nowUs: number): void {
   const { settings } = breaker;
   breaker.mode = mode;

@@ -1,5 +1,5 @@
 /**
- * The breaker as a statechart. It is the only definition of the transitions between modes, with their events and
+ * The breaker as a statechart. It is the only definition of the transitions between states, with their events and
  * guards. Guards only read the facts that an event brings; the trip rule computes them.
  */
 import { setup } from 'xstate';

@@ -31,11 +31,11 @@ export type BreakerSettings = {
   slowRatio: number;
   /** The time for which the breaker stays open before the next trial. */
   openTimeUs: number;
-  /** The event that ends the open mode: the next call after the open time, or a timer. */
+  /** The event that ends the open state: the next call after the open time, or a timer. */
   halfOpenBy: 'nextCall' | 'timer';
-  /** The longest time in half-open mode. After it the breaker opens again. 0 sets no limit. */
+  /** The longest time in half-open state. After it the breaker opens again. 0 sets no limit. */
   maxHalfOpenUs: number;
-  /** Number of trial calls that are allowed in half-open mode; at least 1. */
+  /** Number of trial calls that are allowed in half-open state; at least 1. */
   halfOpenPermits: number;
   /**
    * The end of a trial call frees its permit. So the permits limit the trial calls at one time, not their total

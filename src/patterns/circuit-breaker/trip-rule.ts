@@ -1,5 +1,5 @@
 /**
- * The trip rule counts calls and decides when there are too many bad ones. It does not depend on modes and permits.
+ * The trip rule counts calls and decides when there are too many bad ones. It does not depend on states and permits.
  */
 import { countCall, createCountWindow, type CountWindow } from './count-window';
 import type { CallEnds } from './machine';

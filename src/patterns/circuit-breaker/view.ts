@@ -1,4 +1,4 @@
-/** The view of a breaker for node faces and inspectors. */
+/** The view of a breaker for node summaries and inspectors. */
 import type { Breaker } from './breaker';
 import { outcomeAt } from './count-window';
 import type { BreakerStateName } from './machine';

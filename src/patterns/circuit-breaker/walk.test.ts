@@ -175,7 +175,7 @@ function note(pair: Pair, change: ReturnType<typeof reset>): void {
   if (taken) pair.edges.push(`${from} ${event} ${guard} ${to}`);
 }
 
-/** The time at which the current mode ends by itself; Infinity for never. */
+/** The time at which the current state ends by itself; Infinity for never. */
 function twinEndsUs({ mode, sinceUs }: Twin, s: BreakerSettings): number {
   if (mode === 'open' && s.halfOpenBy === 'timer') return sinceUs + s.openTimeUs;
   return mode === 'halfOpen' && s.maxHalfOpenUs > 0 ? sinceUs + s.maxHalfOpenUs : Infinity;

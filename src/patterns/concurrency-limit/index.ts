@@ -1,6 +1,6 @@
 /**
- * Adaptive concurrency limits: the number of allowed requests is derived from their durations. Rules [CL1] … in
- * `SPEC.md`.
+ * Adaptive concurrency limits: the number of requests allowed in flight is derived from their latency.
+ * Rules [CL1] … in `SPEC.md`.
  */
 
 export type LimitSettings = {

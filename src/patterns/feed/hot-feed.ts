@@ -9,7 +9,7 @@ export function isFollowed(author: number, follows: number, users: number): bool
   return author >= 0 && Math.floor(((author + 1) * follows) / users) > Math.floor((author * follows) / users);
 }
 
-/** [FD13] The chance that a post is written into the feed. @param limit 0 for none */
+/** [FD13] The probability that a post is written into the feed. @param limit 0 for none */
 export function writeProbability(follows: number, limit: number): number {
   return limit > 0 ? Math.min(1, limit / follows) : 1;
 }

@@ -1,4 +1,4 @@
-/** Membership by gossip (SWIM), and rumours. */
+/** Gossip: membership and failure detection with SWIM, and the spreading of rumours. */
 export { onGossip, onGossipTimer, onPeriod } from './handle';
 export { standingChart } from './machine';
 export { createMember, FIRST_INCARNATION, listedAs, living, takeAny } from './member';

@@ -71,7 +71,7 @@ describe('reports', () => {
 });
 
 /**
- * One probe per second. Readiness is R or r, liveness L or l; small letters fail. @returns the modes after each probe
+ * One probe per second. Readiness is R or r, liveness L or l; small letters fail. @returns the states after each probe
  */
 function probe(server: Supervised, letters: string, fromSec = 1, rules = RULES): string {
   const modes = Array.from(letters).map((letter, index) => {

@@ -1,4 +1,6 @@
-/** Health checks: the answers of health endpoints, and the reactions of an orchestrator. The rules are in SPEC.md. */
+/**
+ * Liveness and readiness checks: the responses of health endpoints, and how an orchestrator reacts. Rules: `SPEC.md`.
+ */
 export { machine as supervisionMachine, supervisionChart } from './machine';
 export type { SupervisionEvent, SupervisionStateName } from './machine';
 export { checkWords, reportOf } from './report';

@@ -26,7 +26,7 @@ const unready = (meansDead: boolean): SupervisionEvent => ({
 const dead: SupervisionEvent = { type: 'livenessFails', enough: true };
 const well: SupervisionEvent = { type: 'readinessPasses', enough: true };
 
-/** An event with its facts, and the mode that follows. */
+/** An event with its facts, and the state that follows. */
 const EDGES: readonly (readonly [SupervisionStateName, SupervisionEvent, SupervisionStateName, string])[] = [
   ['ready', unready(true), 'doomed', 'unreadyMeansDead'],
   ['ready', unready(false), 'unready', 'enoughFailed'],

@@ -65,7 +65,7 @@ export const machine = setup({
   },
 });
 
-/** Names of the modes. */
+/** Names of the states. */
 export type SupervisionStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */

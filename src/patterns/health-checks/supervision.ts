@@ -118,7 +118,7 @@ export function restart(server: Supervised, rules: SupervisionRules, nowUs: numb
   return take(server, rules, { type: 'restart' }, nowUs);
 }
 
-/** Sends an event to the machine. @returns null when the mode has no transition for it */
+/** Sends an event to the machine. @returns null when the state has no transition for it */
 function take(
   server: Supervised,
   rules: SupervisionRules,

@@ -76,7 +76,7 @@ export function undrain(server: ServerHealth, rules: HealthRules, nowUs: number)
   return take(server, rules, { type: 'undrain', lastProbeFailed, slowStart: rules.slowStartUs > 0 }, nowUs);
 }
 
-/** Sends an event to the machine. @returns null when the mode has no transition for it */
+/** Sends an event to the machine. @returns null when the state has no transition for it */
 function take(server: ServerHealth, rules: HealthRules, event: HealthEvent, nowUs: number): Change | null {
   const { mode } = server;
   const step = nextState(compiled, mode, event);

@@ -1,4 +1,7 @@
-/** Health of servers as a balancer sees it: probes, outlier ejection, draining, slow start. The rules are in SPEC.md. */
+/**
+ * The health of servers as a load balancer sees it: health checks, outlier ejection, draining and slow start. Rules:
+ * `SPEC.md`.
+ */
 export { healthChart, machine as healthMachine } from './machine';
 export type { HealthEvent, HealthStateName } from './machine';
 export type { HealthRules } from './rules';

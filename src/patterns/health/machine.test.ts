@@ -21,7 +21,7 @@ const events: fc.Arbitrary<HealthEvent> = fc.oneof(
   fc.record({ type: fc.constant('undrain' as const), lastProbeFailed: fact, slowStart: fact }),
 );
 
-/** An event with its facts, and the mode that follows. */
+/** An event with its facts, and the state that follows. */
 type Case = readonly [from: HealthStateName, event: HealthEvent, to: HealthStateName, guard: string];
 
 const probeFails = (enoughFailed: boolean): HealthEvent => ({ type: 'probeFails', enoughFailed });

@@ -1,5 +1,5 @@
 /**
- * The health state of a server, as a statechart. It is the only definition of which mode may follow which, on which
+ * The health state of a server, as a statechart. It is the only definition of which state may follow which, on which
  * event, under which guard. Guards only read the facts that an event brings.
  */
 import { setup } from 'xstate';
@@ -103,7 +103,7 @@ export const machine = setup({
   },
 });
 
-/** Names of the modes. */
+/** Names of the states. */
 export type HealthStateName = StateNameOf<typeof machine>;
 
 /** The machine as the engine runs it. */

@@ -24,7 +24,7 @@ export type ServerHealth = {
 };
 
 /**
- * A server without results. @param mode the initial mode: a new server may count as healthy, be warmed up, or first
+ * A server without results. @param mode the initial state: a new server may count as healthy, be warmed up, or first
  * have to pass its probes
  */
 export function createServerHealth(

@@ -1,4 +1,7 @@
-/** The decisions of an API over HTTP. Rules [HA1] … in `SPEC.md`. */
+/**
+ * HTTP API design: pagination, conditional requests, partial updates, versions, links and error formats.
+ * Rules [HA1] … in `SPEC.md`.
+ */
 export { answerFromCopy, failedCondition, freshForUs } from './conditions';
 export { contentOf, contentResponse, errorResponse, hidesFailure, type Problem, type Style } from './errors';
 export { linkTo, nextLink } from './links';

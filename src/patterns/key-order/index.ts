@@ -1,6 +1,5 @@
 /**
- * The order in which readers request keys: by constant popularity, or in patterns that are difficult for caches.
- * Rules: `SPEC.md`.
+ * Key access patterns for cache workloads: fixed popularity, or sequences that are hard for caches. Rules: `SPEC.md`.
  */
 
 export const KEY_ORDERS = ['popularity', 'shifting', 'scans', 'loop'] as const;

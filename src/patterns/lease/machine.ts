@@ -1,5 +1,5 @@
 /**
- * The lease from the view of its holder, as a statechart. It is the only definition of the transitions between modes,
+ * The lease from the view of its holder, as a statechart. It is the only definition of the transitions between states,
  * with their events and guards. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';

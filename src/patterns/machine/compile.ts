@@ -23,10 +23,10 @@ const NO_CONTEXT = Object.freeze({});
 /**
  * Compiles a machine made with `setup({ types, guards }).createMachine(...)`.
  *
- * The machine must be flat. A mode has `meta.title`, `description` and, unless it is final, `on`. An edge leads to one
- * mode and has at most one named guard, which reads the event. Context, actions, delays, invocations, wildcards and
+ * The machine must be flat. A state has `meta.title`, `description` and, unless it is final, `on`. An edge leads to one
+ * state and has at most one named guard, which reads the event. Context, actions, delays, invocations, wildcards and
  * edges of the machine itself are not supported, because a pattern receives the time and returns its effects.
- * @throws Error naming the machine, the mode and the unsupported feature
+ * @throws Error naming the machine, the state and the unsupported feature
  */
 export function compileMachine<M extends AnyStateMachine>(
   machine: M,
@@ -77,7 +77,7 @@ function stepsOf(probed: AnyStateMachine, mode: string, type: string): MachineSt
   }
 }
 
-/** The modes and edges as they are declared. @throws Error for an unsupported feature */
+/** The states and edges as they are declared. @throws Error for an unsupported feature */
 function chartOf(machine: AnyStateMachine): StateChart {
   const edges = modesOf(machine).flatMap(([from, mode]): ChartEdge[] => {
     requireBare(machine, from, mode);

@@ -1,8 +1,8 @@
 import type { Change, CompiledMachine, MachineEvent, MachineStep } from './table';
 
 /**
- * The step of a machine from a mode on an event. It follows the first edge whose guard agrees, as in XState. The
- * function creates no new objects. @throws Error when the machine has no such mode
+ * The step of a machine from a state on an event. It follows the first edge whose guard agrees, as in XState. The
+ * function creates no new objects. @throws Error when the machine has no such state
  */
 export function nextState<Mode extends string, Event extends MachineEvent>(
   machine: CompiledMachine<Mode, Event>,

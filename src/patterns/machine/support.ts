@@ -4,7 +4,7 @@
  */
 import type { AnyStateMachine } from 'xstate';
 
-/** A mode as it is declared in the machine. */
+/** A state as it is declared in the machine. */
 export type Mode = NonNullable<AnyStateMachine['config']['states']>[string];
 
 const MACHINE_MAY_HAVE = ['id', 'initial', 'states', 'description', 'meta', 'version', 'schemas'];
@@ -24,18 +24,18 @@ function requireOnly(machine: AnyStateMachine, where: string, part: object, fiel
   }
 }
 
-/** The modes of a machine with their names, in the order of their declaration. */
+/** The states of a machine with their names, in the order of their declaration. */
 export function modesOf({ config }: AnyStateMachine): [string, Mode][] {
   return Object.entries(config.states ?? {});
 }
 
-/** Checks that a machine has only modes. @throws Error otherwise */
+/** Checks that a machine has only states. @throws Error otherwise */
 export function requireFlat(machine: AnyStateMachine): void {
   requireOnly(machine, 'it', machine.config, MACHINE_MAY_HAVE);
   if (typeof machine.config.initial !== 'string') fail(machine, 'it has no initial mode');
 }
 
-/** Checks that a mode has only edges and texts. @throws Error otherwise */
+/** Checks that a state has only edges and texts. @throws Error otherwise */
 export function requireBare(machine: AnyStateMachine, name: string, mode: Mode): void {
   const { type = 'atomic', on, description } = mode;
   requireOnly(machine, `the mode ${name}`, mode, STATE_MAY_HAVE);

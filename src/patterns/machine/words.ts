@@ -1,13 +1,13 @@
 /** Adds plain words to the chart of a machine, and marks the parts that belong to an option. */
 import type { ChartEdge, StateChart } from '../../kernel/contract';
 
-/** An edge is named `event`, or `event guard`. With `mode: ` before it, the name is only for edges from that mode. */
+/** An edge is named `event`, or `event guard`. With `mode: ` before it, the name is only for edges from that state. */
 export interface ChartWords {
   /** What happens, by the name of the edge. */
   readonly says: Readonly<Record<string, string>>;
-  /** The modes and edges that each option brings. */
+  /** The states and edges that each option brings. */
   readonly options?: Readonly<Record<string, readonly string[]>>;
-  /** The event with which a node leaves the initial mode as soon as it starts. */
+  /** The event with which a node leaves the initial state as soon as it starts. */
   readonly start?: string;
 }
 

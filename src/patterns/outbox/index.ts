@@ -1,4 +1,6 @@
-/** Publishing changes without writing to two systems. Rules [OB1] … in `SPEC.md`. */
+/**
+ * The transactional outbox: publishes changes without a dual write to database and broker. Rules [OB1] … in `SPEC.md`.
+ */
 export { commit, createOutboxStore, numberEvent, readLog, readTable, tickOff } from './store';
 export type { Change, OutboxRow, OutboxStore, Ticks } from './store';
 export { createReading, forgetUpTo, ticksOfLog, ticksOfTable } from './relay';

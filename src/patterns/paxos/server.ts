@@ -5,7 +5,7 @@ import type { Role } from './machine';
 import { NO_BALLOT, type Ballot, type Value, type Vote } from './messages';
 
 export type PaxosSettings = Shared & {
-  /** The time until a higher ballot, and the most that chance adds to it. */
+  /** The time until a higher ballot, and the most that jitter adds to it. */
   readonly patienceUs: number;
   readonly spreadUs: number;
   readonly heartbeatUs: number;

@@ -56,7 +56,7 @@ export function sendToAll(server: PaxosServer, message: PaxosMessage, turn: Turn
   for (const to of server.durable.members) send(server, to, message, turn);
 }
 
-/** Chance keeps servers from starting their ballots at the same time. */
+/** Jitter keeps servers from starting their ballots at the same time. */
 export function startPatience({ settings: { patienceUs, spreadUs } }: PaxosServer, turn: Turn): void {
   const afterUs = patienceUs + Math.floor(turn.random() * spreadUs);
   turn.effects.push({ type: 'setTimer', timer: 'patience', afterUs });

@@ -1,4 +1,4 @@
-/** PBFT: replicas execute requests in one order, although some of them lie. Rules [PBFT1] … in `SPEC.md`. */
+/** PBFT: replicas execute requests in the same order, although some are Byzantine. Rules [PBFT1] … in `SPEC.md`. */
 export { countReply, repliesNeeded } from './client';
 export type { Replies } from './client';
 export type { Fact } from './facts';

@@ -1,4 +1,4 @@
-/** The view of a server for node faces, inspectors, log grids and rings. */
+/** The view of a server for node summaries, inspectors, log grids and rings. */
 import { votersOf } from './config';
 import { entryAt, lastIndex, type Entry } from './log';
 import type { Role } from './machine';

@@ -1,4 +1,7 @@
-/** The list of a service registry, and the plans from which it answers. The rules are in SPEC.md. */
+/**
+ * A service registry: the leased list of instances, and the numbered snapshots (*plans*) from which it serves lookups.
+ * Rules: `SPEC.md`.
+ */
 export {
   createListing,
   deregister,

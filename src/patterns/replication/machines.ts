@@ -1,6 +1,6 @@
 /**
  * The two machines of a failover: the role of a replica, and the work of the witness. They are the only definition of
- * the transitions between modes, with their events and guards. Guards read the facts that an event brings.
+ * the transitions between states, with their events and guards. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';
 import { compileMachine, type StateNameOf } from '../machine/index';

@@ -176,7 +176,7 @@ describe('machines', () => {
     { type: 'unanswered' },
   ];
 
-  /** Every event in every mode. */
+  /** Every event in every state. */
   function compare<Mode extends string, Event extends { type: string }>(
     machine: AnyStateMachine,
     compiled: CompiledMachine<Mode, Event>,

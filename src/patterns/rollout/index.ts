@@ -1,4 +1,7 @@
-/** The trial of a change at a canary. The rules are in SPEC.md. */
+/**
+ * Canary rollouts: a change goes to a few instances first, and is rolled back if its error rate is too high. Rules:
+ * `SPEC.md`.
+ */
 export { rolloutChart } from './machine';
 export { check, createRollout, judge, refuse, start } from './rollout';
 export type { Rollout, RolloutVerdict } from './rollout';

@@ -1,4 +1,4 @@
-/** The trial of a change as a statechart. It is the only definition of the transitions between its modes. */
+/** The trial of a change as a statechart. It is the only definition of the transitions between its states. */
 import { setup } from 'xstate';
 import { compileMachine, type StateNameOf } from '../machine/index';
 

@@ -59,7 +59,7 @@ export function refuse(rollout: Rollout): Change | null {
   return take(rollout, { type: 'refused' });
 }
 
-/** [RO3] @returns null when the mode stays */
+/** [RO3] @returns null when the state stays */
 function take(rollout: Rollout, event: RolloutEvent): Change | null {
   const { mode } = rollout;
   const step = nextState(compiled, mode, event);

@@ -1,6 +1,4 @@
-/**
- * Sagas: controlled by an orchestrator with a log, or by events between participants; and the participants of both.
- */
+/** Sagas: orchestration with a log, choreography by events, and the participants of both. */
 export { leftAfter, newsAfter, type SagaNews } from './choreography';
 export { sagaChart, type SagaEventType, type SagaStateName } from './machine';
 export {

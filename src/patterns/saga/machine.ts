@@ -1,5 +1,5 @@
 /**
- * One orchestrated saga as a statechart. It is the only definition of the transitions between modes, with their
+ * One orchestrated saga as a statechart. It is the only definition of the transitions between states, with their
  * events and guards. Guards read the facts that an event brings.
  */
 import { setup } from 'xstate';

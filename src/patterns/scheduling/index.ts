@@ -1,4 +1,6 @@
-/** Due times in a time zone, and the notes of a launch. The rules are in SPEC.md. */
+/**
+ * Job scheduling: due times in a time zone with daylight saving time, and the records of launches. Rules: `SPEC.md`.
+ */
 export { noteLaunched, noteStep } from './notes';
 export type { JobNotes } from './notes';
 export { dueOf, dueTimes, MOST_CAUGHT_UP, nextStep, offsetOf, runName } from './schedule';

@@ -1,4 +1,6 @@
-/** Tail tolerance: hedged and tied requests, and answers that are good enough. Rules [TT1] … in `SPEC.md`. */
+/**
+ * Tail tolerance: hedged requests, tied requests, and partial ("good enough") responses. Rules [TT1] … in `SPEC.md`.
+ */
 export { enoughOf, partEnded, startGathering } from './gather';
 export type { Gathering, Progress } from './gather';
 export { createHedging, mayHedge, noteAnswer, noteCall, useHedgeSettings } from './hedge';

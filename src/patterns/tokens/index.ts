@@ -1,4 +1,4 @@
-/** Signed tokens. Rules [TK1] … in `SPEC.md`. */
+/** Signed tokens: issues and verifies JSON Web Tokens (HS256). Rules [TK1] … in `SPEC.md`. */
 export { encodeBytes } from './base64url';
 export { forgeToken, readToken, signToken } from './token';
 export type { Claims } from './token';

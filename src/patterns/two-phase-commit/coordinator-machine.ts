@@ -1,4 +1,4 @@
-/** The coordinator of one transaction as a statechart, with the transitions between its modes. */
+/** The coordinator of one transaction as a statechart, with the transitions between its states. */
 import { setup } from 'xstate';
 import { compileMachine, type StateNameOf } from '../machine/index';
 

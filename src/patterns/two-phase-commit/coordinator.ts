@@ -139,7 +139,7 @@ function hasAnswered(one: Coordination, rules: CommitRules, who: number): boolea
   return one.answered === everyone(rules);
 }
 
-/** The effects of entering a mode, or of entering it again. */
+/** The effects of entering a state, or of entering it again. */
 function effectsOf(
   one: Coordination,
   rules: CommitRules,

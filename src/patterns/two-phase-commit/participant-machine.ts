@@ -1,4 +1,4 @@
-/** A participant of one transaction as a statechart, with the transitions between its modes. */
+/** A participant of one transaction as a statechart, with the transitions between its states. */
 import { setup } from 'xstate';
 import { compileMachine, type StateNameOf } from '../machine/index';
 

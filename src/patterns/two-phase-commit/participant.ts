@@ -121,7 +121,7 @@ function eventOf(one: Participation, rules: CommitRules, input: ParticipantInput
   }
 }
 
-/** The effects of entering a mode, or of entering it again. */
+/** The effects of entering a state, or of entering it again. */
 function effectsOf(
   one: Participation,
   rules: CommitRules,

@@ -1,4 +1,6 @@
-/** Reads a file with the node kinds at hand: a scenario may be short, and one that is read does run. */
+/**
+ * Reads a file and validates it against the node kinds. A scenario may use shorthands; one that is accepted can run.
+ */
 import type { Checked } from '../../patterns/reading/checked';
 import { buildModel, ScenarioProblem } from '../build';
 import type { Catalogue } from '../catalogue';

@@ -5,7 +5,7 @@ import { withPlace, type Whereabouts } from '../checking';
 export interface Mistake {
   says: string;
   path: Path;
-  /** A sentence on what would be right. It is made only for the mistakes that are told. */
+  /** A sentence on what would be right. It is made only for the mistakes that are reported. */
   right?: () => string;
 }
 

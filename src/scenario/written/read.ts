@@ -1,4 +1,6 @@
-/** Reads a scenario as people write it. The result is a whole scenario that runs, or all its mistakes. */
+/**
+ * Reads a hand-written scenario file, which may use shorthands. Returns a complete, runnable scenario, or all errors.
+ */
 import type { Checked } from '../../patterns/reading/checked';
 import { buildModel, ScenarioProblem } from '../build';
 import type { Catalogue } from '../catalogue';

@@ -1,3 +1,4 @@
+/** The row of live charts of a run, which fills its container. With `isExpanded`, more rows follow and scroll. */
 import { useEffect, useRef, type CSSProperties } from 'react';
 import type { Lab } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
@@ -13,7 +14,6 @@ const LEAST_WIDTH = 720;
 /** In a row that is lower or narrower, numbers stand beside their titles. */
 const ROOMY = { height: 180, width: 1000 };
 
-/** The row of charts, which fills the box around it. With `isExpanded`, rows of further charts follow, and scroll. */
 export function ChartRow({ isExpanded = false, leastWidth = LEAST_WIDTH }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);

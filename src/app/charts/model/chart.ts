@@ -1,4 +1,4 @@
-/** The one model of a chart. Recharts draws it live, and `svg.ts` writes it where there is no browser. */
+/** The data model of a chart. Recharts renders it on the page, and `svg.ts` renders it without a browser. */
 import type { Ink } from '../../../ui/colours';
 import type { Range } from '../time-axis';
 

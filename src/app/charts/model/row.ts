@@ -1,4 +1,4 @@
-/** The row of charts at one moment. Pure: the page, films and story pages all make it here. */
+/** Builds the row of charts for one point in time. Pure: the page, exported videos and story pages all use it. */
 import type { Clip, Mark, RowData, SignalData } from '../../../protocol/messages';
 import { currentChartId } from '../../../scenario/signals';
 import { bandsFor } from '../bands';

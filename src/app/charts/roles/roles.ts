@@ -1,11 +1,11 @@
-/** The styles of a cluster's modes on its lanes, and their explanations. Pure. */
+/** The styles of a cluster's states on its lanes, and their explanations. Pure. */
 import type { ClusterWords } from '../../../protocol/messages';
 import type { Lane, Span } from './spans';
 
 /** The styles that the style sheet defines. */
 type Look = 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'stopped' | 'other' | 'down';
 
-/** The modes of one kind of cluster. */
+/** The states of one kind of cluster. */
 export interface Family {
   looks: ReadonlyMap<string, Look>;
   /** The word for a leadership epoch, such as `term`. */
@@ -87,7 +87,7 @@ function declaredFamily(words: ClusterWords): Family {
     epoch: words.epoch,
     first: null,
     leadersOnly: false,
-    // Several modes may share their words.
+    // Several states may share their words.
     key: [...new Map(roles.map(([, { look, says }]) => [says, [look, says] as const])).values()],
     elects: 'candidate' in words.roles,
   };
@@ -96,7 +96,7 @@ function declaredFamily(words: ClusterWords): Family {
 }
 
 /**
- * The kind of cluster to which a lane belongs; null for modes without special styles, such as those of a circuit
+ * The kind of cluster to which a lane belongs; null for states without special styles, such as those of a circuit
  * breaker.
  */
 export function familyOf({ spans, words }: Lane): Family | null {

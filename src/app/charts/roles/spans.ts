@@ -1,15 +1,17 @@
-/** Modes of nodes over time, read from the marks of the run. Pure. */
+/**
+ * Derives the states of nodes over time (such as leader or follower) from the marks, the run's notable events. Pure.
+ */
 import type { ClusterWords, Mark } from '../../../protocol/messages';
 
-/** A time range in which a machine keeps its mode and its term. */
+/** A time range in which a machine keeps its state and its term. */
 export interface Span {
   fromUs: number;
-  /** The end; Infinity while the mode lasts. */
+  /** The end; Infinity while the state lasts. */
   toUs: number;
-  /** The mode; empty while the node is down or its mode is unknown. */
+  /** The state; empty while the node is down or its state is unknown. */
   mode: string;
   down: boolean;
-  /** The node is paused and keeps its mode. */
+  /** The node is paused and keeps its state. */
   paused: boolean;
   /** The term, ballot or epoch; null when the machine counts none. */
   epoch: number | null;
@@ -20,19 +22,19 @@ export interface Span {
 /** One machine of one node. */
 export interface Lane {
   node: string;
-  /** The id of the machine; empty for the mode of the node itself. */
+  /** The id of the machine; empty for the state of the node itself. */
   machine: string;
   spans: readonly Span[];
   /** The words of the node's kind, if it has its own. */
   words?: ClusterWords;
 }
 
-/** The modes of a node at the start of the run and now. Its changes come from the marks. */
+/** The states of a node at the start of the run and now. Its changes come from the marks. */
 export interface Seed {
   id: string;
-  /** The mode of the node at the start of the run. */
+  /** The state of the node at the start of the run. */
   first: string;
-  /** The current mode of the node; empty while it is down. */
+  /** The current state of the node; empty while it is down. */
   mode: string;
 }
 
@@ -42,7 +44,7 @@ export function laneName({ node, machine }: Lane): string {
   return about === '' ? node : `${node}: ${about}`;
 }
 
-/** A lane for each machine that has a mode, in the order of the nodes. */
+/** A lane for each machine that has a state, in the order of the nodes. */
 export function lanesOf(nodes: readonly string[], marks: readonly Mark[], seeds: readonly Seed[]): Lane[] {
   const ofNode = new Map(nodes.map((node): [string, Mark[]] => [node, []]));
   for (const mark of marks) if (mark.node !== '') ofNode.get(mark.node)?.push(mark);
@@ -55,8 +57,8 @@ export function lanesOf(nodes: readonly string[], marks: readonly Mark[], seeds:
 }
 
 /**
- * The mode of a machine at the start of its node. It is found from later data: the first change names the previous
- * mode, and without a change it is the current mode. It is empty when the node starts again before the first change.
+ * The state of a machine at the start of its node. It is found from later data: the first change names the previous
+ * state, and without a change it is the current state. It is empty when the node starts again before the first change.
  */
 function modeBefore(later: readonly Mark[], machine: string, now: string): string {
   const next = later.find(({ moved, life }) => (moved ? moved.machine === machine : life === 'begins'));
@@ -68,7 +70,7 @@ function spansOf(marks: readonly Mark[], machine: string, seed?: Seed): Span[] {
   const begin = (fromUs: number, event: number, what: Partial<Span>): void => {
     const last = spans.at(-1);
     if (last) last.toUs = fromUs;
-    // A mode that lasted no time is not drawn.
+    // A state that lasted no time is not drawn.
     if (last?.fromUs === fromUs) spans.pop();
     const before = last ?? { mode: '', down: false, paused: false, epoch: null };
     spans.push({ ...before, ...what, fromUs, toUs: Infinity, event });

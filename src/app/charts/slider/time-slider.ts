@@ -1,3 +1,4 @@
+/** Pointer and keyboard handling that lets a chart or timeline move the playhead like a slider. */
 import type { HTMLAttributes, KeyboardEvent, PointerEvent } from 'react';
 import { formatMoment } from '../../../ui/format';
 import { controller } from '../../state/run/controller';

@@ -1,6 +1,6 @@
 /**
  * The nodes and links that took part in breaking an invariant.
- * They are lit while somebody points at it, in the line or on its badge: lit unasked, they look broken.
+ * They are lit while somebody points at it, in the narration or on its badge: lit unasked, they look broken.
  */
 import { useEffect } from 'react';
 import { create } from 'zustand';

@@ -1,3 +1,7 @@
+/**
+ * The interactive diagram of a system, built on React Flow: nodes, links and messages in flight, and all actions on
+ * them by pointer and keyboard.
+ */
 import '@xyflow/react/dist/base.css';
 import {
   ReactFlow,
@@ -69,11 +73,10 @@ interface CanvasProps {
   cards?: readonly string[] | null;
   /** The cards can be opened. `opening` is the first picture of the lab, when that is shown. */
   opens?: { opening: Opening | null };
-  /** Is told the picture, with the room that it was placed in. */
+  /** Called with the diagram's layout, and the space that it was placed in. */
   onPlaced?: (picture: Picture, room: Size) => void;
 }
 
-/** The topology: nodes, links and messages, and all actions on them by pointer and keyboard. */
 export function Canvas({ side = 'own', ...props }: CanvasProps) {
   return (
     <SideContext value={side}>

@@ -40,7 +40,7 @@ export function manyOverdue({ signals }: SummaryView): number {
   return count >= Math.max(MANY.count, MANY.sec * (signals?.throughput ?? 0)) ? count : 0;
 }
 
-/** A fault in words, else the mode of the node, else how busy it is. */
+/** A fault in words, else the state of the node, else how busy it is. */
 export function stateOf(summary: SummaryView, fault: string): [text: string, tone: Tone] {
   if (summary.life === 'down') return [summary.died === '' ? downWord(summary) : summary.died, 'muted'];
   if (summary.paused) return ['paused', 'chosen'];

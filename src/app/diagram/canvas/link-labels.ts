@@ -9,7 +9,7 @@ export interface Label {
   at: Point;
   /** The direction of the link there, in radians. */
   heading: number;
-  /** A fault is always told. A rate is left out where it has no room. */
+  /** A fault is always shown. A rate is left out where it has no room. */
   isFault: boolean;
   /** A rate of control messages gives way to other rates. */
   isControl: boolean;

@@ -1,3 +1,4 @@
+/** Renders the detail view of expanded node cards, and the sampled messages on their links. */
 import { ViewportPortal } from '@xyflow/react';
 import { memo, useEffect, type MouseEvent } from 'react';
 import type { Glyph, DetailsAsk, DetailsView } from '../../../protocol/messages';

@@ -1,3 +1,4 @@
+/** Renders plain data, such as the state of a node, as a tree or as verbatim text. */
 import type { Plain } from '../../../protocol/messages';
 import styles from './plain-tree.module.css';
 import { entriesOf, leaf, wordsOf } from './plain-words';

@@ -1,4 +1,7 @@
-/** The picture of a run, as its lab and the user want it. The page, a film and the tests all ask here. */
+/**
+ * The entry point of the diagram's layout: places the nodes of a run, with the cards and groups that the lab and the
+ * user have expanded or collapsed. The page, exported videos and tests all use it.
+ */
 import type { Opened } from '../../../protocol/messages';
 import type { Lab, OpenedCard, Opening } from '../../../scenario/types';
 import { alsoForPrograms } from '../../state/programs/load';

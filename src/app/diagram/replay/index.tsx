@@ -1,4 +1,4 @@
-/** The captions of a replay on the picture. Their code is loaded with the first replay. */
+/** The captions that a *Why?* replay shows on the diagram. Their code is loaded with the first replay. */
 import type { LetterProps } from '../canvas/letter/props';
 import { part } from '../../state/loading/part';
 import { useWhy } from '../../state/why/store';

@@ -1,3 +1,4 @@
+/** A layer over the diagram that draws partitions as walls and, at a failure, the few messages that explain it. */
 import { useStore } from '@xyflow/react';
 import { useLayoutEffect, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';

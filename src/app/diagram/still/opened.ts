@@ -1,4 +1,7 @@
-/** The detail of an opened card. A narrow head leaves out its number or its setting, so these get small lines below it. Pure. */
+/**
+ * The detail view of an opened card. A narrow head leaves out its number or its setting, so these get small lines below
+ * it. Pure.
+ */
 import { widthOf } from '../../../ui/text-width';
 import { drawDetail, headY, type CardAsk } from '../widgets/card';
 import { text, type Mark, type Type } from '../widgets/marks';

@@ -13,7 +13,7 @@ export interface Sight {
   summaries: readonly SummaryView[];
   /** The inputs of the run, also those that are over. */
   clips: Clip[];
-  /** The data `V` of a `shown.ts`, from all nodes that give it. */
+  /** The data `V` of a `view.ts`, from all nodes that give it. */
   pictures: <V extends NodeView>(name: V['name'], ask: V['ask']) => readonly Glance<V>[];
   /** The same from an invariant; null when none gives it. */
   invariantView: <V extends NodeView>(name: V['name']) => V['picture'] | null;

@@ -1,4 +1,7 @@
-/** Draws the cards of a run with all that is on and between them, as the page does while a step has paused. Pure. */
+/**
+ * Draws a static diagram of a run without a browser: the node cards and everything on and between them, as the page
+ * shows them when a lesson step pauses. Pure.
+ */
 import type { SummaryView, DetailsView, Traffic } from '../../../protocol/messages';
 import { paletteOf } from '../../../ui/colours';
 import { widthOf } from '../../../ui/text-width';
@@ -132,7 +135,7 @@ function wallMarks(seen: Seen, picture: Picture): Mark[] {
   });
 }
 
-/** Cards that tell of impact, a fault or a fix are told first. */
+/** Cards that show damage, a fault or a fix are described first. */
 function isTelling({ marks }: Part): number {
   return Number(marks.some((mark) => mark.is === 'text' && ['bad', 'you', 'ok'].includes(mark.ink ?? '')));
 }

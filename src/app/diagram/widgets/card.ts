@@ -88,7 +88,7 @@ function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mar
       }),
     );
   marks.push(...beside);
-  // A fault is always told. The settings get a line of their own only where the card is high.
+  // A fault is always shown. The settings get a line of their own only where the card is high.
   if (beside.length === 0 && state !== '' && (stateType.isBold || size.height >= 2.5 * LOW.height)) {
     marks.push(...fitted([state], { x: PAD, y: below + 5 }, size.width - 2 * PAD, stateType));
     below += 20;

@@ -1,4 +1,6 @@
-/** The code that draws each widget, found by its folder and loaded when a card first shows it. */
+/**
+ * The registry of widget renderers. Each is discovered by its folder, and loaded when a card first shows its widget.
+ */
 import type { Widget, SummaryView, DetailsView } from '../../../protocol/messages';
 import type { Size } from '../../../ui/use-size';
 import type { Mark } from './marks';

@@ -1,6 +1,6 @@
 /**
- * What widgets draw with. A drawing is plain data, so the page, a film and a test all get the same one. Lengths are
- * CSS pixels.
+ * The drawing primitives (*marks*) that widgets produce. A drawing is plain data, so the page, exported videos and
+ * tests all get the same one. Lengths are CSS pixels.
  */
 import type { Box, Point } from '../canvas/geometry';
 import type { Ink } from '../../../ui/colours';

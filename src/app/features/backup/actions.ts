@@ -1,4 +1,4 @@
-/** The ways to the code of backups, which is loaded on demand. */
+/** The user's actions for backups of their stored work. The code behind them is loaded on demand. */
 import type { MenuItem } from '../../../ui/menu';
 import { withCode } from '../../state/loading/on-demand';
 

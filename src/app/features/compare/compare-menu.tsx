@@ -1,10 +1,10 @@
+/** The menu of the commands that compare runs. */
 import { Columns2 } from 'lucide-react';
 import { MenuButton } from '../../state/loading/menus';
 import { Trigger } from '../panels/trigger';
 import { useLab } from '../../state/run/store';
 import { compareCommands } from './compare-commands';
 
-/** The menu of everything that compares runs. */
 export function CompareTrigger() {
   return (
     <MenuButton

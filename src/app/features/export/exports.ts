@@ -1,4 +1,4 @@
-/** Exports the current view as files: pictures of the views, the trace as a log, the metrics as a table. */
+/** Exports the current run as files: images of the views, the trace as a log, the metrics as a table. */
 import type { ChartData, ShivizLog } from '../../../protocol/messages';
 import { fileStem } from '../../../scenario/file-names';
 import { shownSignals } from '../../charts/live/signal-figures';

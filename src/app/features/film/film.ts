@@ -1,4 +1,7 @@
-/** Makes a film in an unseen frame with a run of its own. The run on screen stays where it is. */
+/**
+ * Exports part of a run as a GIF or video (a *film*). It is rendered in a hidden iframe with its own run, so the run on
+ * screen is not affected.
+ */
 import { fileStem } from '../../../scenario/file-names';
 import { lessonStepNarration, invitationOf } from '../../state/lesson/store';
 import type { Subject } from '../../charts/model/subject';
@@ -59,7 +62,7 @@ function openSet(frame: HTMLIFrameElement, labId: string, shot: Shot): Promise<T
 
 /**
  * Draws the pictures on a canvas, and saves the file.
- * @param goesOn is told the share that is done, and ends the work by returning false
+ * @param goesOn is called with the share that is done, and ends the work by returning false
  * @returns whether the file was saved
  */
 export async function saveFilm(

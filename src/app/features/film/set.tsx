@@ -12,7 +12,7 @@ import { prepare, useTaken } from './take';
 
 const ROOM = { width: FILM.width - 32, height: FILM.height - 206 };
 
-/** The page in the frame that draws a film: the picture, the line, the clock and the charts. */
+/** The page in the frame that draws a film: the diagram, the narration, the clock and the charts. */
 export function FilmSet() {
   const set = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);

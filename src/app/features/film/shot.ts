@@ -24,5 +24,5 @@ export interface Shot {
 /** Draws the picture of a time. Times only grow. */
 export type Take = (us: number, pen: CanvasRenderingContext2D) => Promise<void>;
 
-/** The element of the frame carries the shot, and is told when its page is ready. */
+/** The element of the frame carries the shot, and is notified when its page is ready. */
 export type SetFrame = HTMLIFrameElement & { shot: Shot; onReady: (take: Promise<Take>) => void };

@@ -9,7 +9,7 @@ const FAILED: Aim = { says: 'requests failed', metric: '*', stat: 'failed' };
 const TIME: Aim = { says: 'ms response time (p95)', metric: 'responseTimeMs', stat: 'p95' };
 const ANSWERS: Aim = { says: 'good answers', metric: 'throughputPerSec', stat: 'count' };
 
-/** The lab's own harm, unless that is all failed requests or their time. */
+/** The lab's own measure of impact, unless that is all failed requests or their time. */
 function impactOf(lesson: Lesson | null): Aim[] {
   if (!lesson || !('impact' in lesson)) return [];
   const { metric, stat } = lesson.impact;

@@ -27,7 +27,9 @@ import { VerdictLine } from './verdict-line';
 
 const OutageCard = part('The outage', async () => (await import('../outage/card')).OutageCard);
 
-/** The open guide, in place of the line and the chart. For a visitor on a way of their own, it offers the way back. */
+/**
+ * The open guide, in place of the narration and the chart. For a visitor on a way of their own, it offers the way back.
+ */
 export function GuideCard() {
   const { guide, index, phase } = useGuide();
   const stop = guide?.stops[index];
@@ -54,7 +56,7 @@ function Card(at: AtStop) {
   const chart = stop.look?.chart;
   const step = useLab((lab) => lab.step);
   const isOfOutage = isOutage(guide);
-  // The line could give the cause of an outage away.
+  // The narration could give the cause of an outage away.
   useEffect(() => (isOfOutage ? undefined : followLine()), [isOfOutage]);
   useEffect(() => {
     // The button that was pressed may be gone.

@@ -182,7 +182,7 @@ function useBare(stops: Guide['stops']): Guide {
   return useMemo(() => ({ id: 'own', title: '', stops: JSON.parse(text) as Guide['stops'] }), [text]);
 }
 
-/** The questions that each stop can ask; undefined until the run has told. */
+/** The questions that each stop can ask; undefined until the run has reported them. */
 function useQuestions(lab: Lab, guide: Guide): AskedQuestion[][] | undefined {
   const [known, setKnown] = useState<{ guide: Guide; questions: AskedQuestion[][] } | null>(null);
   useEffect(() => {

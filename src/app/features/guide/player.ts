@@ -1,4 +1,6 @@
-/** Leads the run on screen from stop to stop of a guide, and notices what the visitor does on the way. */
+/**
+ * Plays a guide (a walkthrough): moves the run on screen from stop to stop, and tracks what the user does meanwhile.
+ */
 import { US_PER_S } from '../../../kernel/time';
 import { changeBranch, createLog, currentBranch, type Branch } from '../../../run/history/log';
 import { runStartOf, stopSetup, stopUs, taskInput, type Guide } from '../../../scenario/guide';

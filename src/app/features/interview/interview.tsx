@@ -1,3 +1,7 @@
+/**
+ * The interview practice panel of a lab: shows the lab's own questions, or the current question of a round that spans
+ * several labs.
+ */
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { navigate } from 'wouter/use-hash-location';
@@ -18,7 +22,6 @@ import { loadQuestions, titleOf } from './questions';
 import { roundWith } from './round';
 import { Summary } from './summary';
 
-/** The interview as a tool of a lab: the lab's own questions, or the question of a route that has led here. */
 export function Interview() {
   const labId = useLab((state) => state.labId);
   const hasArrived = useShare((state) => state.hasArrived);

@@ -1,4 +1,7 @@
-/** Pauses the run where its lesson step is told, so that the picture stays. *Play* goes on, and so does any other act. */
+/**
+ * Pauses the run at the outcome of its lesson step, so that the diagram can be read. *Play* or any other action resumes
+ * it.
+ */
 import { currentBranch } from '../../../run/history/log';
 import { controller } from '../../state/run/controller';
 import { useLab, type LabState } from '../../state/run/store';

@@ -4,7 +4,7 @@ import { stepTitles } from '../../state/lesson/line';
 import { playLessonStep } from './player';
 import { useLessonStepPlace } from '../../state/lesson/store';
 
-/** The three lesson steps as steps: ticked, current, next or later. A click plays one. */
+/** The three steps of a lesson as a stepper: done, current, next or later. A click plays one. */
 export function LessonSteps() {
   const { lesson, staged, next, seen, isOffered } = useLessonStepPlace();
   if (!lesson) return null;

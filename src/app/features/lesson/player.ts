@@ -1,4 +1,7 @@
-/** Plays a lesson step: the worker makes it ready, the playhead runs back to the press, and the run goes on from there. */
+/**
+ * Plays a lesson step: the worker prepares its run, the playhead rewinds to the time at which the step starts (the
+ * *press* of its button), and the run continues from there.
+ */
 import type { StagedLessonStep } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
 import { lessonStepsOf, formerLesson, ownPress } from '../../../scenario/lesson';
@@ -57,8 +60,8 @@ export async function playLessonStep(index: number): Promise<void> {
 }
 
 /**
- * Opens a lesson step with the lab's own press, so that it is the same each time.
- * @param plays from the press on; otherwise it stands where it is told
+ * Opens a lesson step at the lab's default seed and start time, so that it is the same each time.
+ * @param plays play from the step's start; otherwise the run is paused at the step's outcome
  */
 export async function openLessonStep(index: number, plays: boolean): Promise<boolean> {
   const { lab, lesson } = useLesson.getState();
@@ -86,7 +89,7 @@ function startOf({ press }: StagedLessonStep): number {
   return Math.round(press.atSec * US_PER_S);
 }
 
-/** The baseline run gets the trouble, and goes on. */
+/** The baseline run gets the fault, and continues. */
 async function giveInputs(words: string, staged: StagedLessonStep, { spec }: RunPlace): Promise<void> {
   const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startOf(staged) });
   const answer = await controller.ask('setLog', { log });
@@ -117,9 +120,9 @@ async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): P
 }
 
 /**
- * Gives an opened moment its lesson step again, with line and ghost.
- * @param number as `beatNumber` gave it
- * @param pressUs as `pressTime` gave it. Without it the first input counts, which is right for most beats
+ * Gives an opened moment its lesson step again, with its narration and the run that it is compared with.
+ * @param number as `lessonStepNumber` gave it
+ * @param pressUs as `pressTime` gave it. Without it the first input counts, which is right for most lesson steps
  */
 export async function takeUpLessonStep(number: number, pressUs?: number): Promise<void> {
   const state = useLab.getState();

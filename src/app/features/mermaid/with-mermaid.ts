@@ -1,4 +1,4 @@
-/** The code for flowcharts is loaded when somebody uses one. */
+/** Loads the code for Mermaid flowcharts on first use. */
 import type { Scenario } from '../../../scenario/types';
 import { withCode } from '../../state/loading/on-demand';
 import { notify } from '../../state/run/store';

@@ -1,4 +1,4 @@
-/** The line on the screen: what the run says now, held long enough to be read. */
+/** The narration on the screen: what the run says now, held long enough to be read. */
 import { create } from 'zustand';
 import { lessonStepOn, lessonStepNarration, useLesson } from '../../state/lesson/store';
 import { useLab } from '../../state/run/store';
@@ -9,7 +9,7 @@ const EVERY_MS = 250;
 
 export const useHeldLine = create<{ held: Held | null }>(() => ({ held: null }));
 
-/** Keeps the line in step with the run. @returns what ends it */
+/** Keeps the narration in step with the run. @returns what ends it */
 export function followLine(): () => void {
   const look = (): void => {
     const state = useLab.getState();

@@ -6,7 +6,7 @@ function line(rule: Narration['rule'], text: string, aboutInput = 'i1'): Narrati
   return { parts: [{ text }], rule, tone: 'bad', aboutInput, action: '', answer: null };
 }
 
-/** The line that stands at each time, when the run says these lines one after the other. */
+/** The narration on screen at each time, when the run produces these texts one after the other. */
 function shown(
   ...said: readonly (readonly [ms: number, told: Narration | null, atOnce?: boolean])[]
 ): string[] {

@@ -1,4 +1,4 @@
-/** Holds a line long enough to be read: the run changes it up to four times a second. */
+/** Keeps the narration on screen long enough to be read: the run changes it up to four times a second. */
 import type { Narration } from '../../../protocol/messages';
 
 /** Other words wait until the old ones have stood so long. */
@@ -14,7 +14,7 @@ const LOSSES: readonly Narration['rule'][] = ['loses', 'waits', 'outage'];
 const CALM: readonly Narration['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
 const FAILURES: readonly Narration['rule'][] = ['loses', 'outage', 'until', 'over', 'invariant'];
 
-/** The line on the screen. */
+/** The narration on the screen. */
 export interface Held {
   /** Null before the first action. */
   narration: Narration | null;
@@ -23,10 +23,10 @@ export interface Held {
 }
 
 /**
- * The line to show now.
+ * The narration to show now.
  * @param held the one that is shown; null at first
  * @param narration what the run says now
- * @param atOnce the run stands, or has jumped: the line of that moment is shown whatever stood before
+ * @param atOnce the run is paused or has jumped: the new narration replaces the old one immediately
  */
 export function hold(held: Held | null, narration: Narration | null, nowMs: number, atOnce: boolean): Held {
   const fresh: Held = { narration, sinceMs: nowMs };

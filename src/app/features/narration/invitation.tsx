@@ -11,7 +11,7 @@ const READ_MS = 3_000;
 /** A playhead that is dragged asks nothing. */
 const REST_MS = 150;
 
-/** The line of an own system before anything is broken. If requests or own code fail all the same, it says why. */
+/** The narration of an own system before anything is broken. If requests or own code fail all the same, it says why. */
 export function OwnInvitation() {
   const title = useLab(({ lab }) => lab?.scenario.title);
   const spec = useLab((state) => state.spec);

@@ -1,3 +1,7 @@
+/**
+ * The narration below the diagram, with its buttons. In one or two sentences it introduces the system and suggests a
+ * first fault; after that it describes the effect of the user's latest action.
+ */
 import { Undo2 } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import type { Narration } from '../../../protocol/messages';
@@ -34,7 +38,6 @@ const OwnInvitation = part('The line', async () => (await import('./invitation')
   waiting: null,
 });
 
-/** One to two sentences: what this is and what to break first, and then what followed from what was done last. */
 export function SpeakingLine() {
   useEffect(followLine, []);
   const narration = useHeldLine(({ held }) => held?.narration ?? null);
@@ -102,11 +105,11 @@ function Invitation() {
 function Telling({ narration }: { narration: Narration }) {
   const last = useHistory(({ past }) => past.at(-1)?.words);
   const isHealed = useLab((state) => healRefusal(state) !== null);
-  // The line of a lesson step names the lesson step, so the action is that of the run's own line.
+  // A lesson step has its own narration, so the action is taken from the narration of the run.
   const ofRun = useLab((state) => (narration.rule === 'lessonStep' ? state.narration : narration));
   const isSelecting = useLab(({ selection }) => selection !== null);
   const { isOffered, staged } = useLessonStepPlace();
-  // A lesson step asks about its own harm. A lesson step without a trouble has nothing to ask about.
+  // In a lesson step, *Why?* asks about the step's impact. A step without a fault has nothing to ask about.
   const why = staged ? staged.now.inputs.length > 0 && (() => void askWhy(null)) : ofRun && whyOf(ofRun);
   return (
     <>
@@ -138,7 +141,7 @@ function Telling({ narration }: { narration: Narration }) {
   );
 }
 
-/** The buttons of the line, below the steps of the lesson steps. */
+/** The buttons of the narration, below the lesson's steps. */
 function Buttons({ children }: { children: ReactNode }) {
   return (
     <div className={styles.side}>
@@ -148,7 +151,10 @@ function Buttons({ children }: { children: ReactNode }) {
   );
 }
 
-/** The question that belongs to the line: about its event, else about one of its lost requests, else about its first node. */
+/**
+ * The question that belongs to the narration: about its event, else about one of its lost requests, else about its
+ * first node.
+ */
 function whyOf({ parts, tone }: Narration): (() => void) | null {
   const links = parts.flatMap(({ link }) => (link ? [link] : []));
   const event = links.find((link) => 'event' in link);

@@ -9,7 +9,7 @@ import line from './narration-bar.module.css';
 import styles from './step-narration.module.css';
 import { Words } from './words';
 
-/** In the place of the line: what a step did, what comes next, and the button that takes the next step. */
+/** In place of the narration: what a step did, what comes next, and the button that takes the next step. */
 export function StepLine({ step }: { step: CurrentStep }) {
   return (
     <>
@@ -54,7 +54,7 @@ export function StepWords({ step: { parts, next, at } }: { step: CurrentStep }) 
   );
 }
 
-/** Takes the step that the line announces. */
+/** Takes the step that the narration announces. */
 export function StepButton({ step: { next, size }, className }: { step: CurrentStep; className?: string }) {
   if (!next) return null;
   return (

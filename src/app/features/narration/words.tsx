@@ -6,7 +6,7 @@ import { withKeyNames } from './key-names';
 import { lossesIn, pointing } from '../../state/pointed';
 import styles from './narration-bar.module.css';
 
-/** Sentences whose names are links. @param isBad lost requests are named in the colour of impact */
+/** Sentences whose names are links. @param isBad lost requests are named in the colour of errors */
 export function Words({ parts, isBad = false }: { parts: readonly NarrationPart[]; isBad?: boolean }) {
   return parts.map((part, i) => <Part key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
 }

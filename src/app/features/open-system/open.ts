@@ -1,4 +1,4 @@
-/** The ways from a lab to an own system. */
+/** Opens a copy of a lab, or a saved moment that includes its scenario, as the user's own system. */
 import { afterJoins } from '../../../builder/after-joins';
 import { loadLab } from '../../../labs/index';
 import { currentBranch } from '../../../run/history/log';

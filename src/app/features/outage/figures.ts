@@ -7,7 +7,7 @@ import type { ActOutcome } from '../../state/guide';
 import { controller } from '../../state/run/controller';
 import { NONE, useLab } from '../../state/run/store';
 
-/** The rate of a single second is mostly chance. */
+/** The rate of a single second is mostly noise. */
 export const RATE_SEC = 3;
 
 /** The value of each line of a chart at two times of the run on screen. */

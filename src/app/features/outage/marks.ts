@@ -18,7 +18,10 @@ function stepsOf({ cure = {}, inputs = [] }: Stop): { atUs: number; name: string
   });
 }
 
-/** By their ids: the first input after the calm, the one that ends the trigger, and the steps of the fix or else the first input after the call. */
+/**
+ * By their ids: the first input after the healthy period, the one that ends the trigger, and the steps of the fix or
+ * else the first input after the call.
+ */
 export function marksOf(
   { stops }: Guide,
   inputs: readonly Pick<Clip['input'], 'id' | 'atUs'>[],

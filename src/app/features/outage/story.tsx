@@ -1,4 +1,4 @@
-/** A stop of an outage in words, with its chart. The page, the stage and a frame show the same. */
+/** The text and chart for one stop in the walkthrough of an outage. The page, presentation mode and embeds share it. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { outageOf, type Outage } from '../../../labs/outages/index';
 import { A_MODEL, STOP_NAMES } from '../../../labs/outages/words';

@@ -1,3 +1,4 @@
+/** The dialog in which the user turns the run on screen into a challenge for others. */
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
 import { designOf } from '../../../challenges/design';
@@ -42,7 +43,6 @@ async function runOnScreen(): Promise<Made | null> {
   };
 }
 
-/** The dialog that makes a challenge of the run on screen. */
 export function ChallengeMaker() {
   const [made, setMade] = useState<Made | null>(null);
   useEffect(() => {

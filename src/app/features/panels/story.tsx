@@ -43,7 +43,7 @@ function Untold() {
 function Told({ labId, story }: { labId: string; story: StoryData }) {
   const article = useRef<HTMLElement>(null);
   const labTitle = useLab((state) => state.lab?.scenario.title);
-  // The line of a protocol offers its steps in place of the tour.
+  // The narration of a protocol offers its steps in place of the tour.
   const hasProtocol = useLab((state) => state.opened?.hasProtocol);
   const goTo = (index: number): void => {
     const heading = article.current?.querySelector<HTMLElement>(`[data-section="${index}"]`);

@@ -1,3 +1,4 @@
+/** The side panel that shows one tool of a lab, such as the inspector or the code. */
 import { ChevronLeft, Pin, PinOff, X } from 'lucide-react';
 import type { ComponentType } from 'react';
 import { IconButton } from '../../../ui/button';

@@ -5,7 +5,7 @@ import styles from './more.module.css';
 interface TriggerProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   title: string;
   icon: ReactNode;
-  /** The tool behind the door, in a few words. */
+  /** The tool that the button opens, in a few words. */
   children: ReactNode;
 }
 

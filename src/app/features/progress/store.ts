@@ -1,6 +1,6 @@
 /**
- * The labs that are done, and the lab that was open last. Every change reads the storage first and no copy is held,
- * so two tabs lose nothing.
+ * The user's progress: the completed labs, and the lab that was open last. Every update first reads the browser's
+ * storage, and nothing is cached, so two tabs do not overwrite each other.
  */
 import { useEffect } from 'react';
 import { create } from 'zustand';

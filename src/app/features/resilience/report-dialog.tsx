@@ -1,3 +1,4 @@
+/** The dialog of *Break it for me*: the resilience report for the system on screen. */
 import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
 import type { Report, Sample } from '../../../run/resilience/findings';
@@ -21,7 +22,6 @@ import { Working } from './working';
 /** The last report, and its plan as text. It is shown again while the system is the same. */
 const useLast = create<{ plan?: string; report?: Report }>(() => ({}));
 
-/** *Break it for me*: the report on the system on screen. */
 export function ReportDialog() {
   const [subject, setSubject] = useState<Subject>();
   const [limitMs, setLimitMs] = useState<number>();

@@ -26,7 +26,7 @@ export function ReportRows({
 }: {
   report: Report;
   onOpen: (title: string, run: Sample) => void;
-  /** Below the sentence that says what harm is. */
+  /** Below the sentence that defines a failed or slow request. */
   limitNote: ReactNode;
   /** Below the failures: their fixes. */
   children: ReactNode;

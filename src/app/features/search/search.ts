@@ -1,4 +1,4 @@
-/** The one search of labs: for the map, the menu of labs and the palette. Pure. */
+/** The search of labs, shared by the gallery's map, the menu of labs and the command palette. Pure. */
 import { entriesOf, type LabEntry } from '../../../labs/index';
 import { COURSE } from '../../../labs/routes';
 import { wordsOf } from '../../../labs/keywords';

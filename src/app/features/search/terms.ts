@@ -88,5 +88,5 @@ export function termOf(word: string): string {
   return SAME_AS.get(stem) ?? stem;
 }
 
-/** The words of the table of equal words. A typo in them is fixed too. */
+/** The words of the table of equal words. A typo in them is corrected too. */
 export const ALIKE_WORDS = ALIKE.flatMap((words) => words.split(' '));

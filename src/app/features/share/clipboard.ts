@@ -2,12 +2,12 @@
 
 /**
  * Copies a text. Call it in the click itself, before any `await`: WebKit refuses a write that begins later.
- * @param text or its invariant, which gives null when there is nothing to copy
+ * @param text or a promise of it, which resolves to null when there is nothing to copy
  * @returns false when nothing was copied
  */
 export async function copyText(text: string | Promise<string | null>): Promise<boolean> {
   if (typeof text !== 'string' && (await succeeds(() => writeLater(text)))) return true;
-  // Some browsers take no invariant, but allow a late write.
+  // Some browsers accept no promise, but allow a late write.
   const ready = typeof text === 'string' ? text : await text;
   return ready !== null && succeeds(() => navigator.clipboard.writeText(ready));
 }
@@ -19,7 +19,7 @@ function writeLater(text: Promise<string | null>): Promise<void> {
     if (ready === null) throw new Error('There is nothing to copy.');
     return new Blob([ready], { type });
   });
-  // A browser that refuses the write never reads the invariant.
+  // A browser that refuses the write never reads the promise.
   blob.catch(() => undefined);
   return navigator.clipboard.write([new ClipboardItem({ [type]: blob })]);
 }

@@ -3,7 +3,7 @@ import { copyText } from './clipboard';
 import styles from './use-copy.module.css';
 
 interface Copying {
-  /** Call it in the click. A text that takes time to make is given as its invariant. */
+  /** Call it in the click. A text that takes time to make is passed as a promise. */
   copy: (text: string | Promise<string>) => void;
   /** The text that was copied last; null for none. */
   copied: string | null;

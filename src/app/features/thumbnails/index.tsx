@@ -1,3 +1,4 @@
+/** The SVG thumbnails of labs. */
 import { DRAWINGS } from './drawings';
 
 /** The thumbnail of a lab. The question beside it says the same in words. */

@@ -1,3 +1,7 @@
+/**
+ * The timeline of a run: notable events, the playhead, the user's inputs as bars (*clips*), bookmarks and other
+ * branches of the run.
+ */
 import { useEffect, useRef } from 'react';
 import { cssPercent } from '../../../ui/format';
 import { controller } from '../../state/run/controller';
@@ -20,9 +24,6 @@ import styles from './timeline.module.css';
 import { linesShown, timelineRange } from '../../charts/slider/timeline-range';
 import { useTimelineClips } from './use-timeline-clips';
 
-/**
- * The timeline of the run: important events, the playhead, the user's inputs as clips, bookmarks and other branches.
- */
 export function Timeline() {
   const headUs = useLab((state) => state.headUs);
   const log = useLab((state) => state.log);

@@ -65,7 +65,7 @@ function NodeChoice({ answers, change }: FieldsProps) {
   );
 }
 
-/** The modes of all machines of the node. A node that is down has none. */
+/** The states of all machines of the node. A node that is down has none. */
 function ModeChoice({ answers, change }: FieldsProps) {
   const [machines, setMachines] = useState<{ node: string; list: readonly MachineView[] } | null>(null);
   const { node } = answers;

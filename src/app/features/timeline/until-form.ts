@@ -26,7 +26,7 @@ export interface UntilAnswers {
   seconds: string;
   what: Awaited;
   node: string;
-  /** The machine and the mode, in the format of `modeKey`. */
+  /** The machine and the state, in the format of `modeKey`. */
   mode: string;
   invariant: string;
   /** The chart and the line, in the format of `lineKeyOf`. */

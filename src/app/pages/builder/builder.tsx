@@ -1,3 +1,4 @@
+/** The builder: the editor in which the user draws a system from components and links. */
 import { useEffect, useMemo, type ReactNode } from 'react';
 import { cardOf } from '../../../builder/cards';
 import { breachOf, type Limits } from '../../../builder/limits';

@@ -17,7 +17,7 @@ function useLayout(width: number, height: number): Layout {
   const { scenario, isPhone } = useDesk();
   const anew = (): Layout => layOut(kinds, scenario, width, isPhone, height);
   const [last, setLast] = useState(() => ({ scenario, width, layout: anew() }));
-  // The height also changes with the words of the line, and they must not arrange the cards anew.
+  // The height also changes with the text of the narration, and they must not arrange the cards anew.
   const hasSameRoom = last.width === width && last.layout.isTurned === isPhone;
   if (hasSameRoom && last.scenario === scenario) return last.layout;
   const layout = (hasSameRoom ? keptInPlace(kinds, scenario, last.layout) : null) ?? anew();

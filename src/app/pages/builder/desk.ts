@@ -43,7 +43,7 @@ const IDLE: Doing = { cards: [], link: null, linking: null, told: null };
 
 export const useDoing = create<Doing>(() => IDLE);
 
-/** Ends what the user was doing. What an edit has told stays until the next one; a refusal does not. */
+/** Ends what the user was doing. The message of an edit stays until the next edit; that of a rejected edit does not. */
 export function turnTo(next: Partial<Doing>): void {
   useDoing.setState(({ told }) => ({ ...IDLE, told: told?.isRefusal ? null : told, ...next }));
 }
@@ -56,7 +56,7 @@ export function clearDesk(): void {
   useDoing.setState(IDLE);
 }
 
-/** Makes an edit, or lets the line say why not. */
+/** Makes an edit, or lets the narration say why not. */
 export function attempt({ apply }: Desk, edit: Edit): boolean {
   const problem = apply(edit);
   if (problem !== null) useDoing.setState({ told: { text: problem, isRefusal: true } });

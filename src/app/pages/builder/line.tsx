@@ -41,7 +41,7 @@ export function Fixes({ finding }: { finding: Finding }) {
     ));
 }
 
-/** What runs have shown of the drawing. The line says it in place of its estimate. */
+/** What runs have shown of the drawing. The narration says it in place of its estimate. */
 export interface Outcome {
   /** Empty when there is only a button. */
   says: string;

@@ -23,7 +23,7 @@ interface Props {
   lead: string;
   problem?: string;
   entries: readonly Entry[];
-  /** What a file that is dragged over the page is told. */
+  /** The hint shown while a file is dragged over the page. */
   drop: string;
   /** Below the list. */
   children: ReactNode;

@@ -1,4 +1,4 @@
-/** What the line says in a challenge. */
+/** What the narration says in a challenge. */
 import { SEEDS, SPARED_SEEDS, type Challenge } from '../../../challenges/types';
 import { euros, reasonsOf, verdictWords } from '../../../challenges/words';
 import type { Outcome } from '../builder/line';

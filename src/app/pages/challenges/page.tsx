@@ -1,3 +1,4 @@
+/** The page of design challenges: their list, or one challenge in the builder. */
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { Checked } from '../../../patterns/reading/checked';
@@ -8,7 +9,6 @@ import { ChallengeList } from './list';
 
 const Solving = part('The challenge', async () => (await import('./solving')).Solving);
 
-/** The list of challenges, or one of them in the builder. */
 export function ChallengesPage() {
   const [path] = useLocation();
   const [read, setRead] = useState<{ path: string; asked: Checked<Asked> }>();

@@ -24,7 +24,7 @@ interface PanelProps {
   judging: Judging;
   /** All seeds are asked for, and not only the first. */
   isWhole: boolean;
-  /** The main button, unless the line has it. */
+  /** The main button, unless the narration has it. */
   button: ReactNode;
   watch: Watch;
   /** Further buttons. */

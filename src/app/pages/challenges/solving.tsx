@@ -114,7 +114,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
       noteStep(id, design, fixed);
       change(fixed);
     };
-    // The design of a guest is not kept, so it takes no fixes.
+    // The design of a guest is not kept, so it accepts no fixes.
     const isHinted = !guest && keptFor(challenge).hints >= challenge.hints.length;
     visit(verdict?.scenario ?? design, run, atSec, path, { limits: challenge, isHinted, take });
   };

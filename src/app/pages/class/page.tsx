@@ -1,3 +1,4 @@
+/** The page for teachers: how to set a task, and a table of the results that students send back. */
 import { FileUp, Target, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
@@ -19,7 +20,6 @@ import { useReading } from './read';
 import { useClass } from '../../state/class';
 import { Table } from './table';
 
-/** The page of a teacher: the way to a task, and the table of the results that come back. */
 export function ClassPage() {
   const { text, files } = useClass();
   const { tables, unread, notes, done } = useReading(text, files);

@@ -1,3 +1,4 @@
+/** A lab embedded in an iframe of another site: the diagram, the charts, the narration, and one row of buttons. */
 import { ExternalLink, Pause, Play } from 'lucide-react';
 import { useEffect, useLayoutEffect } from 'react';
 import { Button, IconButton } from '../../../ui/button';
@@ -25,7 +26,6 @@ import { talkToParent } from './messages';
 import { Scene } from './scene';
 import { Words } from './words';
 
-/** A lab in a frame of another page: the picture, the charts, the line, and one row of buttons. */
 export function Embed({ options }: { options: readonly string[] }) {
   useOptions(options);
   const isLocked = options.includes('locked');

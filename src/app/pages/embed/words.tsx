@@ -13,11 +13,11 @@ import styles from './embed.module.css';
 
 const Story = part('The outage', async () => (await import('../../features/outage/story')).Story);
 
-/** The line, or all that the stop of a guide says and asks. */
+/** The narration, or all that the stop of a guide says and asks. */
 export function Words({ isLocked }: { isLocked: boolean }) {
   const { guide, index, phase } = useGuide();
   const isOfOutage = guide !== null && phase !== 'astray' && isOutage(guide);
-  // The line could give the cause of an outage away.
+  // The narration could give the cause of an outage away.
   useEffect(() => (isOfOutage ? undefined : followLine()), [isOfOutage]);
   const sentence = useHeldLine(({ held }) => held?.narration && textOf(held.narration));
   const title = useLab(({ lab }) => lab?.scenario.title);

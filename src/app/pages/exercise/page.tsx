@@ -1,9 +1,9 @@
+/** The page of coding exercises: their list, or one exercise. */
 import { useLocation } from 'wouter';
 import { exerciseOf } from '../../../exercises/list';
 import { ExercisePage } from './exercise';
 import { ExerciseList } from './list';
 
-/** The course, or one of its exercises. */
 export function CodePage() {
   const [path] = useLocation();
   const id = path.split('/')[2] ?? '';

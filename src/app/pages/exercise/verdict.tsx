@@ -1,4 +1,4 @@
-/** Below the picture: the result of the check. While the learner steps or acts, the line of the labs speaks. */
+/** Below the picture: the result of the check. While the learner steps or acts, the narration is shown, as in a lab. */
 import { ArrowRight, Rewind, Square, StepBack } from 'lucide-react';
 import { useLocation } from 'wouter';
 import { triedText } from '../../../exercises/faults';

@@ -3,7 +3,7 @@ import { TITLES } from '../../../exercises/titles';
 import { doneLabs, exerciseTick, useProgress } from '../../features/progress/store';
 import styles from './entry-points.module.css';
 
-/** The door to the exercises, with a stop for each. */
+/** The entry point to the exercises, with a stop for each. */
 export function CodeEntryPoint() {
   useProgress();
   const done = doneLabs();

@@ -1,3 +1,4 @@
+/** The front page: one running system to break, and the map of all labs. Search results replace the system. */
 import { Search } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
@@ -32,7 +33,6 @@ const IN_SIGHT_PX = 200;
 
 const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./searching'));
 
-/** The front page: one running system to break, and the map of all labs. A search takes the place of the system. */
 export function Gallery({ notice }: { notice?: string }) {
   const [typed, setTyped] = useState('');
   const [wanted, setWanted] = useState('');

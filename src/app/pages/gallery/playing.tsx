@@ -21,7 +21,9 @@ import styles from './gallery.module.css';
 import { play } from './play';
 import { Still } from './still';
 
-/** A lab that runs in the gallery: its picture, the button of its first break, and then the line about what followed. */
+/**
+ * A lab that runs in the gallery: its picture, the button of its first break, and then the narration of what followed.
+ */
 export function Playing({ labId }: { labId: string }) {
   const [round, setRound] = useState(0);
   useEffect(() => play(labId), [labId, round]);

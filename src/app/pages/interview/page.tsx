@@ -1,3 +1,7 @@
+/**
+ * The page of interview practice across a route (a sequence of labs): the choice of a round, its questions, and a
+ * summary.
+ */
 import { useEffect } from 'react';
 import { Link } from 'wouter';
 import { Button } from '../../../ui/button';
@@ -15,7 +19,6 @@ import styles from '../../features/interview/interview.module.css';
 import { Setup } from './setup';
 import { Summary } from '../../features/interview/summary';
 
-/** The interview over a route: the choice of a round, its questions, and its summary. */
 export function InterviewPage() {
   useProgress();
   useEffect(() => {

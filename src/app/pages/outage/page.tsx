@@ -1,3 +1,4 @@
+/** The page of an outage: a lab that opens with its guide. */
 import { useLocation } from 'wouter';
 import { outages } from '../../../labs/outages/index';
 import { OUTAGE_LAB } from '../../../scenario/types';
@@ -7,7 +8,6 @@ import { WayBack } from '../../features/outage/way-back';
 import { Gallery } from '../gallery/gallery';
 import { LabPage } from '../running';
 
-/** An outage is a lab that opens with its guide. */
 export function OutagePage() {
   const [path] = useLocation();
   const id = path.split('/')[2] ?? '';

@@ -1,3 +1,4 @@
+/** The page of a system that the user has built: the builder, or the running system shown like a lab. */
 import { useEffect, useState } from 'react';
 import { TipProvider } from '../../../ui/tip-provider';
 import { ReportHost } from '../../features/commands/dialog-host';
@@ -13,7 +14,6 @@ import { useOwn } from '../../state/own-system';
 
 const Editor = part('The builder', async () => (await import('./editor')).Editor);
 
-/** The page of an own system: the builder, or its run as a lab. */
 export function OwnPage() {
   const [arrival, setArrival] = useState<{ problem: string | null }>();
   const { isEditing, opened, runs, system } = useOwn();

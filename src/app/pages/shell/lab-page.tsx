@@ -1,3 +1,4 @@
+/** The page around a run. It chooses between the full page, presentation mode (the *stage*) and an embed. */
 import { useEffect, useState, type ReactElement } from 'react';
 import { TipProvider } from '../../../ui/tip-provider';
 import { Dialogs } from '../../features/commands/dialog-host';

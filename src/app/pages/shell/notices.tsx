@@ -9,7 +9,7 @@ import styles from './shell.module.css';
 const SHOWN_MS = 7_000;
 
 /**
- * Messages to the user, in the bar at the top. They disappear by themselves, except error messages. A calm one gives
+ * Messages to the user, in the bar at the top. They disappear by themselves, except error messages. A routine one gives
  * way to any newer one.
  */
 export function Notices({ children }: { children?: ReactNode }) {

@@ -21,11 +21,14 @@ const Sheet = part('This panel', async () => (await import('./phone-sheet')).She
   frame: (content) => <div className={styles.sheet}>{content}</div>,
 });
 
-/** The usual height of the line with its buttons. */
+/** The usual height of the narration with its buttons. */
 const LINE_PX = 180;
 const ROOM_FOR_CHART_PX = 680;
 
-/** A narrow screen: picture, line and time from top to bottom. The line stays in sight, and a tool is a sheet below. */
+/**
+ * A narrow screen: diagram, narration and time from top to bottom. The narration stays in sight, and a tool is a sheet
+ * below.
+ */
 export function Phone({ line }: { line?: ReactNode }) {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isLed);
@@ -42,7 +45,7 @@ export function Phone({ line }: { line?: ReactNode }) {
   const { isOffered } = useLessonStepPlace();
   const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? timePx : 0;
   useEffect(() => {
-    // The action bar pushes the line up, which must not hide what was tapped.
+    // The action bar pushes the narration up, which must not hide what was tapped.
     picture.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
   }, [roomPx]);
   useEffect(() => {

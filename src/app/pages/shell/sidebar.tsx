@@ -20,7 +20,7 @@ import styles from './sidebar.module.css';
 
 /**
  * The labs by route, or those that a search finds, with the best first. The current lab also lists its scenarios to start from, its outcomes and its
- * promises.
+ * invariants.
  */
 export function Sidebar({ onLeave }: { onLeave?: () => void }) {
   const [text, setText] = useState('');

@@ -24,7 +24,7 @@ interface CaptionText {
   below?: ReactNode;
 }
 
-/** The caption of the stop. Without a guide, and beside it, the line speaks. */
+/** The caption of the stop. Without a guide, and beside it, the narration is shown. */
 export function Caption() {
   const { guide, index, phase, right } = useGuide();
   const isMoving = useTalk((talk) => talk.isMoving);
@@ -96,7 +96,7 @@ const Words = memo(
   (_, { isMoving }) => isMoving,
 );
 
-/** The line with its numbers in their colours. Keys have the names that the picture gives them. */
+/** The narration with its numbers in their colours. Keys have the names that the picture gives them. */
 function Marked({ parts }: Narration) {
   const keys = useLab(({ lab }) => lab?.names?.keys);
   return parts.map(({ text, mark }, i) => (

@@ -1,3 +1,7 @@
+/**
+ * Presentation mode (the *stage*): a lab enlarged for a projector, with the diagram, a caption, two charts, and a dot
+ * for each slide (*stop*).
+ */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { isOutage } from '../../../scenario/guide';
 import { Button } from '../../../ui/button';
@@ -26,12 +30,11 @@ import { usePrepared } from './use-prepared';
 
 const OnStage = part('The outage', async () => (await import('../../features/outage/story')).OnStage);
 
-/** The lab for the last row of a hall: the picture, a caption, two charts, and the stops as dots. */
 export function Stage() {
   const stage = useRef<HTMLElement>(null);
   useEffect(() => listenToRemote(window), []);
   const isOfOutage = useGuide((state) => isLed(state) && state.guide !== null && isOutage(state.guide));
-  // The line could give the cause of an outage away.
+  // The narration could give the cause of an outage away.
   useEffect(() => (isOfOutage ? undefined : followLine()), [isOfOutage]);
   useEffect(followTalk, []);
   const chart = useGuide((state) => (state.phase === 'standing' ? lookOf(state)?.chart : undefined));

@@ -97,7 +97,7 @@ export function followTalk(): () => void {
   };
 }
 
-/** @param plays a lesson step is played from its press; otherwise it stands where it is told */
+/** @param plays a lesson step is played from its start; otherwise the run is paused at the step's outcome */
 async function open(at: number, plays = false): Promise<void> {
   const { stops, guide } = useTalk.getState();
   const [stop, { home }] = [stops[at], useShare.getState()];

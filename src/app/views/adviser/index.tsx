@@ -1,3 +1,6 @@
+/**
+ * A view that asks questions about an application, and ranks databases by the answers and by the run's measurements.
+ */
 import { create } from 'zustand';
 import type { Adviser } from '../../../nodes/stores/view';
 import { usePictures } from '../cluster/use-pictures';
@@ -12,7 +15,6 @@ const EVERY_MS = 1000;
 /** The answers stay while the view is closed, and in the next run. */
 const useAnswers = create<{ answers: readonly number[] }>(() => ({ answers: [] }));
 
-/** Questions about an application, and the ranking of databases that follows from the answers and from the run. */
 export function View() {
   const answers = useAnswers((state) => state.answers);
   const glances = usePictures<Adviser>('adviser', answers, null, EVERY_MS);

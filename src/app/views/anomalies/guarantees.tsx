@@ -2,7 +2,7 @@ import type { AnomaliesPicture, AnomalyView } from '../../../nodes/consistency/v
 import styles from './anomalies.module.css';
 import { plainest, sayModel, sayStanding, standingOf } from './picture';
 
-/** All guarantees, with the invariants of the model and the number of violations. A click shows an anomaly. */
+/** All guarantees, with those that the model promises and the number of violations. A click shows an anomaly. */
 export function Guarantees({
   picture,
   chosen,

@@ -1,3 +1,4 @@
+/** A view of the consistency guarantees that clients get, and of the operations that form each anomaly. */
 import { useState } from 'react';
 import type { Anomalies, AnomalyView } from '../../../nodes/consistency/view';
 import type { OperationView } from '../../../protocol/messages';
@@ -26,7 +27,6 @@ interface SelectedAnomaly {
   anomaly: AnomalyView;
 }
 
-/** Shows the guarantees for the clients, and the operations that form each anomaly. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const pace = useLab((state) => state.lab?.scenario.pace ?? 1);

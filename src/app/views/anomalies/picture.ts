@@ -26,7 +26,7 @@ export function sayStanding(guarantee: GuaranteeView): string {
   ];
 }
 
-/** The invariants of the model in a sentence. */
+/** What the consistency model promises, in a sentence. */
 export function sayModel({ model, guarantees }: AnomaliesPicture): string {
   const broken = guarantees.filter((one) => standingOf(one) === 'broken');
   if (broken.length > 0) return `Promised, but broken: ${broken.map(titleOf).join(', ')}.`;

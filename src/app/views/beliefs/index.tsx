@@ -1,3 +1,4 @@
+/** A view that compares the true state (first row) with what each node believes (one row for each). */
 import type { Beliefs } from '../../../nodes/serving/view';
 import { usePictures } from '../cluster/use-pictures';
 import { Aside, Empty, Loading } from '../frame';
@@ -7,7 +8,6 @@ import { tableOf, type Row } from './table';
 /** With more believers than these, rows are flat. */
 const MOST_ROOMY = 6;
 
-/** The truth in the first row, and under it what each node believes. */
 export function View() {
   const glances = usePictures<Beliefs>('beliefs', null);
   if (!glances) return <Loading />;

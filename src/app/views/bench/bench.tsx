@@ -1,4 +1,4 @@
-/** The frame of views that give a text of the user to a real component, and show the results side by side. */
+/** The shared layout of views that pass the user's text to a real library, and show the results side by side. */
 import { useId, type ReactNode } from 'react';
 import styles from './bench.module.css';
 

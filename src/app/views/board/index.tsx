@@ -1,3 +1,7 @@
+/**
+ * A view of a grid of marks, such as ballots by acceptors. An invariant supplies the whole grid, or else each node
+ * supplies rows.
+ */
 import { useRef, type MouseEvent } from 'react';
 import type { Board, BoardLook } from '../../../nodes/serving/view';
 import { useSize } from '../../../ui/use-size';
@@ -28,7 +32,6 @@ import { Words } from './words';
 /** With the time that an answer takes, nodes are asked about once in a frame. */
 const EVERY_MS = 10;
 
-/** Rows and columns of marks: the board that an invariant draws, else the rows that nodes draw. */
 export function View() {
   const promised = useInvariantView<Board>('board');
   const glances = usePictures<Board>('board', null, promised ? [] : null, EVERY_MS);

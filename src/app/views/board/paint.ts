@@ -32,7 +32,7 @@ const TONES: Readonly<Record<BoardTone, string>> = {
   muted: '--link',
 };
 
-/** Calm blocks are faint, so that the others stand out among thousands. */
+/** Blocks with the tone `calm` are faint, so that the others stand out among thousands. */
 function tokenOf({ shape, tone }: BoardLook, colour: number): string {
   if (shape === 'hatch') return '--line2';
   if (shape === 'block' && tone === 'calm') return '--acc2';

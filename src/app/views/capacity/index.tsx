@@ -1,3 +1,4 @@
+/** A view for back-of-the-envelope capacity planning, from users to cost, beside what the run measures. */
 import { useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';
 import type { Capacity } from '../../../scenario/capacity';
@@ -9,7 +10,6 @@ import styles from './capacity.module.css';
 import { askAt, compute, formulaOf, MEASURED_SEC, measuredOf, write, type Values } from './paper';
 import { Row } from './row';
 
-/** The whole system on paper, from users to money, and beside it what the run measures. */
 export function View() {
   const capacity = useLab((state) => state.lab?.capacity);
   if (!capacity) return <Empty label="Capacity">This system has no capacity plan.</Empty>;

@@ -6,7 +6,7 @@ import { counted } from '../../../scenario/wording';
 /** A node of a cluster at the current time. */
 export interface Member {
   id: string;
-  /** The mode, by the id of its look; null while the node is not running. */
+  /** The state, by the id of its look; null while the node is not running. */
   mode: { id: string; title: string } | null;
   /** The term, ballot or epoch. It is null when the node is not running or its kind counts none. */
   epoch: number | null;
@@ -37,7 +37,7 @@ export function groupOf({ id, group }: OpenedNode): string {
 }
 
 /**
- * The largest group of nodes with modes, and the first of several. It is empty when no group has two nodes or more.
+ * The largest group of nodes with states, and the first of several. It is empty when no group has two nodes or more.
  */
 export function largestGroup(nodes: readonly OpenedNode[], glances: readonly Glance[]): string {
   const modal = new Set(glances.filter(({ mode }) => mode !== null).map(({ id }) => id));

@@ -1,10 +1,11 @@
+/** Hooks with which a view polls nodes for the data that it draws (their *pictures*). */
 import { useMemo } from 'react';
 import type { Glance, NodeView } from '../../../protocol/messages';
 import { NONE, useLab } from '../../state/run/store';
 import { useLook } from '../../state/run/use-look';
 
 /**
- * The data `V` from the nodes for a view, updated regularly. The type comes from a `shown.ts`. The result is null
+ * The data `V` from the nodes for a view, updated regularly. The type comes from a `view.ts`. The result is null
  * before the first answer, and when there is nothing to ask.
  * @param nodes the nodes to ask; null for all nodes with such data
  * @param everyMs as in `useLook`

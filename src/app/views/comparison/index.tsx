@@ -1,3 +1,6 @@
+/**
+ * A view that compares the current run with the pinned run: differing settings, the point of divergence, and metrics.
+ */
 import { useEffect, useId, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { RunId } from '../../../protocol/messages';
@@ -17,7 +20,6 @@ import styles from './comparison.module.css';
 import { ManySeedsBar } from './many-seeds-bar';
 import { Table } from './table';
 
-/** Compares the current run with the pinned run: different settings, the first difference, and every figure. */
 export function View() {
   const pinned = useLab((state) => state.baseline !== null);
   const charts = useLab((state) => state.lab?.charts) ?? NONE;

@@ -1,3 +1,4 @@
+/** A view of the event stream of one aggregate in an event store, and of its state at any version. */
 import { useCallback, useState } from 'react';
 import type { EventStream, StreamPicture } from '../../../nodes/events/view';
 import { NONE, useLab } from '../../state/run/store';
@@ -13,7 +14,6 @@ import { readersOf } from './words';
 /** The number of rows in the first request, before the height of the view is known. */
 const FIRST_ROWS = 48;
 
-/** The event stream of one aggregate in an event store, and its state at any version. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const [store = ''] = useGivers<EventStream>('event-stream', 'store');

@@ -1,3 +1,4 @@
+/** A view of a client's raw HTTP requests and responses, with an editor for a request that the client then sends. */
 import { useRef, useState } from 'react';
 import type { ExchangePicture, Exchanges, ExchangeView } from '../../../nodes/serving/view';
 import { Button } from '../../../ui/button';
@@ -9,7 +10,6 @@ import styles from './exchange.module.css';
 import { Messages } from './messages';
 import { toneOf } from './tone';
 
-/** The HTTP messages of a client as on the wire, and an editor whose request that client sends. */
 export function View() {
   const glances = usePictures<Exchanges>('exchange', null);
   const [chosen, setChosen] = useState('');

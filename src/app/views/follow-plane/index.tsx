@@ -1,3 +1,7 @@
+/**
+ * A scatter plot of follower relations, by how often the author posts and how often the follower reads. The diagonal
+ * separates push (fan-out on write) from pull (fan-out on read).
+ */
 import { useRef } from 'react';
 import type { FollowPlane, FollowPlanePicture } from '../../../nodes/social/view';
 import { useSize, type Size } from '../../../ui/use-size';
@@ -8,7 +12,6 @@ import styles from './follow-plane.module.css';
 
 const EDGE = { left: 62, right: 20, top: 8, foot: 38 };
 
-/** A dot for each follow, by how often its author posts and its reader looks. The diagonal parts push from pull. */
 export function View() {
   const glances = usePictures<FollowPlane>('follow-plane', null);
   if (!glances) return <Loading />;

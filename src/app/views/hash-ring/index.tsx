@@ -1,3 +1,7 @@
+/**
+ * A view of the hash ring of a router: the points and ranges of nodes, the keys with their owners, and the keys that
+ * the last change moved.
+ */
 import { useMemo, useState } from 'react';
 import type { HashRing, RingPicture } from '../../../nodes/placement/view';
 import { NONE, useLab } from '../../state/run/store';
@@ -12,10 +16,6 @@ import { lookOf, sayModulo, sayMove, saySpread } from './picture';
 import { Ring, type Looks } from './ring';
 import { Shares } from './shares';
 
-/**
- * The ring of a hash router: the points and parts of nodes, the keys with their owners, and the keys moved by the
- * last change.
- */
 export function View() {
   const opened = useLab((state) => state.opened);
   const [router = ''] = useGivers<HashRing>('hash-ring');

@@ -1,3 +1,4 @@
+/** A view of the replicated logs of a cluster, a row for each server, with the votes of the latest election. */
 import {
   useRef,
   useState,
@@ -32,7 +33,6 @@ const WIDE_PX = 760;
 /** The wheel moves the columns by one for so many pixels. */
 const WHEEL_PX = 40;
 
-/** The logs of all servers in rows, and beside them the votes of the newest election. */
 export function View() {
   const room = useRef<HTMLDivElement>(null);
   const size = useSize(room);

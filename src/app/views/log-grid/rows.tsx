@@ -15,7 +15,7 @@ export interface LogRow {
   tail: ReactNode;
   /** The CSS colour of a line around the row. */
   outline?: string;
-  /** The step that the line tells happened at its server. */
+  /** The step that the narration describes happened at its server. */
   isTold?: boolean;
   isDown?: boolean;
   /** The rows above it are on the other side of a split. */

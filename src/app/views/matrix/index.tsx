@@ -1,3 +1,4 @@
+/** A view of a table that background runs fill, or that an invariant or the nodes supply. */
 import type { Matrix } from '../../../nodes/serving/view';
 import { useLab } from '../../state/run/store';
 import { usePictures } from '../cluster/use-pictures';

@@ -1,3 +1,6 @@
+/**
+ * A view of client operations over time, with a linearization, or else the smallest set of operations that has none.
+ */
 import { Minus, Plus } from 'lucide-react';
 import { useId, useMemo, useState } from 'react';
 import type { HistoryView, OperationView } from '../../../protocol/messages';
@@ -19,10 +22,6 @@ const ZOOM = 2;
 /** The view starts with this zoom, because operations are shorter than terms of office. */
 const CLOSER = 12;
 
-/**
- * The operations of clients in lanes, with a linearizable order, or the smallest set of operations that has no such
- * order.
- */
 export function View() {
   const opened = useLab((state) => state.opened);
   const labId = useLab((state) => state.labId);

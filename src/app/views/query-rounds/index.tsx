@@ -1,3 +1,4 @@
+/** A view of one GraphQL query: the rounds of SQL queries that it causes, and its response. */
 import { useState } from 'react';
 import type { QueryLog, QueryRounds } from '../../../nodes/graphql/view';
 import { Button } from '../../../ui/button';
@@ -12,7 +13,6 @@ import { Rounds } from './rounds';
 /** Each request replaces the one before, and the eye needs time for it. */
 const EVERY_MS = 900;
 
-/** One GraphQL query, its SQL queries in rounds, and its answer. */
 export function View() {
   const glances = usePictures<QueryRounds>('query-rounds', null, null, EVERY_MS);
   const [closedAtUs, setClosedAtUs] = useState(-1);

@@ -1,3 +1,7 @@
+/**
+ * A view that compares several algorithms on the same input stream, a row for each. The stream comes from the run or
+ * from a list of keys.
+ */
 import { useEffect, useState } from 'react';
 import type { Race } from '../../../nodes/caching/view';
 import { Button } from '../../../ui/button';
@@ -10,10 +14,6 @@ import { Live } from './live';
 import styles from './race.module.css';
 import { raceOf, sayNewest } from './words';
 
-/**
- * Compares several schemes on the same stream, with a row for each. The stream comes from the run or from a list of
- * keys.
- */
 export function View() {
   const labId = useLab((state) => state.labId);
   const glances = usePictures<Race>('race', null);

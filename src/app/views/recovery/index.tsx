@@ -1,3 +1,4 @@
+/** A view of a regional failover: the duration of its four phases as one bar, and the writes that were lost. */
 import type { Recovery, RecoveryPicture, RegionLoss, WriteOrder } from '../../../nodes/replication/view';
 import { useInvariantView } from '../cluster/use-invariant-view';
 import { Aside, Empty } from '../frame';
@@ -32,7 +33,6 @@ function promotionHelp({ loss, droppedWrites }: RecoveryPicture): string | null 
   return loss?.stuck ?? (droppedWrites === null ? null : 'the other region is ready');
 }
 
-/** The loss of a region as one bar of four steps, and the writes that it has cost. */
 export function View() {
   const picture = useInvariantView<Recovery>('recovery');
   if (!picture) return <Empty label="Recovery">This lab has no regions.</Empty>;

@@ -1,3 +1,4 @@
+/** A view of a cluster on a circle: the role, term, timers and votes of each node, and the messages between them. */
 import { useMemo, useRef, useState, type CSSProperties, type MouseEvent, type RefObject } from 'react';
 import type { Membership, OwnServer } from '../../../nodes/serving/view';
 import type { Glance, OpenedNode } from '../../../protocol/messages';
@@ -39,7 +40,6 @@ const OFTEN_MS = 50;
 /** A click selects a message or a link within this distance. */
 const REACH_PX = 14;
 
-/** The nodes of a cluster on a ring, with their roles, terms, timers and votes, and the messages between them. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const there = useLab((state) =>

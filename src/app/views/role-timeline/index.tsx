@@ -1,3 +1,4 @@
+/** A view of the roles of nodes over simulated time, with a lane for each state machine. */
 import { Minus, Plus } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { Button, IconButton } from '../../../ui/button';
@@ -14,7 +15,6 @@ import { firstWidthUs, zoomed, type Chosen } from './window';
 
 const ZOOM = 2;
 
-/** The roles of all machines over simulated time, with a lane for each machine. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const labId = useLab((state) => state.labId);
@@ -88,13 +88,13 @@ function Nothing() {
   );
 }
 
-/** The lanes of all nodes with modes; null until they are known. */
+/** The lanes of all nodes with states; null until they are known. */
 function useLanes(): Lane[] | null {
   const opened = useLab((state) => state.opened);
   const marks = useLab((state) => state.marks);
   const nodes = useMemo(() => opened?.nodes.map(({ id }) => id) ?? NONE, [opened]);
   const glances = useLook('glances', nodes.length > 0 ? { nodes, of: null } : null);
-  // The modes are joined to a text, so that the lanes are computed again only when a mode has changed.
+  // The states are joined to a text, so that the lanes are computed again only when a state has changed.
   const modes = glances && JSON.stringify(glances.map(({ mode }) => mode?.id ?? ''));
   return useMemo(() => {
     if (!opened || modes === null) return null;

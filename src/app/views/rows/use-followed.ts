@@ -1,4 +1,6 @@
-/** The case that the user steps through, for views with a row for each case. */
+/**
+ * Hooks for views with a row for each case, such as a saga or a transaction: which case the user is stepping through.
+ */
 import { useEffect, type RefObject } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { useLab } from '../../state/run/store';

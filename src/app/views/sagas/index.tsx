@@ -1,3 +1,4 @@
+/** A view with a row for each saga and its steps. A click on a step moves the playhead to it. */
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { Sagas as Shown } from '../../../nodes/saga/view';
 import { useLab } from '../../state/run/store';
@@ -9,7 +10,6 @@ import { Grid } from './grid';
 import { isStuck, sagasOf, shownRows, type Filter, type Sagas } from './rows';
 import styles from './sagas.module.css';
 
-/** One row per saga with its steps. A click on a step goes to its moment. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const nodes = useGivers<Shown>('sagas');

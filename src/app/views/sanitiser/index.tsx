@@ -1,3 +1,7 @@
+/**
+ * A view of what output encoding and a real HTML sanitiser leave of a user's comment. The results are shown as text,
+ * never as HTML. DOMPurify parses in a separate document, which runs and loads nothing.
+ */
 import purify from 'dompurify';
 import { useState } from 'react';
 import { encodeHtml, SCRIPTS } from '../../../patterns/web-defences/index';
@@ -9,10 +13,6 @@ const SAMPLES = [
   'I <3 <b>lamps</b>',
 ];
 
-/**
- * What encoding and a real sanitiser leave of a comment. The results are shown as text, never as HTML. DOMPurify
- * parses in a document of its own, which runs nothing and loads nothing.
- */
 export function View() {
   const [text, setText] = useState(SCRIPTS[1]?.text ?? '');
   const left = purify.sanitize(text);

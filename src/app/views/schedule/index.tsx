@@ -1,3 +1,6 @@
+/**
+ * A view of scheduled jobs: a row for each job, a column for each minute, and above them which scheduler was leader.
+ */
 import type { CSSProperties } from 'react';
 import type { Schedule, ScheduleRow } from '../../../nodes/scheduling/view';
 import { counted } from '../../../scenario/wording';
@@ -6,7 +9,6 @@ import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
 import { bracketsOf, CATCH_UP, FATES, leadSpans, sayDaily } from './words';
 
-/** The schedule board: a row for each job, a column for each minute, and above them who led. */
 export function View() {
   const board = useInvariantView<Schedule>('schedule');
   if (!board) return <Empty label="Schedule">There is no schedule to show yet.</Empty>;

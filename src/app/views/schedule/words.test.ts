@@ -1,4 +1,4 @@
-/** Where a step pauses, the bracket of the schedule board has the number of the line. */
+/** Where a step pauses, the bracket of the schedule board has the number in the narration. */
 import { expect, it } from 'vitest';
 import { openLab } from '../../../labs/testing/open-lab';
 import type { Schedule } from '../../../nodes/scheduling/view';

@@ -1,3 +1,7 @@
+/**
+ * A view that compares stores under a network partition: the consistency and availability that their clients got in the
+ * run, and the trade-off.
+ */
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/view';
@@ -10,10 +14,6 @@ import { sayAvailable, sayConsistent, sayCount, saySide, wasSplit, type ScoreCel
 
 const MARKS = { good: Check, bad: X, warn: null, muted: null };
 
-/**
- * The score of each store during a network partition, computed from the run: the service for its clients, and its
- * price.
- */
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
   const scores = useInvariantView<Scoreboard>('scoreboard');

@@ -1,3 +1,6 @@
+/**
+ * A view of the shard map: a strip of all keys by owner, the latest requests above it, and the progress of a migration.
+ */
 import { useMemo } from 'react';
 import type { ShardMap } from '../../../nodes/sharding/view';
 import { NONE, useLab } from '../../state/run/store';
@@ -11,9 +14,6 @@ import { recentOf, rowsOf, sayBusiest, sayMap, stretchesOf } from './picture';
 import { ShardTable } from './shard-table';
 import { Strip } from './strip';
 
-/**
- * The owners of the keys: a strip with all keys, the latest requests above it, and the progress of a move of keys.
- */
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
   const { opening } = useShownViews();

@@ -1,3 +1,7 @@
+/**
+ * A table that compares several systems under the same faults. Background runs fill it, so the run on screen is not
+ * affected.
+ */
 import type { SideBySide } from '../../../scenario/types';
 import { classes } from '../../../ui/classes';
 import { work } from '../../state/run/many-runs';
@@ -8,7 +12,6 @@ import { Table } from '../matrix/table';
 import { useMade, type Maker } from '../matrix/use-made';
 import { jobsOf, pictureOf, valueOf } from './plan';
 
-/** Several systems under the same faults. Runs in the background fill the table; the run on screen is not touched. */
 export function View() {
   const comparison = useLab((state) => state.lab?.sideBySide);
   if (!comparison) return <Empty label="Side by side">This lab has no other systems to compare with.</Empty>;

@@ -88,7 +88,7 @@ function drawLifelines(pen: Pen, lens: Lens, { lives, palette, nowUs, focus }: P
   }
 }
 
-/** Draws a bar on the lifeline while a node is not in its initial mode. Each further mode has a stronger fill. */
+/** Draws a bar on the lifeline while a node is not in its initial state. Each further state has a stronger fill. */
 function drawStates(pen: Pen, lens: Lens, { modes, palette, nowUs }: Picture): void {
   const { fromUs, toUs } = sight(lens);
   for (const [node, spans] of modes.entries()) {

@@ -1,3 +1,4 @@
+/** A sequence (space-time) diagram: the messages between nodes over time, with a vertical lifeline for each node. */
 import { useState } from 'react';
 import { useLab } from '../../state/run/store';
 import { Diagram } from './diagram';
@@ -6,7 +7,6 @@ import styles from './space-time.module.css';
 import { Tools } from './tools';
 import { InWords } from './in-words';
 
-/** The messages between nodes over time, in a diagram with vertical lifelines. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const [words, setWords] = useState(false);

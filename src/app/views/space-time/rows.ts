@@ -300,16 +300,16 @@ export function lifeOf(marks: readonly Mark[], node: string, present: boolean): 
   return spans;
 }
 
-/** A time range in which a node was not in its initial mode. */
+/** A time range in which a node was not in its initial state. */
 export interface StateSpan {
-  /** 1 for the first such mode of the run, 2 for the second, and so on. */
+  /** 1 for the first such state of the run, 2 for the second, and so on. */
   rank: number;
   fromUs: number;
   toUs: number;
 }
 
 /**
- * The time ranges of a node's own modes, from the marks of the branch. The modes of its other machines are left out.
+ * The time ranges of a node's own states, from the marks of the branch. The states of its other machines are left out.
  */
 export function modesOf(marks: readonly Mark[], node: string): StateSpan[] {
   const spans: StateSpan[] = [];

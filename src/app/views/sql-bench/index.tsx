@@ -1,3 +1,7 @@
+/**
+ * A view of SQL injection on a real SQLite: the user's text is run concatenated into the statement, and as a bound
+ * parameter.
+ */
 import { useEffect, useState, type ReactNode } from 'react';
 import { ATTACKER, BOUND_QUERY, INJECTIONS, pastedQuery } from '../../../patterns/web-defences/index';
 import { Button } from '../../../ui/button';
@@ -11,7 +15,6 @@ const SAMPLES = ['lamp', "O'Brien", ...INJECTIONS.map(({ text }) => text)];
 /** The pasted query up to its text. */
 const BEFORE = pastedQuery(ATTACKER, '').slice(0, -1);
 
-/** A search text of the user on a real SQLite: pasted into the statement, and bound to it. */
 export function View() {
   const [text, setText] = useState(INJECTIONS[0]?.text ?? '');
   const [heard, setHeard] = useState<Heard | null>(null);

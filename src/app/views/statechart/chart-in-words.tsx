@@ -4,7 +4,7 @@ import { stateWord, sayEdge } from './last-change';
 import styles from './statechart.module.css';
 
 /**
- * Describes the chart in words for screen readers: its modes, and the possible events in the current mode. The events
+ * Describes the chart in words for screen readers: its states, and the possible events in the current state. The events
  * are visible to all users when the chart had to leave out guards.
  */
 export function ChartInWords({

@@ -17,7 +17,7 @@ export interface Flash {
 interface ChartProps {
   chart: StateChart;
   layout: ChartLayout;
-  /** The current mode and its duration in words; null when the machine is not running. */
+  /** The current state and its duration in words; null when the machine is not running. */
   now: { mode: string; since: string } | null;
   lit: Lit;
   flash: Flash | null;
@@ -56,7 +56,7 @@ function keyOf({ kind, from, to }: DrawnPart): string {
   return `${kind} ${from} ${to}`;
 }
 
-/** The mark of the initial mode. */
+/** The mark of the initial state. */
 function Start({ box }: { box: Box }) {
   const x = box.x + box.w / 2;
   const bottom = box.y + box.h;

@@ -25,7 +25,7 @@ export const History = memo(function History({
   chart: StateChart;
   changes: readonly PastChange[];
   standing: number;
-  /** The machine has changed its mode, perhaps only through routine changes. */
+  /** The machine has changed its state, perhaps only through routine changes. */
   moved: boolean;
 }) {
   const rows = rowsAround(changes, standing, MOST_ROWS);

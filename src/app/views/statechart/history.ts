@@ -17,8 +17,8 @@ interface Owner {
 }
 
 /**
- * The changes of a machine, oldest first. Changes of the node's own mode name no machine, so they are recognised by
- * their modes.
+ * The changes of a machine, oldest first. Changes of the node's own state name no machine, so they are recognised by
+ * their states.
  */
 export function historyOf(marks: readonly Mark[], { node, machine, chart }: Owner): PastChange[] {
   const modes = new Set(chart.modes.map(({ id }) => id));

@@ -1,3 +1,4 @@
+/** A view of a state machine of a node, drawn from the definition that the simulation runs. */
 import { useState } from 'react';
 import { NONE, useLab } from '../../state/run/store';
 import {
@@ -14,14 +15,13 @@ import { useMachines } from './machines';
 import { Empty, Loading } from '../frame';
 import styles from './statechart.module.css';
 
-/** The statechart of a machine, drawn from the running machine itself. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : null));
   const all = useMachines();
   const [place, setPlace] = useState<MachineRef | null>(null);
   const [followed, setFollowed] = useState<string | null>(selected);
-  // Until the user has made a choice, the view shows the first machine that changes its mode.
+  // Until the user has made a choice, the view shows the first machine that changes its state.
   const isOpen = place === null && selected === null;
   const marks = useLab((state) => (isOpen ? state.marks : NONE));
   const events = useLab((state) => (isOpen ? state.position.events : 0));

@@ -25,7 +25,7 @@ export function litBy(chart: StateChart, moved: StateChange | null, last: StateC
 }
 
 /**
- * The edge of a change. If guards refused and the mode stayed the same, there is no edge, unless the mode has an edge
+ * The edge of a change. If guards refused and the state stayed the same, there is no edge, unless the state has an edge
  * to itself without a guard.
  */
 export function takenEdge({ edges }: StateChart, { from, event, guard, to }: ChartEdge): ChartEdge | null {
@@ -36,7 +36,7 @@ export function takenEdge({ edges }: StateChart, { from, event, guard, to }: Cha
   );
 }
 
-/** The title of a mode for use within a sentence. */
+/** The title of a state for use within a sentence. */
 export function stateWord(chart: StateChart, id: string): string {
   const title = chart.modes.find((mode) => mode.id === id)?.title ?? id;
   return lowerFirst(title);

@@ -18,7 +18,7 @@ const ROOMS = [
   { width: 760, height: 480 },
 ];
 
-/** A machine whose modes form a ring, with edges to the next mode, to the previous one, and to the mode itself. */
+/** A machine whose states form a ring, with edges to the next state, to the previous one, and to the state itself. */
 function ringChart(count: number): StateChart {
   const ids = Array.from({ length: count }, (_, i) => `mode${i + 1}`);
   return {

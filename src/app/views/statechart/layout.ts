@@ -16,7 +16,7 @@ export interface DrawnPart extends Part {
   label: Box;
   align: Candidate['align'];
   form: LabelForm;
-  /** For an arrow from anywhere: the route from each mode, which is shown after this transition. */
+  /** For an arrow from anywhere: the route from each state, which is shown after this transition. */
   ways: readonly { from: string; route: Route }[];
 }
 
@@ -24,7 +24,7 @@ export interface ChartLayout {
   /** The visible area. It has the requested width and the necessary height. */
   view: Box;
   cards: readonly { id: string; box: Box }[];
-  /** The position of the mark of the initial mode. */
+  /** The position of the mark of the initial state. */
   start: Box | null;
   parts: readonly DrawnPart[];
   /** Tells whether guards were left out of a label. */
@@ -46,7 +46,7 @@ const WIDEST = 760;
 const NARROWEST = 280;
 const LEAST_H = 340;
 const HIGHEST = 1_600;
-/** The space for the mark of the initial mode, above its card. */
+/** The space for the mark of the initial state, above its card. */
 const START = { inset: 6, w: 14, h: 21 } as const;
 /** The heights to try, as multiples of the preferred height. */
 const STRETCHES = [1, 1.2, 1.45, 1.75] as const;
@@ -172,7 +172,7 @@ function drawing({ stage, candidates }: Attempt, chart: StateChart): ChartLayout
 
 const WAY_BOWS = [0, 24, -24, 56, -56, 100, -100] as const;
 
-/** The straightest route from every mode that avoids the other cards. */
+/** The straightest route from every state that avoids the other cards. */
 function waysInto({ to, edges }: Part, cards: ReadonlyMap<string, Box>): DrawnPart['ways'] {
   const target = cards.get(to);
   return [...new Set(edges.map(({ from }) => from))].flatMap((from) => {

@@ -2,8 +2,8 @@
 import type { ChartEdge, StateChart } from '../../../protocol/messages';
 
 /**
- * One arrow with its edges. A `bundle` leads from one mode to another, and a `loop` from a mode to itself. An arrow
- * from `anywhere` stands for an event that leads from every other mode to the same one.
+ * One arrow with its edges. A `bundle` leads from one state to another, and a `loop` from a state to itself. An arrow
+ * from `anywhere` stands for an event that leads from every other state to the same one.
  */
 export interface Part {
   kind: 'bundle' | 'loop' | 'anywhere';
@@ -14,9 +14,9 @@ export interface Part {
 }
 
 export interface ChartParts {
-  /** The modes of the main cycle, the initial one first. */
+  /** The states of the main cycle, the initial one first. */
   main: readonly string[];
-  /** Modes that are reached only by arrows from anywhere, usually by an action of the user. */
+  /** States that are reached only by arrows from anywhere, usually by an action of the user. */
   apart: readonly string[];
   parts: readonly Part[];
 }
@@ -29,7 +29,7 @@ export function edgeKey({ from, event, guard, to }: ChartEdge): string {
   return [from, event, guard, to].join(' ');
 }
 
-/** The arrows of a chart, and its modes in two groups. */
+/** The arrows of a chart, and its states in two groups. */
 export function partsOf(chart: StateChart): ChartParts {
   const everywhere = chart.edges.filter((edge) => leadsFromAnywhere(chart, edge));
   const rest = chart.edges.filter((edge) => !everywhere.includes(edge));
@@ -51,7 +51,7 @@ export function partsOf(chart: StateChart): ChartParts {
   };
 }
 
-/** Tells whether the same event, without a guard, leads from every other mode to this one. */
+/** Tells whether the same event, without a guard, leads from every other state to this one. */
 function leadsFromAnywhere({ modes, edges }: StateChart, { event, guard, to }: ChartEdge): boolean {
   const others = modes.filter(({ id }) => id !== to);
   return (

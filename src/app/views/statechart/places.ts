@@ -1,7 +1,7 @@
-/** Computes the relative positions of a machine's modes, before their sizes are known. */
+/** Computes the relative positions of a machine's states, before their sizes are known. */
 import type { ChartParts } from './parts';
 
-/** A relative position. The main modes lie between -1 and 1, and the others are in a row at `APART_Y`. */
+/** A relative position. The main states lie between -1 and 1, and the others are in a row at `APART_Y`. */
 export interface Place {
   id: string;
   x: number;
@@ -10,12 +10,12 @@ export interface Place {
 
 export const APART_Y = 2;
 
-/** Up to this number of modes, every order around the ring is tried. */
+/** Up to this number of states, every order around the ring is tried. */
 const TRIED = 8;
 
 /**
- * Arranges the main modes in a ring, clockwise from the upper left, so that connected modes are near each other. The
- * other modes are below.
+ * Arranges the main states in a ring, clockwise from the upper left, so that connected states are near each other. The
+ * other states are below.
  */
 export function placeStates({ main, apart, parts }: ChartParts): Place[] {
   const ring = ringOf(main.length);
@@ -41,7 +41,7 @@ export function placeStates({ main, apart, parts }: ChartParts): Place[] {
   return best;
 }
 
-/** The positions for a number of modes on a ring. */
+/** The positions for a number of states on a ring. */
 function ringOf(count: number): { x: number; y: number }[] {
   if (count === 1) return [{ x: 0, y: 0 }];
   if (count === 2) {
@@ -73,7 +73,7 @@ function ringOf(count: number): { x: number; y: number }[] {
 }
 
 /**
- * The positions for many modes, which would overlap on a ring: downwards on the left side, and upwards on the right
+ * The positions for many states, which would overlap on a ring: downwards on the left side, and upwards on the right
  * side.
  */
 function ladderOf(count: number): { x: number; y: number }[] {

@@ -1,13 +1,13 @@
-/** Leaves out the modes and edges of options that are off, and that the run has not used. Pure. */
+/** Leaves out the states and edges of options that are off, and that the run has not used. Pure. */
 import type { ChartEdge, StateChange, StateChart } from '../../../protocol/messages';
 import { takenEdge } from './last-change';
 
-/** A node that starts leaves the initial mode at once. The mark of the start stands for that edge. */
+/** A node that starts leaves the initial state at once. The mark of the start stands for that edge. */
 function isStart({ initial, start }: StateChart, { from, event }: ChartEdge): boolean {
   return from === initial && event.startsWith(start ?? '\0');
 }
 
-/** The options that these changes have used, and that a node in this mode uses. */
+/** The options that these changes have used, and that a node in this state uses. */
 export function usedOptions(
   chart: StateChart,
   changes: readonly StateChange[],

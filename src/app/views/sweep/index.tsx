@@ -1,3 +1,4 @@
+/** A view of a parameter sweep: varies one or two knobs, and plots any metric with its spread across seeds. */
 import { useState } from 'react';
 import { Download } from 'lucide-react';
 import { fileStem } from '../../../scenario/file-names';
@@ -15,7 +16,6 @@ import { RowPlot } from './row-plot';
 import type { SweepView } from './shown';
 import styles from './sweep.module.css';
 
-/** Varies one or two knobs over their ranges, and shows the effect on any figure, with its spread over the seeds. */
 export function View() {
   const labId = useLab((state) => state.labId);
   const sweep = useSweep((state) => (state.sweep?.labId === labId ? state.sweep : null));

@@ -1,3 +1,7 @@
+/**
+ * A view with a strip for each topic partition, newest records at the right: offsets, high watermark, replicas, and the
+ * positions of consumers.
+ */
 import { useMemo, useState } from 'react';
 import type { TopicPartitions } from '../../../nodes/partitioned-log/view';
 import { NONE, useLab } from '../../state/run/store';
@@ -13,10 +17,6 @@ import { Wires } from './wires';
 /** The colours of consumers. Yellow and brown are left out: amber marks what was read twice. */
 const COLOURS = [1, 4, 3, 5, 7, 8];
 
-/**
- * A strip for each topic partition, with its newest records on the right: offsets, high watermark, copies, and the
- * positions of the readers.
- */
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
   const [isDetailed, setDetailed] = useState(false);

@@ -1,3 +1,7 @@
+/**
+ * A view of one distributed transaction (the booking of a *trip*) as a sequence diagram with locks, and the outcomes of
+ * the other transactions.
+ */
 import { Lock } from 'lucide-react';
 import { useMemo, useRef, type CSSProperties } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/view';
@@ -22,7 +26,6 @@ const SLOW = 0.25;
 /** The height of a trip in the list, and of the words under the list. */
 const LIST = { row: 48, foot: 60 };
 
-/** The messages of one trip between the lifelines of the nodes, their locks, and the ends of the other trips. */
 export function View() {
   const opened = useLab((state) => state.opened);
   const nodes = useGivers<Shown>('transactions');

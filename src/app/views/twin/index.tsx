@@ -1,3 +1,4 @@
+/** A view of the pinned run's diagram, at the same time and under the same faults as the current run. */
 import { Button } from '../../../ui/button';
 import { Canvas } from '../../diagram/canvas/canvas';
 import { openTwin } from '../comparison/open';
@@ -5,7 +6,6 @@ import { RunCaption } from './run-caption';
 import { useLab } from '../../state/run/store';
 import { Empty } from '../frame';
 
-/** The topology of the pinned run at the time of the current run, under the same faults. */
 export function View() {
   const pinned = useLab((state) => state.baseline !== null);
   if (pinned) return <Canvas side="pinned" caption={<RunCaption side="pinned" />} />;

@@ -1,3 +1,4 @@
+/** A waterfall view of the trace of one request: its calls, their timing, and those that it had to wait for. */
 import { useState } from 'react';
 import type { Traces as Kept } from '../../../nodes/telemetry/view';
 import type { Hop, Journey, JourneyAsk, JourneysView } from '../../../protocol/messages';

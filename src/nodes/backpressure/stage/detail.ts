@@ -1,4 +1,4 @@
-/** The detail of a stage: the items in its buffer, and its workers. */
+/** The detail view of a stage: the items in its buffer, and its workers. */
 import { stateOf, type Message } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
 import type { Arrow } from '../../serving/details/arrows';

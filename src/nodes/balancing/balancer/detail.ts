@@ -1,4 +1,4 @@
-/** The detail of a balancer: the share of the last requests that each server got, and why it stands out. */
+/** The detail view of a balancer: the share of the last requests that each server got, and why it stands out. */
 import type { SeenNode } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';

@@ -198,7 +198,7 @@ const REASONS: Readonly<Record<string, string>> = {
   ratioTooHigh: 'too many bad answers',
 };
 
-/** Records a step of a server's health machine, and sets the timer that the new mode needs. */
+/** Records a step of a server's health machine, and sets the timer that the new state needs. */
 export function noteHealth(
   ctx: BalancerContext,
   fleet: Fleet,

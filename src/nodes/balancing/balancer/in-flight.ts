@@ -82,7 +82,7 @@ function keepOnly(
   });
 }
 
-/** A server has told how many requests it has. Of those sent well before the question, all others are lost. */
+/** A server has reported how many requests it has. Of those sent well before the question, all others are lost. */
 export function writeOffLost(ctx: BalancerContext, server: InFlight, has: number, askedAtUs: number): void {
   // Requests from before a timeout was set have none.
   const beforeUs = askedAtUs - OVERTAKEN_US - 2 * ctx.params.serverTimeoutMs * US_PER_MS;

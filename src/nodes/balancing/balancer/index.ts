@@ -1,6 +1,4 @@
-/**
- * A load balancer: sends each request to one of its servers, by a strategy, and avoids servers that are not healthy.
- */
+/** A load balancer: picks a server for each request with the configured strategy, and avoids unhealthy servers. */
 import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Probe, Received, Timer } from '../../../kernel/index';
 import { createBalancer, observe, pick, type BalancerState } from '../../../patterns/balancing/index';

@@ -4,7 +4,7 @@ import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/invariants/support/trail';
 import { dispatcherOf } from './support/fleet';
 
-/** A balancer's promise: a removed server gets no requests until it returns. */
+/** A balancer's invariant: a removed server gets no requests until it returns. */
 export const invariant = defineInvariant<{ sent: number; trail: Trail }>({
   id: 'no-request-to-removed',
   title: 'No request to a removed server',

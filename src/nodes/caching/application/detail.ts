@@ -1,4 +1,4 @@
-/** The detail of an application: the readers that load a key, and those that wait for them. */
+/** The detail view of an application: the readers that load a key, and those that wait for them. */
 import { stateOf } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';

@@ -16,7 +16,7 @@ import { bodyOf, isStale, phoneOf, readArrows, readsOf, sourceOf, storeOf } from
 const STAYS_SEC = 1;
 
 /**
- * A read that was harmed lately, or else any, with popular pages first.
+ * A read that went wrong recently, or else any, with popular pages first.
  * Chance decides which read an overloaded disk refuses, so two runs follow the same page and not the same read.
  */
 function followed(seen: Watched): Sent | undefined {

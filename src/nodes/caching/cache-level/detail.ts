@@ -1,4 +1,4 @@
-/** The detail of a cache level: its copies beside the truth, and its part of the funnel that the levels make. */
+/** The detail view of a cache level: its copies beside the truth, and its part of the funnel that the levels make. */
 import { stateOf } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';

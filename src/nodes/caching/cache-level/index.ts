@@ -1,6 +1,6 @@
 /**
- * One of several caches between clients and a database. It answers reads from its copies, and asks the next level for
- * keys that it does not have. It forwards writes. A crash deletes all copies.
+ * One tier of a multi-level cache between clients and a database. It serves hits itself, and forwards misses and writes
+ * to the next tier. A crash deletes all entries.
  */
 import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
 import type { NodeSummary, Received, Tone } from '../../../kernel/index';

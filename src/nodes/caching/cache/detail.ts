@@ -1,4 +1,4 @@
-/** The detail of a cache: its copies, and after a crash the writes that it has lost. */
+/** The detail view of a cache: its copies, and after a crash the writes that it has lost. */
 import { stateOf, US_PER_MS, type Message, type ParamsOf, type SeenNode } from '../../../kernel/index';
 import { peek, sizeOf } from '../../../patterns/cache/index';
 import { factsOf } from '../../../patterns/cache-refresh/index';

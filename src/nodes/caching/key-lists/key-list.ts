@@ -1,4 +1,4 @@
-/** Lists of keys for a race of evictions: pasted or dropped by the user, or drawn at random. */
+/** Key traces on which eviction policies are compared: pasted or uploaded by the user, or generated at random. */
 import { createStreams, sampleZipf, streamOffset, zipfTable } from '../../../kernel/index';
 import { createKeyReader, nextKey } from '../../../patterns/key-order/index';
 import { readText } from '../../../patterns/reading/text';

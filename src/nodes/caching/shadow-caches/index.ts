@@ -1,6 +1,6 @@
 /**
- * Shadow caches: a cache tells them which keys it looks up, and they run every eviction policy on the same reads. They
- * store keys without values, and answer no requests.
+ * Shadow caches: they replay the lookups of a real cache under every eviction policy, to compare the policies. They
+ * store keys without values, and serve no requests.
  */
 import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
 import type { Context, NodeSummary, MetricSpec, Picture, Received } from '../../../kernel/index';

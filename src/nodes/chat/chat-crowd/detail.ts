@@ -1,4 +1,4 @@
-/** The detail of crowds: the phone of one typical client. */
+/** The detail view of crowds: the phone of one typical client. */
 import { US_PER_S } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';

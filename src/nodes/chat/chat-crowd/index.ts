@@ -1,6 +1,6 @@
 /**
- * Many clients that only hold a connection. Each draws its own wait before it connects again. Those whose waits end
- * in the same 100 ms travel as one message.
+ * Many idle clients that only hold a connection. Each draws its own backoff before it reconnects. Clients whose
+ * backoffs end in the same 100 ms are simulated as one message.
  */
 import { counter, defineNode, gauge, isAnswered, isClosed, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Received, Timer } from '../../../kernel/index';
@@ -62,7 +62,7 @@ function schedule(
   const capUs = ctx.params.jitterSec * US_PER_S;
   const jitter = { backoff: 'fullJitter', baseUs: capUs, capUs } as const;
   const uniform = (): number => ctx.uniform('wait');
-  // Without chance, all have the same time.
+  // Without randomness, all have the same time.
   const together = capUs + noticeUs > 0 ? 1 : clients;
   for (let left = clients; left > 0; left -= together) {
     const pauseUs = attempt === 'again' ? RETRY_US : noticeUs * uniform();

@@ -1,4 +1,4 @@
-/** The detail of the devices: the room as one person sees it. */
+/** The detail view of the devices: the room as one person sees it. */
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted } from '../../serving/phrases';

@@ -1,4 +1,4 @@
-/** The devices of people who write and read in rooms. Each has a connection of its own. */
+/** The devices of users who write and read in chat rooms. Each device has its own connection. */
 import { counter, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Received, Timer } from '../../../kernel/index';
 import { createTimeline } from '../../../patterns/chat/index';

@@ -1,4 +1,4 @@
-/** The detail of a gateway: the clients that want to get in, and those that have a connection. */
+/** The detail view of a gateway: the clients that want to get in, and those that have a connection. */
 import { stateOf, US_PER_S } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Crowd, CrowdPart } from '../../serving/details/crowd';

@@ -1,4 +1,7 @@
-/** A gateway holds connections. It sends each message to the server of its room, and pushes numbered ones to devices. */
+/**
+ * A chat gateway: holds the connections of devices. It forwards each message to the server of its chat room, and pushes
+ * messages to devices once they have a sequence number.
+ */
 import { counter, defineNode, gauge, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Ended, NodeSummary, Received, ReceivedNote, Work } from '../../../kernel/index';
 import { createRing, hashOf, walkRing } from '../../../patterns/consistent-hashing/index';

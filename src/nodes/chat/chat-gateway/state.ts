@@ -82,7 +82,7 @@ export type Connection = {
   heardAtUs: number;
   reportAtUs: number;
 };
-/** The notices of presence have told of `told` of the `open` connections. */
+/** The notices of presence have announced `told` of the `open` connections. */
 export type CrowdConnections = { round: number; open: number; told: number; heardAtUs: number };
 
 /** One device with its question, or clients of a crowd. */

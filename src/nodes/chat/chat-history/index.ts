@@ -1,4 +1,4 @@
-/** The store of all rooms. It also decides which server may write to a room. */
+/** The message store of all chat rooms. It also decides which server may write to a room. */
 import { counter, defineNode, onOff, real, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Context, Received, Work } from '../../../kernel/index';
 import { append, createRoomLog, restAfter, takeRoom, type RoomLog } from '../../../patterns/chat/index';

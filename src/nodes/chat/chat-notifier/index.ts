@@ -1,6 +1,6 @@
 /**
- * A consumer that notifies the members of a room who are not online. It calls no service: events of the conversation
- * tell it of messages, and events of the users service tell it who is online. It knows only version 1 of the former.
+ * An event consumer that notifies the offline members of a chat room. It calls no service: it learns of messages from
+ * conversation events (of which it understands only version 1), and of presence from events of the users service.
  */
 import { counter, defineNode, int, onOff, ref, US_PER_MS } from '../../../kernel/index';
 import type { Context, Received } from '../../../kernel/index';

@@ -1,4 +1,7 @@
-/** A room server numbers the messages of its rooms. It stores each one, and only then tells the gateways. */
+/**
+ * A room server: assigns sequence numbers to the messages of its chat rooms. It stores each message before it sends it
+ * to the gateways.
+ */
 import { choice, counter, defineNode, isAnswered, isGood, ref } from '../../../kernel/index';
 import type { Absence, Context, Ended, Received } from '../../../kernel/index';
 import { advance, eventOf, isRepeat, type Line } from '../../../patterns/chat/index';

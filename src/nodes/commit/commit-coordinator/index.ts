@@ -1,5 +1,5 @@
 /**
- * A coordinator of transactions: asks all participants to prepare, and makes one decision for all of them. The
+ * A transaction coordinator: asks all participants to prepare, and decides for all of them to commit or abort. The
  * protocol itself is in `patterns/two-phase-commit`.
  */
 import { appendToLog, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
@@ -203,7 +203,7 @@ function happen(
   showOpen(ctx, state);
 }
 
-/** Tells whether a mode is unusual. A normal course is not worth a mark. */
+/** Tells whether a state is unusual. A normal course is not worth a mark. */
 function isNews(mode: string): boolean {
   return mode === 'aborted' || mode === 'aborting' || mode === 'finding';
 }

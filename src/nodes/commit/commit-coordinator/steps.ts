@@ -117,7 +117,7 @@ function senderOf({ ctx, input }: Reaction): string {
   return input.type === 'hears' ? `{${placesOf(ctx)[input.from]}}` : '';
 }
 
-/** A message that has left the machine in its mode. */
+/** A message that has left the machine in its state. */
 function unmoved(turn: Reaction, me: string): ProtocolStep {
   const { one, input, effects } = turn;
   const [trip, from] = [tripName(one.id), senderOf(turn)];

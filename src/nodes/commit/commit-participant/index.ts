@@ -1,6 +1,6 @@
 /**
- * A participant of transactions: a database that does its part under a lock, votes, and follows the decision. It also
- * has requests of its own clients, which need the same locks. The protocol itself is in `patterns/two-phase-commit`.
+ * A transaction participant: a database that does its work under a lock, votes, and applies the decision. Requests of
+ * its own clients compete for the same locks. The protocol itself is in `patterns/two-phase-commit`.
  */
 import { appendToLog, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { NoteFacts, Received, Shared, Timer, ReceivedNote, Work } from '../../../kernel/index';

@@ -120,7 +120,7 @@ export const sayReaction: Wording<Reaction> = (turn, me, nodes) => {
   return { ...moved(turn, `{${me}}`, nodes), of: tripName(part.id), ends };
 };
 
-/** The step into the mode that the participant has now. */
+/** The step into the state that the participant has now. */
 function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): ProtocolStep {
   const { ctx, part, input, effects } = turn;
   const [trip, told] = [tripName(part.id), receivers(effects, namer(ctx))];

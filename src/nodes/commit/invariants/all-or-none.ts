@@ -15,7 +15,7 @@ interface Memo {
 /** The most transactions that are remembered in case another node ends them late. */
 const WATCHED = 2000;
 
-/** The central promise of atomic commit. */
+/** The central invariant of atomic commit. */
 export const invariant = defineInvariant<Memo>({
   id: 'all-or-none',
   title: 'All or none',

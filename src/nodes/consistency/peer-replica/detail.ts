@@ -1,4 +1,4 @@
-/** The detail of a replica: the writes of one key that it has, beside those that only the others have. */
+/** The detail view of a replica: the writes of one key that it has, beside those that only the others have. */
 import { diskOf } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';

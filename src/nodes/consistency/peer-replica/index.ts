@@ -1,6 +1,6 @@
 /**
- * A replica that accepts writes itself and asks the others for theirs. A request names the writes that must be
- * present, and waits until they are. The copy and its order are in `patterns/consistency`.
+ * A replica that accepts writes itself and pulls those of its peers. A request names the writes that it depends on, and
+ * waits until the replica has them. The replica's data and their order are in `patterns/consistency`.
  */
 import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Message, Plain, Received } from '../../../kernel/index';

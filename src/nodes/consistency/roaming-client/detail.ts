@@ -1,4 +1,4 @@
-/** The detail of roaming clients: the phone of one user who writes a key and then reads it. */
+/** The detail view of roaming clients: the phone of one user who writes a key and then reads it. */
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { valueWords, type Screen } from '../../serving/details/screen';

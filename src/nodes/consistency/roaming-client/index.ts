@@ -1,6 +1,6 @@
 /**
- * Clients whose sessions use different replicas, with guarantees that must hold anyway. The client stores the answers
- * to all sessions and checks them against every guarantee.
+ * Clients whose sessions move between replicas. The node records the responses of all sessions, and checks them against
+ * every consistency guarantee.
  */
 import { counter, defineNode, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Picture, Plain } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of a registry: the heartbeats of each instance, and the lease that keeps it in the list. */
+/** The detail view of a registry: the heartbeats of each instance, and the lease that keeps it in the list. */
 import { US_PER_MS, type Message, type SeenNode } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';

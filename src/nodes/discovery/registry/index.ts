@@ -1,6 +1,6 @@
 /**
- * A service registry, after Eureka. Instances register and renew a lease. Callers fetch the list, which is answered from
- * a cache.
+ * A service registry, modelled on Eureka. Instances register and renew a lease. Callers fetch the list of instances,
+ * which is served from a cache.
  */
 import { counter, defineNode, gauge, namesIn, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { NodeSummary, Received, SeenNode } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of a gateway: its checks in their order, and how far the requests of each sender get. */
+/** The detail view of a gateway: its checks in their order, and how far the requests of each sender get. */
 import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
 import { CAUSES, isSafe, type Cause, type HttpResponse } from '../../../patterns/edge/index';
 import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/http';

@@ -1,8 +1,7 @@
 /**
- * An API gateway: the one door of some services. It checks each request in stages, and forwards it by its path, with
- * timeout, circuit breaker, retries and a cache. Every request gets one HTTP response.
- *
- * The breaker counts every end but `completed` as a failure, so a service behind it sends its 4xx as `completed`.
+ * An API gateway: the single entry point to a set of services. It checks each request in stages and routes it by path,
+ * with timeout, circuit breaker, retries and a cache. Every request gets one HTTP response. The breaker counts every
+ * outcome except `completed` as a failure, so a service behind it sends its 4xx as `completed`.
  */
 import { defineNode, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Ended, Picture, Timer } from '../../../kernel/index';

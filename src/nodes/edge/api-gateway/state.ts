@@ -46,7 +46,7 @@ export type GatewayState = {
   isAuditing: boolean;
   byAddress: Limiters;
   byUser: Limiters;
-  /** What the auth service has told, and when it was asked; null before its first answer. */
+  /** What the auth service has reported, and when it was asked; null before its first answer. */
   keys: (Keys & Shared & { readonly askedAtUs: number }) | null;
   /** Its clock when it last checked a token. */
   checkedAtUs: number;

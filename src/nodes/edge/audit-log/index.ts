@@ -1,4 +1,4 @@
-/** An audit log: it writes what gateways have decided. Of its records it keeps the newest, and the sums of all. */
+/** An audit log: records the decisions of gateways. It keeps the newest records, and totals over all of them. */
 import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary, Picture } from '../../../kernel/index';
 import type { Matrix } from '../../serving/view';

@@ -1,4 +1,4 @@
-/** The detail of an auth service: its workers, and the life of the tokens of one user. */
+/** The detail view of an auth service: its workers, and the life of the tokens of one user. */
 import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
 import { jsonObjectOf } from '../../../patterns/edge/index';
 import { readToken } from '../../../patterns/tokens/index';

@@ -1,6 +1,6 @@
 /**
- * An auth service: it gives a signed token for a password, checks tokens for gateways, and revokes them. Logins and
- * checks share its workers. Its key and its revocations are on disk.
+ * An auth service: issues a signed token for a password, validates tokens for gateways, and revokes them. Logins and
+ * validations share its workers. Its key and its revocations are on disk.
  */
 import { counter, defineNode, failEverything, int, real, US_PER_S } from '../../../kernel/index';
 import type { Context, NodeSummary, Picture } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** A policy engine: it decides for gateways whether a user may do something. It keeps the risk of users on disk. */
+/** A policy engine: makes authorisation decisions for gateways. It keeps the risk level of each user on disk. */
 import { counter, defineNode, failEverything } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary, NodeAction } from '../../../kernel/index';
 import { decide } from '../../../patterns/access/index';

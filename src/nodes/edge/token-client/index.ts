@@ -1,6 +1,6 @@
 /**
- * Users of an API: each logs in, sends HTTP requests with a token, and logs in again after a 401. At a button the node
- * also plays their enemies: wrong requests, a flood of forged tokens, and a thief with a stolen one.
+ * Users of an API: each logs in, sends HTTP requests with a token, and logs in again after a 401. On demand the node
+ * also plays attackers: invalid requests, a flood of forged tokens, and a thief with a stolen token.
  */
 import { counter, defineNode, US_PER_S } from '../../../kernel/index';
 import type { NodeSummary, NodeAction, Picture, Timer } from '../../../kernel/index';

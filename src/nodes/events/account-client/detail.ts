@@ -1,4 +1,4 @@
-/** The detail of account users: the phone of one who moves money, and waits for the new balance. */
+/** The detail view of account users: the phone of one who moves money, and waits for the new balance. */
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';

@@ -1,4 +1,4 @@
-/** The detail of a service: the events that it has added up to know the balance of one account. */
+/** The detail view of a service: the events that it has added up to know the balance of one account. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { grouped } from '../../serving/phrases';

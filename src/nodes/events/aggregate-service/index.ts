@@ -1,7 +1,7 @@
 /**
- * A service that keeps accounts as events. It decides on a command with the account in memory, and appends the events
- * with the version of that account. Only then does it change the account. If another service was faster, it reads the
- * missing events and decides again. A crash clears the memory; then accounts are replayed from the store.
+ * An event-sourced account service. It validates a command against the account in memory, appends the events with the
+ * expected version, and only then applies them. On a version conflict it reads the missing events and tries again. A
+ * crash clears the memory; accounts are then replayed from the event store.
  */
 import { defineNode, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
 import type {

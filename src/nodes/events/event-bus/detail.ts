@@ -1,4 +1,4 @@
-/** The detail of a bus: the payments that the store has, and that are still on their way to a read model. */
+/** The detail view of a bus: the payments that the store has, and that are still on their way to a read model. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { amountOf, followedChange, paymentsSeen } from '../own-change';

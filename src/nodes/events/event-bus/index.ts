@@ -1,6 +1,6 @@
 /**
- * An event bus: follows an event store and delivers every event to each of its subscribers, at the speed of each. The
- * events and the state of each subscriber are on its disk. So a subscriber may be slow, absent, or start again.
+ * An event bus: tails an event store and delivers every event to each subscriber, at that subscriber's pace. The events
+ * and the state of each subscriber are on disk, so a subscriber may be slow, offline, or start over.
  */
 import {
   appendToLog,

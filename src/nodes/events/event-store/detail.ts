@@ -1,4 +1,4 @@
-/** The detail of an event store: the last payments of all accounts, or one account with its snapshot. */
+/** The detail view of an event store: the last payments of all accounts, or one account with its snapshot. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { grouped } from '../../serving/phrases';

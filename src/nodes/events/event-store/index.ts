@@ -1,7 +1,6 @@
 /**
- * An event store. It appends events to streams with an expected version, keeps snapshots beside them, and serves
- * streams and the order of all events. An append takes effect at one moment, the end of its work. All data are on its
- * disk.
+ * An event store: appends events to streams with an expected version, keeps snapshots, and serves single streams and
+ * the global order of events. An append takes effect atomically, at the end of its service time. All data are on disk.
  */
 import { counter, defineNode, failRequests, gauge } from '../../../kernel/index';
 import type { Asked, Context, Received } from '../../../kernel/index';

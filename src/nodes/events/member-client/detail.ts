@@ -1,4 +1,4 @@
-/** The detail of members: the phone of one who has moved money, and looks at the balance. */
+/** The detail view of members: the phone of one who has moved money, and looks at the balance. */
 import { movementCents } from '../../../patterns/event-sourcing/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';

@@ -1,7 +1,6 @@
 /**
- * A projection: asks an event store for new events, batch by batch, and keeps the balance of every account for
- * readers. Balances and position are saved in one step, so a crash only costs time. The projection can be built again
- * from the store at any time.
+ * A projection: polls an event store for new events in batches, and keeps the balance of every account for readers.
+ * Balances and position are saved atomically, so a crash only costs time. It can be rebuilt from the store at any time.
  */
 import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type {

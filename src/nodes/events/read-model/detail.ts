@@ -1,4 +1,7 @@
-/** The detail of a read model: which of the last payments of the store it has applied, and the reads that wait for one. */
+/**
+ * The detail view of a read model: which of the last payments of the store it has applied, and the reads that wait for
+ * one.
+ */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/details/log';
 import { lasting } from '../../serving/phrases';

@@ -1,7 +1,7 @@
 /**
- * A read model: applies the events that a bus delivers and answers questions from the result. It saves each delivery
- * in one step and acknowledges it only then, so a crash only costs time. A question may name a version, and waits
- * until the read model has it.
+ * A read model: applies the events that a bus delivers, and serves queries from the result. It saves each delivery
+ * atomically before it acknowledges it, so a crash only costs time. A query may name a version, and then waits until
+ * the read model has reached it.
  */
 import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Context, Picture, Received } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of a group that gossips: what its members believe of one of them, and who has told whom. */
+/** The detail view of a group that gossips: what its members believe of one of them, and who has told whom. */
 import { stateOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
 import type { Gossip } from '../../../patterns/gossip/index';
 import type { Circle, CircleTone } from '../../serving/details/circle';

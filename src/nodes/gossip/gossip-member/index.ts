@@ -1,6 +1,6 @@
 /**
- * A member of a group that gossips. It passes each request of a client to a member that it does not believe dead. Only
- * its incarnation survives a crash. The protocol itself is in `patterns/gossip`.
+ * A member of a gossip cluster. It forwards each client request to a member that it does not consider dead. Only its
+ * incarnation number survives a crash. The protocol itself is in `patterns/gossip`.
  */
 import { defineNode, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
 import type { Ended, Message, NoteMeaning, Received, Timer, ReceivedNote } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of a GraphQL server: the SQL queries of its last request, and the page that they gave. */
+/** The detail view of a GraphQL server: the SQL queries of its last request, and the page that they gave. */
 import { stateOf, US_PER_MS, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Lent, type Seen, type Watched } from '../../serving/details/contract';

@@ -27,7 +27,7 @@ export type Run = {
 export type ServerState = {
   runs: Map<number, Run>;
   made: number;
-  /** The connections. A run stands in the line once for each of its waiting SQL queries. */
+  /** The connections. A run is in their queue once for each of its waiting SQL queries. */
   pool: Pool;
   /** The newest run of the main query that has ended. */
   last: Run | null;

@@ -1,7 +1,6 @@
 /**
- * A service with health endpoints. It serves requests with its workers, calls its dependencies, and answers two
- * questions about itself: whether it is alive, and whether it can serve requests. A new process needs some time to
- * start.
+ * A service with liveness and readiness endpoints. It serves requests with its workers, and calls its dependencies. A
+ * new process needs some time to start.
  */
 import { counter, defineNode, histogram, isGood, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Message, Work } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of an orchestrator: the last probes of each server, and what it makes of them. */
+/** The detail view of an orchestrator: the last probes of each server, and what it makes of them. */
 import { US_PER_MS } from '../../../kernel/index';
 import { doubtsItself, type SupervisionStateName } from '../../../patterns/health-checks/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';

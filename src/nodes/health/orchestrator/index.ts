@@ -1,6 +1,6 @@
 /**
- * An orchestrator: asks every server of a group whether it is alive and whether it can serve requests. A server that
- * is not ready is removed from the balancer; one that is not alive is restarted.
+ * An orchestrator: runs liveness and readiness probes against every server of a group. A server that is not ready is
+ * removed from the load balancer; one that is not alive is restarted.
  */
 import { counter, defineNode, gauge, ignore, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, MachineView, Tone } from '../../../kernel/index';

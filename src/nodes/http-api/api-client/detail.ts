@@ -1,4 +1,4 @@
-/** The detail of an API's client: the phone of one user, with the responses to one request. */
+/** The detail view of an API's client: the phone of one user, with the responses to one request. */
 import type { Message } from '../../../kernel/index';
 import type { HttpResponse } from '../../../patterns/edge/index';
 import { hidesFailure } from '../../../patterns/http-api/index';

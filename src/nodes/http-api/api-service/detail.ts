@@ -1,4 +1,4 @@
-/** The detail of an API: its last responses as envelopes, with the status outside and the body inside. */
+/** The detail view of an API: its last responses as envelopes, with the status outside and the body inside. */
 import type { Message } from '../../../kernel/index';
 import { hidesFailure } from '../../../patterns/http-api/index';
 import { httpResponseIn } from '../../serving/http';

@@ -1,6 +1,6 @@
 /**
- * The API of a shop, over HTTP. It keeps the products on its disk. Each access to them first needs an answer of the
- * database, which gives it its time and its failures.
+ * The HTTP API of a shop. It keeps the products on its own disk, but each access first waits for a call to the database
+ * node, which supplies the latency and the failures.
  */
 import { counter, defineNode, histogram, isGood, murmur3, US_PER_S } from '../../../kernel/index';
 import type { Asked, Context, Ended, NodeSummary, Picture, Received, Trouble } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of a storage: its last writes with their tokens, those that were overwritten, and the fence. */
+/** The detail view of a storage: its last writes with their tokens, those that were overwritten, and the fence. */
 import { diskOf, type Message } from '../../../kernel/index';
 import type { FencedObject } from '../../../patterns/lease/index';
 import type { Arrow } from '../../serving/details/arrows';

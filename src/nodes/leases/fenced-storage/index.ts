@@ -1,6 +1,6 @@
 /**
- * A storage of numbers that checks fencing tokens. It refuses requests with an older token than the highest one it
- * has seen. All data are on its disk.
+ * A store of numbers that checks fencing tokens. It rejects requests whose token is lower than the highest that it has
+ * seen. All data are on disk.
  */
 import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary } from '../../../kernel/index';

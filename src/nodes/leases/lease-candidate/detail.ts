@@ -1,4 +1,4 @@
-/** The detail of a candidate: when it believes that it leads, and since when its renewals get no answer. */
+/** The detail view of a candidate: when it believes that it leads, and since when its renewals get no answer. */
 import { stateOf, US_PER_MS, type Message } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
@@ -49,7 +49,7 @@ function vacancyOf({ nowUs, secondUs, count }: Candidate, rows: readonly Lease[]
   const fromUs = Math.max(...ends);
   const untilUs = Math.min(nowUs, ...spans.map((one) => one.fromUs).filter((us) => us > fromUs));
   const ms = count('leaderlessMs', nowUs - fromUs + secondUs);
-  // The line and the chart count milliseconds. Only a narrow band has to round to seconds.
+  // The narration and the chart count milliseconds. Only a narrow band has to round to seconds.
   const time = `${grouped(Math.round(ms))} ms`;
   return {
     fromUs,

@@ -1,6 +1,6 @@
 /**
- * One of several nodes, of which only one may lead. It asks for a lease, renews it, and does jobs while it trusts the
- * lease. Each job adds one to a number in the storage, with the fencing token of the lease.
+ * A candidate in a leader election by lease. It acquires the lease, renews it, and runs jobs while it believes the
+ * lease valid. Each job increments a number in the storage, with the fencing token of the lease.
  */
 import { counter, defineNode, ignore, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Handler, Timer } from '../../../kernel/index';

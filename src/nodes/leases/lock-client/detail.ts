@@ -1,4 +1,4 @@
-/** The detail of a lock client: when it believes that it holds the lock, and when it is paused. */
+/** The detail view of a lock client: when it believes that it holds the lock, and when it is paused. */
 import { stateOf, type Timer } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Lease, LeaseNote } from '../../serving/details/lease';

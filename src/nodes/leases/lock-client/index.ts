@@ -1,6 +1,6 @@
 /**
- * A client that adds one to a number that other clients change too. It takes the lock, reads, works, writes, and
- * releases the lock. It may pause at the worst moment, just before the write.
+ * A client that increments a shared number under a lock: it acquires the lock, reads, works, writes, and releases the
+ * lock. It may pause at the worst moment, just before the write.
  */
 import { counter, defineNode, histogram, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, Handler, Handlers, Timer } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of a lock service: who has held the lock, and who holds it until when. */
+/** The detail view of a lock service: who has held the lock, and who holds it until when. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Lease, LeaseSpan } from '../../serving/details/lease';
 import { NO_NUMBER } from '../../serving/details/log';

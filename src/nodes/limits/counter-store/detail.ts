@@ -1,4 +1,4 @@
-/** The detail of a counter store: the buckets that gateways keep in it. */
+/** The detail view of a counter store: the buckets that gateways keep in it. */
 import type { Limiters } from '../../../patterns/rate-limiting/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';

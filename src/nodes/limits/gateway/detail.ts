@@ -1,4 +1,4 @@
-/** The detail of gateways: the buckets by which they decide, and what becomes of the requests of each sender. */
+/** The detail view of gateways: the buckets by which they decide, and what becomes of the requests of each sender. */
 import { stateOf, US_PER_S } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Arrow } from '../../serving/details/arrows';

@@ -1,6 +1,6 @@
 /**
- * A gateway: forwards the requests that the limit of their client allows, and refuses all others. It counts requests
- * itself, or asks a store that all gateways share.
+ * A rate-limiting gateway: forwards requests within the limit of their client, and rejects the rest. It counts requests
+ * locally, or in a store that all gateways share.
  */
 import {
   copyPlain,

@@ -1,6 +1,6 @@
 /**
- * The control plane of a service mesh. It carries no request. It lists the instances whose sidecars report, gives them
- * routes, policies, a rule file and certificates, and judges a canary.
+ * The control plane of a service mesh; no request passes through it. It tracks the instances whose sidecars report,
+ * distributes routes, policies, a rule file and certificates to them, and evaluates canaries.
  */
 import { counter, defineNode, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { Asked, NodeAction, Received, Timer } from '../../../kernel/index';

@@ -1,4 +1,6 @@
-/** An opened order desk says what it does with an order. It lends a detail to the service that does without a queue. */
+/**
+ * The detail view of an order desk: what it does with an order. It also provides one for the service that has no queue.
+ */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import type { LogList } from '../../serving/details/log';

@@ -1,6 +1,6 @@
 /**
- * An order desk: answers an order with *202 Accepted* as soon as it is safe, in the queue or in its own outbox. Workers
- * report how each order has ended, and clients ask for that status.
+ * An order desk: responds to an order with *202 Accepted* once it is stored, in the queue or in the desk's outbox.
+ * Workers report the result of each order, and clients poll for that status.
  */
 import { counter, defineNode, gauge, histogram, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Asked, CallEnd, NodeSummary, Received, Work } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of clients with orders: the phone of one customer, and the way of that customer's order. */
+/** The detail view of clients with orders: the phone of one customer, and the way of that customer's order. */
 import { US_PER_S } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';

@@ -1,6 +1,6 @@
 /**
- * Clients that send orders and keep two clocks: until an order is answered, and until it is done. After *202 Accepted*
- * they ask for its status until it has ended. Any other good answer ends the order, so both clocks stop at once.
+ * Clients that send orders and measure two latencies: until the response, and until the order is done. After *202
+ * Accepted* they poll for the status until the order ends. Any other successful response ends the order at once.
  */
 import { defineNode, isGood, US_PER_MS, US_PER_S, type Ended, type Timer } from '../../../kernel/index';
 import type { RequestBody } from '../../serving/messages';

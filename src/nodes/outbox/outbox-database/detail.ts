@@ -1,5 +1,5 @@
 /**
- * The detail of a database with an outbox: some orders, and below each its event. It lends the same columns to the
+ * The detail view of a database with an outbox: some orders, and below each its event. It lends the same columns to the
  * broker and to the consumer, and a customer's phone to the ledger.
  */
 import type { Arrow } from '../../serving/details/arrows';

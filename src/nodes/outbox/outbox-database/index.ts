@@ -1,6 +1,6 @@
 /**
- * A database with an outbox: commits a change and its event in one transaction. Relays query the table, which costs
- * time, or follow the log, which informs them itself. Committed data survive a crash; other data leave no trace.
+ * A database with a transactional outbox: commits a change and its event in one transaction. Relays either poll the
+ * table, which costs query time, or tail the log, which notifies them. Only committed data survive a crash.
  */
 import { counter, defineNode, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary, Received, Work } from '../../../kernel/index';

@@ -1,6 +1,6 @@
 /**
- * A service that stores a change and publishes its event. It writes both to its database in one transaction. Or it
- * writes to the database and the broker separately, in a selectable order, and may crash in between.
+ * A service that stores a change and publishes its event. It writes both to its database in one transaction (outbox),
+ * or does a dual write to database and broker, in a configurable order, and may crash in between.
  */
 import { counter, defineNode, gauge, isGood } from '../../../kernel/index';
 import type { CallEnd, Context, NodeSummary, Message, Work } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of a relay: its three steps for the event that is followed. */
+/** The detail view of a relay: its three steps for the event that is followed. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { RELAY } from '../kinds';

@@ -1,6 +1,6 @@
 /**
- * A relay: reads events from an outbox, publishes them to a broker, and marks those as done that the broker has
- * acknowledged. It stores nothing. After a crash it reads all other events again, so some are published twice.
+ * An outbox relay: reads events from an outbox, publishes them to a broker, and marks the acknowledged ones as done. It
+ * stores nothing. After a crash it reads all unmarked events again, so some are published twice.
  */
 import { counter, defineNode, gauge, histogram, ignore, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Ended, NodeSummary, Timer } from '../../../kernel/index';

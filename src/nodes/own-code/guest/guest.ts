@@ -1,5 +1,6 @@
 /**
- * A guest runs the code of one node. It is a function of its image and of the lines that it has got since.
+ * A *guest* is the QuickJS sandbox that runs a learner's code for one node. Its state is a function of its *image* (a
+ * snapshot of its heap) and of the input lines that it has received since.
  *
  * Memory of WebAssembly cannot shrink, and an image fits only a memory of its own size. So the heap has its whole size
  * from the start, and an image holds the part in use. Any guest can then take any image, and a memory that has grown is

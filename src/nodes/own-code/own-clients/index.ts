@@ -1,4 +1,7 @@
-/** The clients of an exercise. They ask random nodes for 7 s, and every node at 10 s and each 5 s after that. */
+/**
+ * The clients of a coding exercise. They send requests to random nodes for 7 s, then to every node at 10 s and every 5
+ * s after that.
+ */
 import {
   appendToLog,
   choice,

@@ -1,4 +1,4 @@
-/** A node that runs a learner's code, in a guest of its own. */
+/** A node that runs a learner's code in its own QuickJS sandbox (the *guest*). */
 import {
   counter,
   defineNode,

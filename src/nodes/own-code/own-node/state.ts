@@ -23,7 +23,7 @@ export type OwnTimer = Shared & { readonly id: number; readonly ms: number; read
 export const TO_ITSELF = 'to itself';
 
 export type OwnState = {
-  /** All that its guest has been told since its start. */
+  /** All input that its guest has received since its start. */
   past: Past;
   /** The pending timers, by the guest's numbers. */
   timers: Map<number, EventHandle>;

@@ -36,7 +36,7 @@ function listed(words: readonly string[], and = ' and '): string {
 
 type Sending = Effect & { does: 'send' };
 
-/** Messages of one type from one line. Their fields are told when all have the same. */
+/** Messages of one type from one line. Their fields are narrated when all have the same. */
 function sendWords(all: readonly Sending[]): string {
   const bodies = all.map(({ body }) => bodyOf(`{"body":${body}}`));
   const what = quoted(new Set(bodies.map(quoted)).size === 1 ? bodies[0] : { type: all[0].type });
@@ -82,7 +82,7 @@ function actionsOf(effects: readonly Effect[]): string[] {
   );
 }
 
-/** `done` are the effects that were carried out. Timers are told only where nothing else happens. */
+/** `done` are the effects that were carried out. Timers are narrated only where nothing else happens. */
 export const sayEvent: Wording<{ came: Came; done: readonly Effect[]; hasStopped: boolean }> = (
   { came, done, hasStopped },
   me,

@@ -1,3 +1,4 @@
+/** The workloads of the coding exercises, by name. */
 import type { WorkloadName } from '../rules';
 import { broadcast } from './broadcast';
 import { counter } from './counter';

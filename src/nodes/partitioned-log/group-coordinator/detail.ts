@@ -1,4 +1,4 @@
-/** The detail of a coordinator: the records of one partition that count as done. */
+/** The detail view of a coordinator: the records of one partition that count as done. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, noteOver, type LogRow } from '../../serving/details/log';
 import { GROUP_COORDINATOR } from '../kinds';

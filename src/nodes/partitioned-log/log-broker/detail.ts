@@ -1,4 +1,4 @@
-/** The detail of brokers: some records of the partition that is followed. */
+/** The detail view of brokers: some records of the partition that is followed. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogRows } from '../../serving/details/log';
 import { LOG_BROKER } from '../kinds';

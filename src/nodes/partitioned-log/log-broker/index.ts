@@ -1,6 +1,6 @@
 /**
- * A broker of a partitioned log. It keeps copies of topic partitions on its disk and leads some of them. For the
- * others it follows the leader, which it asks for the next records.
+ * A broker of a partitioned log. It keeps replicas of topic partitions on disk, and is the leader of some. For the
+ * others it is a follower, and fetches new records from the leader.
  */
 import { defineNode, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Ended, Received, ReceivedNote } from '../../../kernel/index';

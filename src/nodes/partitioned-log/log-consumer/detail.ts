@@ -1,4 +1,6 @@
-/** The detail of consumers: the records of one partition that its reader has handled, and those of the next reader. */
+/**
+ * The detail view of consumers: the records of one partition that its reader has handled, and those of the next reader.
+ */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { noteOver, type LogRow } from '../../serving/details/log';
 import { counted } from '../../serving/phrases';

@@ -1,4 +1,4 @@
-/** The detail of the results: the phone of the customer whose order is one record. */
+/** The detail view of the results: the phone of the customer whose order is one record. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { RESULTS } from '../kinds';

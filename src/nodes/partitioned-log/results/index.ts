@@ -1,6 +1,6 @@
 /**
- * Results: the place where the work of a consumer group takes effect. It identifies each record by its number. So it
- * can distinguish new, repeated and misplaced records.
+ * The sink in which the work of a consumer group takes effect. It identifies each record by its number, so it can
+ * distinguish new, duplicate and out-of-order records.
  */
 import { counter, defineNode, histogram, real, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary, Picture, Received, Work } from '../../../kernel/index';

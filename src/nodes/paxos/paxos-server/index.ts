@@ -1,5 +1,5 @@
 /**
- * A server of a Multi-Paxos cluster. It answers the same clients as a Raft server. The protocol itself is in
+ * A server of a Multi-Paxos cluster. It serves the same clients as a Raft server. The protocol itself is in
  * `patterns/paxos`.
  */
 import { counter, defineNode, gauge, NO_EVENT } from '../../../kernel/index';

@@ -14,7 +14,7 @@ export type PaxosNodeState = PaxosServer &
     disk: Disk<Effect>;
     sinceUs: number;
     lastChange: StateChange | null;
-    /** What it did in its last event, for promises. */
+    /** What it did in its last event, for invariants. */
     news: News[];
     /** The first value that it had to take over in its last ballot. */
     takenOver: Vote | null;

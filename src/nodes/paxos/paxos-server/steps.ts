@@ -1,6 +1,6 @@
 /**
- * One event of a server in words. What concerns a ballot is always told. What concerns one slot belongs to the case of
- * that slot, since several are open at once.
+ * One event of a server in words. What concerns a ballot is always narrated. What concerns one slot belongs to the case
+ * of that slot, since several are open at once.
  */
 import { diskOf, type SeenNode, type ProtocolStep, type Wording } from '../../../kernel/index';
 import { isSame, quorumOf } from '../../../patterns/paxos/index';

@@ -1,4 +1,4 @@
-/** Runs in which the promises of this module break. */
+/** Runs in which the invariants of this module break. */
 import type { Breaks } from '../../testing/breaks';
 
 export const breaks: Breaks = {

@@ -1,4 +1,4 @@
-/** The detail of an account ledger: the charges of the followed order, and some of other orders. */
+/** The detail view of an account ledger: the charges of the followed order, and some of other orders. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/details/log';
 import { euros } from '../../serving/phrases';

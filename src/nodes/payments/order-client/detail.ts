@@ -1,4 +1,4 @@
-/** The detail of paying clients: the statement of one customer, and that customer's messages. */
+/** The detail view of paying clients: the statement of one customer, and that customer's messages. */
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';

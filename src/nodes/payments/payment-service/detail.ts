@@ -1,4 +1,6 @@
-/** The detail of a payment service: its idempotency keys, and what it decided about the payment that is followed. */
+/**
+ * The detail view of a payment service: its idempotency keys, and what it decided about the payment that is followed.
+ */
 import { diskOf } from '../../../kernel/index';
 import type { KeyStore } from '../../../patterns/idempotency/index';
 import type { Arrow } from '../../serving/details/arrows';

@@ -1,6 +1,6 @@
 /**
- * A payment service: checks a payment, asks the ledger to charge it, and answers the client. It recognises a repeated
- * payment by its idempotency key. The place of that key decides what a lost answer or a crash can cause.
+ * A payment service: validates a payment, asks the ledger to charge it, and responds to the client. It detects
+ * duplicates by their idempotency key. Where that key is stored decides what a lost response or a crash can cause.
  */
 import { counter, defineNode, gauge, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type {

@@ -1,4 +1,7 @@
-/** A client of a PBFT cluster. It asks the primary, after a timeout everybody, and believes f + 1 equal replies. */
+/**
+ * A client of a PBFT cluster. It sends a request to the primary, after a timeout to all replicas, and accepts a result
+ * once it has f + 1 matching replies.
+ */
 import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type { Context, NodeSummary, Picture, Received, Status, Timer } from '../../../kernel/index';
 import { countReply, primaryOf, repliesNeeded, type Reply, type Request } from '../../../patterns/pbft/index';

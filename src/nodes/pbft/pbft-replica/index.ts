@@ -1,4 +1,4 @@
-/** A replica of a PBFT cluster, which keeps a sum. The protocol itself is in `patterns/pbft`. */
+/** A replica of a PBFT cluster whose replicated state is a sum. The protocol itself is in `patterns/pbft`. */
 import { counter, defineNode, gauge, NO_EVENT } from '../../../kernel/index';
 import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
 import { createReplica, emptyDisk, type Durable, type TimerName } from '../../../patterns/pbft/index';

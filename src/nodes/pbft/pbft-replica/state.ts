@@ -6,7 +6,7 @@ import type { params } from './params';
 
 export type ReplicaContext = Context<typeof params, PbftMessages>;
 
-/** The last step of a machine, and since when it is in its mode. */
+/** The last step of a machine, and since when it is in its state. */
 export type Stepped = { sinceUs: number; last: StateChange | null };
 
 export type ReplicaState = Replica & {

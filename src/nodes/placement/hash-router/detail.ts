@@ -1,4 +1,4 @@
-/** The detail of a hash router: the keys of each node, and those of them that the last change has moved there. */
+/** The detail view of a hash router: the keys of each node, and those of them that the last change has moved there. */
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { CardDetail } from '../../serving/details/widgets';
 import { NO_NUMBER } from '../../serving/details/notes';

@@ -1,4 +1,6 @@
-/** The detail of a broker: the last messages of its topic, and those that it keeps for subscribers who are away. */
+/**
+ * The detail view of a broker: the last messages of its topic, and those that it keeps for subscribers who are away.
+ */
 import { diskOf } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';

@@ -1,6 +1,6 @@
 /**
- * A broker of publish and subscribe pushes a copy of each message to every subscription whose filter matches. A push is
- * a call, and its answer is the acknowledgement.
+ * A publish-subscribe broker: pushes a copy of each message to every subscription whose filter matches. A push is a
+ * call, and its response is the acknowledgement.
  */
 import { defineNode, isClosed, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Asked, CallEnd, Context, NodeSummary, Message, Received } from '../../../kernel/index';

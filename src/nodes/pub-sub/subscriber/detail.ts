@@ -1,4 +1,4 @@
-/** The detail of a subscriber: the copies that it has got, waits for, or has lost. */
+/** The detail view of a subscriber: the copies that it has got, waits for, or has lost. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { keptAround, NO_NUMBER, noteOver, type LogRows } from '../../serving/details/log';
 import { COLUMNS, copiesFor } from '../copies-seen';

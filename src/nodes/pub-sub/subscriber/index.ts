@@ -1,6 +1,6 @@
 /**
- * A subscriber: connects to its broker, takes the messages it is pushed one after the other, and sees by their numbers
- * whether one is missing.
+ * A subscriber: connects to its broker, processes pushed messages one at a time, and detects gaps by their sequence
+ * numbers.
  */
 import { counter, defineNode, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Received } from '../../../kernel/index';

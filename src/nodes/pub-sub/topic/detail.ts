@@ -1,4 +1,4 @@
-/** The detail of a topic. It keeps nothing, so it only says what it does. */
+/** The detail view of a topic. It keeps nothing, so it only says what it does. */
 import { kindName } from '../../../kernel/index';
 import { defineDetail } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';

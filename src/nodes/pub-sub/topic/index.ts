@@ -1,4 +1,4 @@
-/** A topic: passes every message it gets on to all members of a group that are there. It keeps nothing. */
+/** A topic: fans each message out to all current members of a group. It stores nothing. */
 import { counter, defineNode, ref, type Context } from '../../../kernel/index';
 
 const topicParams = {

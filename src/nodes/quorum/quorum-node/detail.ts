@@ -1,4 +1,6 @@
-/** The detail of a node of a quorum store: its copy of a key, in the quorums of one write and of the read after it. */
+/**
+ * The detail view of a node of a quorum store: its copy of a key, in the quorums of one write and of the read after it.
+ */
 import { stateOf } from '../../../kernel/index';
 import { neededFor } from '../../../patterns/quorum/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';

@@ -1,4 +1,4 @@
-/** The detail of the clients of a store: the phone of one who reads a key. */
+/** The detail view of the clients of a store: the phone of one who reads a key. */
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';

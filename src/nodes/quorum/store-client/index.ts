@@ -1,6 +1,6 @@
 /**
- * A client of a store with several sessions. Each session thinks, sends a request to a node of the store, and
- * continues. All operations are recorded as a history for the invariants about clients. Requests are never repeated,
+ * A client of a store, with several sessions. Each session waits for a think time, sends a request to a node of the
+ * store, and continues. All operations are recorded as a history, which invariants check. Requests are never retried,
  * because a write that is sent twice could take effect twice.
  */
 import { counter, defineNode, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';

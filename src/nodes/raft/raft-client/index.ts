@@ -1,6 +1,6 @@
 /**
- * A client of any cluster with a leader. Each of its sessions thinks, sends a command, and repeats it until a
- * leader answers. All operations are recorded as a history for the invariants about clients.
+ * A client of any cluster with a leader. Each of its sessions waits for a think time, sends a command, and retries
+ * until a leader responds. All operations are recorded as a history, which invariants check.
  */
 import { counter, defineNode, isClosed, US_PER_MS } from '../../../kernel/index';
 import type { Ended, NodeSummary, Picture, Plain } from '../../../kernel/index';

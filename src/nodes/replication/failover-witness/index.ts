@@ -1,6 +1,6 @@
 /**
- * A witness: names the primary of a group of replicas, for as long as a lease runs. When it runs out, another is chosen:
- * the replica whose log reaches furthest.
+ * A failover witness: grants a lease to the primary of a group of replicas. When the lease expires, it promotes the
+ * replica with the most advanced log.
  */
 import { defineNode, isAnswered, isGood, isUnanswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type {

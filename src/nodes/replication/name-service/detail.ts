@@ -1,4 +1,4 @@
-/** The detail of a name service: its health checks of each region over time, and how fast it can move users. */
+/** The detail view of a name service: its health checks of each region over time, and how fast it can move users. */
 import { US_PER_MS } from '../../../kernel/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/log';

@@ -1,6 +1,6 @@
 /**
- * A name service with health checks. It tells users their region. When the leader fails its checks, it asks for a
- * failover, and names the new leader as soon as that takes writes.
+ * A name service with health checks, which resolves users to a region. When the leading region fails its checks, it
+ * requests a failover, and points to the new leader once that accepts writes.
  */
 import { counter, defineNode, int, isAnswered, ref, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Received } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of users: for each region a field, with a dot for each user who has its address. */
+/** The detail view of users: for each region a field, with a dot for each user who has its address. */
 import { stateOf, US_PER_MS } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';

@@ -1,4 +1,4 @@
-/** Users who ask a name service for their region, and keep the answer for its time to live. They send in turn. */
+/** Users who resolve their region through a name service, and cache the result for its TTL. They take turns to send. */
 import {
   counter,
   defineNode,

@@ -1,4 +1,4 @@
-/** The detail of a region: its servers, and after a crash the writes that it had not copied. */
+/** The detail view of a region: its servers, and after a crash the writes that it had not copied. */
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';
 import type { Crowd, CrowdPart } from '../../serving/details/crowd';
 import type { LogEntry, LogList } from '../../serving/details/log';

@@ -1,6 +1,6 @@
 /**
- * A region as one node: servers, a replica of the database, and backups. The region whose replica is the primary leads.
- * Where all regions take writes, each is the primary of its own database, and `writing.ts` joins them.
+ * A whole region as one node: servers, a database replica, and backups. The region whose replica is the primary is the
+ * leader. If all regions accept writes, each is the primary of its own database, and `writing.ts` merges the writes.
  */
 import { defineNode, isAnswered, isGood, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import { dropCancelled } from '../../serving/dropping';

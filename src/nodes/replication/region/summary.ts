@@ -1,4 +1,4 @@
-/** The card of a region, its metrics, and its words for the line. */
+/** The card of a region, its metrics, and its words for the narration. */
 import { counter, gauge, NO_EVENT, stateOf } from '../../../kernel/index';
 import type { Absence, NodeSummary, KindNarration } from '../../../kernel/index';
 import type { Role } from '../../../patterns/replication/index';

@@ -1,4 +1,4 @@
-/** The detail of a router: the phone of one user who has saved something, and what the primary has of it. */
+/** The detail view of a router: the phone of one user who has saved something, and what the primary has of it. */
 import type { Entry } from '../../../patterns/replication/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';

@@ -1,6 +1,6 @@
 /**
- * The part of an application that knows its databases: writes go to the primary, reads to replicas. Each answer names
- * the primary. A read is sent again when it fails. A write is sent again only when it was refused.
+ * The read/write splitting of an application: writes go to the primary, reads to replicas. Each response names the
+ * primary. A read is retried on any failure, a write only when it was rejected.
  */
 import {
   counter,

@@ -1,4 +1,4 @@
-/** The detail of a replica: its log, in the same columns as those of its group. */
+/** The detail view of a replica: its log, in the same columns as those of its group. */
 import { US_PER_MS } from '../../../kernel/index';
 import { lastIndex, type Entry } from '../../../patterns/replication/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';

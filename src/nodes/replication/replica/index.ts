@@ -1,6 +1,6 @@
 /**
- * A replica of a database. The primary takes writes and sends its log. The others copy the log and answer reads.
- * A witness appoints the primary, and gives it a lease.
+ * A database replica. The primary accepts writes and ships its log; the others replicate the log and serve reads. A
+ * witness appoints the primary, and grants it a lease.
  */
 import { defineNode } from '../../../kernel/index';
 import { dropCancelled } from '../../serving/dropping';

@@ -175,7 +175,7 @@ describe('whatever fails', PATIENT, () => {
     }).flat();
   }
 
-  /** Runs in which each promise broke, and those in which writes did not come back. */
+  /** Runs in which each invariant broke, and those in which writes did not come back. */
   function tryOut(
     runs: number,
     witness: GroupParts['witness'],

@@ -1,7 +1,7 @@
 /**
- * Updaters: clients that all change the same row. Each reads the row, adds one, and writes it back on the condition
- * that the row has not changed. After a refusal it waits for its backoff and reads again. The updaters run in rounds,
- * as in the contest of Marc Brooker, *Exponential Backoff And Jitter* (AWS Architecture Blog, 2015).
+ * Clients that contend for one row with optimistic concurrency control. Each reads the row, increments it, and writes
+ * it back if the row has not changed. After a conflict it backs off and reads again. The updaters run in rounds, as in
+ * the simulation in Marc Brooker, *Exponential Backoff And Jitter* (AWS Architecture Blog, 2015).
  */
 import { counter, defineNode, gauge, histogram, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary } from '../../../kernel/index';

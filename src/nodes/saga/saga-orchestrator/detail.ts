@@ -1,4 +1,4 @@
-/** The detail of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
+/** The detail view of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
 import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';

@@ -156,7 +156,7 @@ function showChange(
   state.lastChange = ctx.changeState(change, 'saga');
 }
 
-/** Tells whether a mode belongs to the normal course, which is not worth a mark. */
+/** Tells whether a state belongs to the normal course, which is not worth a mark. */
 function isPlain(mode: string): boolean {
   return mode === 'forward' || mode === 'committed' || mode === 'done';
 }

@@ -85,11 +85,13 @@ function asking({ params, state, saga }: Turn, again = ''): string {
 
 interface Entered extends Turn {
   entry: SagaEntry;
-  /** The mode before the entry; null for the first one. */
+  /** The state before the entry; null for the first one. */
   from: string | null;
 }
 
-/** An entry has taken effect. It is a step when the saga changes its course, or when no step has told the answer. */
+/**
+ * An entry has taken effect. It is a step when the saga changes its course, or when no step has narrated the response.
+ */
 export const sayEntered: Wording<Entered> = (turn, me) => {
   const { saga, params, entry } = turn;
   const isAssumed = entry.event === 'undone' && params.fireAndForget;

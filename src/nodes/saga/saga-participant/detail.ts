@@ -1,4 +1,4 @@
-/** The detail of a participant: what it holds for one order, and what has become of that. */
+/** The detail view of a participant: what it holds for one order, and what has become of that. */
 import { ORDER_SAGA } from '../../../patterns/saga/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER, type LogRows, type LogStep } from '../../serving/details/log';

@@ -1,6 +1,6 @@
 /**
- * A participant of sagas with accounts for orders, money, goods or parcels. It does and undoes its steps on request
- * of an orchestrator (commands), or after another participant has done or undone its own step (events).
+ * A saga participant that holds orders, money, stock or parcels. It executes and compensates its steps on the commands
+ * of an orchestrator, or in reaction to the events of other participants (choreography).
  */
 import { defineNode, murmur3, type Asked, type NodeId, type Received } from '../../../kernel/index';
 import {

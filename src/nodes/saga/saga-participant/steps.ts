@@ -57,7 +57,7 @@ interface Booked extends Performed {
   told: SagaReport;
   /** The state of the order here before the step; undefined for none. */
   before: HoldingState | undefined;
-  /** It was refused by chance, and not for lack of money or goods. */
+  /** It was rejected at random, and not for lack of money or goods. */
   refuses: boolean;
   /** Who gets the answer; null for an order without an orchestrator. */
   orchestrator: NodeId | null;

@@ -1,4 +1,4 @@
-/** Checks several promises in the same run. Tests compare a fast promise with a slower, more thorough one. */
+/** Checks several invariants in the same run. Tests compare a fast invariant with a slower, more thorough one. */
 import { waitingFor, type AnyInvariant } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';

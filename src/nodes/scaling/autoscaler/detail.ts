@@ -1,4 +1,7 @@
-/** The detail of an autoscaler: what it measures. It lends pictures to its group, to the clients and the network of that, and to its provisioning service. */
+/**
+ * The detail view of an autoscaler: what it measures. It lends pictures to its group, to the clients and the network of
+ * that, and to its provisioning service.
+ */
 import { stateOf, type SeenNode } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Lent, type Seen, type Watched } from '../../serving/details/contract';

@@ -1,7 +1,7 @@
 /**
- * An autoscaler: looks at the backlog of a queue or at how busy the servers behind a balancer are, brings nodes in
- * when there is much to do, and takes one out when there is little. One that goes is given nothing more, and finishes
- * what it has.
+ * An autoscaler: watches the backlog of a queue or the utilisation of the servers behind a load balancer. It adds nodes
+ * under high load, and removes one under low load. A node is drained first: it gets no new work, and finishes what it
+ * has.
  */
 import { counter, defineNode, gauge, ignore, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Timer } from '../../../kernel/index';
@@ -32,7 +32,7 @@ export type ScalerState = {
   /** By utilisation: the last looks, and their mean. */
   looks: Look[];
   utilisation: number;
-  /** Without a balancer: what each member has told. */
+  /** Without a balancer: what each member has reported. */
   watched: Map<string, Member>;
   wanted: number;
   /** By utilisation: the number of servers that get requests. */

@@ -1,7 +1,6 @@
 /**
- * A batch job: cuts one large piece of work into as many parts as there are servers, waits for all of them, lets the
- * servers exchange results, and says how many times as fast it was as on one server. It may run on two systems at
- * once, to compare them.
+ * A batch job: splits its work into one part per server, waits for all parts, lets the servers exchange results, and
+ * reports the speed-up over a single server. It may run on two systems at once, to compare them.
  */
 import {
   counter,

@@ -1,6 +1,6 @@
 /**
- * A cost meter: what two groups of machines cost, by the hour. A machine is paid for as long as it is there, whether
- * it works, idles or lies crashed.
+ * A cost meter: reports the hourly cost of two groups of machines. A machine is billed for as long as it exists,
+ * whether it is busy, idle or crashed.
  */
 import { defineNode, gauge, ignore, real, ref, type Context, type NodeSummary } from '../../../kernel/index';
 

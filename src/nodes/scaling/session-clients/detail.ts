@@ -1,4 +1,4 @@
-/** The detail of clients with sessions: the phone of one user, with the last pages and who has served them. */
+/** The detail view of clients with sessions: the phone of one user, with the last pages and who has served them. */
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen, ScreenItem } from '../../serving/details/screen';
 import { counted } from '../../serving/phrases';

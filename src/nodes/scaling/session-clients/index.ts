@@ -1,7 +1,6 @@
 /**
- * Clients with sessions: each logs in with its first good answer and says with every later request that it has a
- * session. They may send every request to two systems, so that both bear the same traffic; each has sessions and
- * figures of its own.
+ * Clients with sessions: each is logged in by its first successful response, and claims that session in every later
+ * request. They may mirror every request to two systems, each with its own sessions and metrics.
  */
 import {
   counter,

@@ -1,4 +1,4 @@
-/** The detail of a server with sessions: the logins that it has, and its workers. */
+/** The detail view of a server with sessions: the logins that it has, and its workers. */
 import { kindName } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineDetail, type Seen } from '../../serving/details/contract';

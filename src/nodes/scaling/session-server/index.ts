@@ -1,7 +1,7 @@
 /**
- * A server with sessions recognises its clients at each request. The sessions are in the memory of the server, or in a
- * store that all servers ask; with a store, each server can serve each client. The server also does parts of batch
- * jobs, which need no session. A faster server does the same work in less time.
+ * A server that looks up the client's session for each request. Sessions are in its own memory, or in a shared store,
+ * with which any server can serve any client. It also runs parts of batch jobs, which need no session. A faster server
+ * does the same work in less time.
  */
 import { defineNode, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Context, NodeSummary, Probe, Work } from '../../../kernel/index';

@@ -1,6 +1,6 @@
 /**
- * The job store: the jobs with their schedules, and the notes of launches, all on its disk. It takes notes only from
- * the scheduler with the highest token.
+ * The job store: keeps the jobs, their schedules and the records of their launches on disk. It accepts launch records
+ * only from the scheduler with the highest fencing token.
  */
 import { choice, counter, defineNode, failEverything, int, onOff } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary } from '../../../kernel/index';

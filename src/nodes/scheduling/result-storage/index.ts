@@ -1,4 +1,4 @@
-/** The storage in which runs take effect. Every other request is a read of the newest result. */
+/** The storage to which scheduled jobs write their results. Any other request reads the newest result. */
 import { counter, defineNode, gauge, histogram, onOff, US_PER_S } from '../../../kernel/index';
 import type { Context, NodeSummary, Received } from '../../../kernel/index';
 import { admitRead, takeWrite } from '../../../patterns/lease/index';

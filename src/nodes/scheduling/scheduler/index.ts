@@ -1,6 +1,6 @@
 /**
  * One of several schedulers that compete for a lease. The leader reads the job store, and launches the jobs that are
- * due. A second of its clock is a minute of the schedule.
+ * due. One simulated second stands for one minute of the schedule.
  */
 import { counter, defineNode, ignore, isAnswered, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Ended, NodeSummary, Timer } from '../../../kernel/index';

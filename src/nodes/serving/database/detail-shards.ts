@@ -7,7 +7,7 @@ import { sentOf } from '../details/sent';
 import type { Slot } from '../details/slots';
 import { DATABASE } from '../kinds';
 
-/** A queue of this length is more than chance. */
+/** A queue of this length is more than noise. */
 const LONG = 3;
 
 function slotOf(node: SeenNode, nowUs: number): Slot {

@@ -1,4 +1,4 @@
-/** The detail of a database: the keys of the queries that it works on, and the values that it has. */
+/** The detail view of a database: the keys of the queries that it works on, and the values that it has. */
 import { diskOf, US_PER_MS, US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
 import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';

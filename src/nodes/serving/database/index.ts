@@ -1,7 +1,7 @@
 /**
- * A database: a durable table with workers and a queue. A write takes effect at one moment, which is its version. A
- * batch brings the versions of its writes. A conditional write takes effect only if the version that its writer has
- * read is still the newest. A crash loses waiting requests, but no written data.
+ * A database: a durable table with workers and a queue. A write takes effect at one instant, which serves as its
+ * version; a batch supplies the versions of its writes. A conditional write succeeds only if the version that its
+ * writer has read is still the newest. A crash loses queued requests, but no written data.
  */
 import {
   appendToLog,

@@ -1,87 +1,102 @@
 /**
- * How a kind shows its detail: in the file `detail.ts` of its folder, which is loaded when a card of the kind is opened.
- * These functions change nothing and draw no random number, so a moment looks the same however the run came there.
+ * The interface for the detail view of a node kind: what its card in the diagram shows when it is expanded. A kind
+ * declares it in the file `detail.ts` of its folder, which is loaded when such a card is first expanded.
+ *
+ * These functions must have no side effects and draw no random numbers, so that a point in time looks the same whether
+ * it was reached by playing, stepping or rewinding.
  */
 import type { Finding, KindName, Message, SeenNode, SeenWorld, TraceEntry } from '../../../kernel/index';
 import type { Arrow } from './arrows';
 import type { CardDetail, Widget, Item, Wire } from './widgets';
 
-/** The words that a lab gives to the numbers of the engine. */
+/** The display names that a lab gives to keys, clients and values, which are numbers in the simulation. */
 export type Names = {
-  /** By their number. Those beyond the list keep their number. */
+  /** Indexed by the key's number. Keys beyond the end of the list are shown as numbers. */
   keys?: readonly string[];
   clients?: readonly string[];
-  /** By version, repeating. */
+  /** Names for the successive versions of a value. The list wraps around. */
   values?: readonly string[];
-  /** Other words, by names that a kind chooses. */
+  /** Other labels, under names that the kind defines. */
   words?: Readonly<Record<string, string>>;
 };
 
-/** What an observer sees of a node, whether it runs or not. */
+/** What a detail view can read about a node and the run, whether the node is up or down. */
 export interface Watched<P = unknown> {
   node: SeenNode;
-  /** The nodes that the card stands for: its own, or the members of a group that is one card. */
+  /** The nodes that the card represents: one node, or all members of a collapsed group. */
   members: readonly SeenNode[];
-  /** The node or the members of the group with this name. */
+  /** Looks up a node, or the members of a group, by name. */
   named: (name: string) => readonly SeenNode[];
   params: P;
   world: SeenWorld;
   nowUs: number;
-  /** The simulated time that passes in a real second at the lab's pace. Windows and samples are measured in it. */
+  /** The simulated microseconds in one wall-clock second at the lab's pace. Use it to size windows and samples. */
   secondUs: number;
-  /** The simulated seconds over which `rate` and `mean` are read. */
+  /** The window of `rate` and `mean`, in simulated seconds. */
   steadySec: number;
-  /** The time of the last input up to now, or null. It is the same in a break and its fix, so it can choose a case. */
+  /**
+   * The time of the latest input, such as a fault, or null. It is the same in a lesson's runs with and without the fix,
+   * so use it to choose the example that both follow.
+   */
   troubleUs: number | null;
   names: Names;
-  /** The names of the parts that the card shows. While the first two are being looked for, it is empty. */
+  /** The names of the parts that the card shows. Empty while the default parts are still being chosen. */
   shows: readonly string[];
-  /** The request that *Why?* replays. A card that follows one case follows this one. */
+  /** The id of the request that *Why?* is replaying. A card that follows one request should follow this one. */
   asked?: number;
-  /** The failure of the run, also for somebody who has gone back from it. */
+  /** The failure that an invariant has found in this run. It stays set when the user rewinds to before it. */
   finding?: Finding | null;
-  /** The entries of the last few thousand events of all nodes, the oldest first. */
+  /** The trace entries of the last few thousand events, of all nodes, oldest first. */
   recent: () => readonly TraceEntry[];
-  /** The count of a metric of its nodes, or else of the run, in the last microseconds. */
+  /**
+   * The increase of a counter in the last `overUs` microseconds, summed over the card's nodes. If they have no metric
+   * of that name, it is taken as the full name of a metric of the run.
+   */
   count: (metric: string, overUs: number) => number;
-  /** The same for each simulated second, over a time that gives a steady number. */
+  /** The rate of such a counter per simulated second, over the last `steadySec`. */
   rate: (metric: string) => number;
-  /** The mean of a gauge or a histogram over that time. */
+  /** The mean of a gauge or histogram over the last `steadySec`. */
   mean: (metric: string) => number;
 }
 
-/** What an observer sees of a node that runs. */
+/** The same for a node that is up, with its in-memory state. */
 export interface Seen<S = unknown, P = unknown> extends Watched<P> {
   state: Readonly<S>;
 }
 
-/** A detail for a card of another kind, with the messages of the case that it follows. */
+/** A detail view that one kind provides for the card of another, with the messages of the example that it follows. */
 export type Lent = CardDetail & { arrows?: readonly Arrow[] };
 
-/** Null when it does not apply with these parameters. */
+/** One named part of a detail view. Returns its widgets, or null if it does not apply with the node's parameters. */
 type Part<T> = (seen: T) => Widget | readonly Widget[] | null;
 
 export interface KindDetail<S = unknown, P = unknown> {
   kind: KindName<S>;
-  /** The words at the top of the card. Without a number, the card has that of its summary. */
+  /** The header of the card. If it has no number (`said`), the card shows the headline of the node's summary. */
   head?: (seen: Seen<S, P>) => Omit<CardDetail, 'widgets'>;
-  /** By name. A card shows those that its lab names, or else the first two that apply. */
+  /** The parts, by name. A card shows those that its lab lists in `shows`, or else the first two that apply. */
   parts?: Readonly<Record<string, Part<Seen<S, P>>>>;
-  /** Parts that are shown also while the node is down: its disk, or what the observer knows. */
+  /** Parts that are also shown while the node is down, because they read only its disk or the rest of the run. */
   lasting?: Readonly<Record<string, Part<Watched<P>>>>;
-  /** Whole details for the cards of other kinds, which see too little themselves. A lab names one as `kind:name`. */
+  /**
+   * Complete detail views for the cards of other kinds, which lack the data themselves. A lab selects one as
+   * `kind:name`.
+   */
   lends?: Readonly<Record<string, (seen: Watched) => Lent>>;
-  /** A message that the node has sent or will get, as it is shown beside its wire. Null leaves it out. */
+  /** How a message to or from this node is drawn beside its link. Null hides the message. */
   item?: (message: Message, seen: Watched<P>) => Pick<Item, 'text' | 'look' | 'who'> | null;
-  /** Changes the wires that `item` has filled: for a case that is followed, or for a number. */
+  /** Adjusts the messages that were sampled with `item`, such as to show the followed example or to add a number. */
   wires?: (sampled: readonly Wire[], seen: Watched<P>) => readonly Wire[];
-  /** The case that the card follows, with its values: `order 197 for €77`. A break and its fix follow the same. */
+  /**
+   * Describes the one example (a request, key or payment) that the card follows: `order 197 for €77`. A lesson's runs
+   * with and without the fix must follow the same one.
+   */
   follows?: (seen: Watched<P>) => string | undefined;
-  /** The messages of that case, the oldest first. */
+  /** The messages of that example, oldest first. */
   arrows?: (seen: Watched<P>) => readonly Arrow[];
 }
 
-/** Declares the detail of a kind. The result no longer carries the types of its state and parameters. */
+/** Declares the detail view of a kind. It checks the types of the state and parameters, and then erases them. */
 export function defineDetail<S, P>(detail: KindDetail<S, P>): KindDetail {
   return detail as unknown as KindDetail;
 }

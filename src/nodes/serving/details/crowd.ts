@@ -15,7 +15,7 @@ export type Crowd = {
   /** So many have room in the field. Fields of one noun share what a dot stands for. */
   size: number;
   /**
-   * `fills`: from the floor up. `spreads`: from the top down. `presses`: as near as they can to a door at the right.
+   * `fills`: from the bottom up. `spreads`: from the top down. `presses`: as near as they can to a door at the right.
    * `scattered`: here and there.
    */
   form: 'fills' | 'spreads' | 'presses' | 'scattered';

@@ -30,7 +30,7 @@ export type Screen = {
   of?: string;
   /** What is wrong with the phone: `offline`. */
   status?: string;
-  /** At most four, the oldest first. Where room is short, those that did harm and the newest stay. */
+  /** At most four, the oldest first. Where room is short, those that show damage and the newest stay. */
   items: readonly ScreenItem[];
   /** `calm` is good news. */
   verdict?: { text: string; stress: Stress };

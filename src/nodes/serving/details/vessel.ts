@@ -23,7 +23,7 @@ export type Vessel = {
   ringed?: Item['id'];
   /** The head of the card has its number. */
   isCounted?: boolean;
-  /** Each item in it is an impact. */
+  /** Each item in it counts as damage. */
   isDamage?: boolean;
   /** What callers get in place of an answer while a breaker is open: `fallback`. */
   returns?: string;

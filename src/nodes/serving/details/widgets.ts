@@ -1,4 +1,7 @@
-/** What an opened card shows, as plain data. No widget knows a kind or a lab. This file has only types. */
+/**
+ * The content of an expanded node card, as plain data: a header and widgets, which are small visualisations such as a
+ * queue or a log. Widgets are generic, and depend on no kind or lab. This file has only types.
+ */
 import type { Attempts } from './attempts';
 import type { Circle } from './circle';
 import type { Coins } from './coins';
@@ -13,9 +16,9 @@ import type { Lanes, Parts, Race, Shares } from './tries';
 import type { Values } from './values';
 import type { Vessel } from './vessel';
 
-/** Each is drawn by the folder of its name in `app/diagram/widgets`. */
+/** All widgets. Each is drawn by a folder in `app/diagram/widgets`; the file of its type says what it shows. */
 export type Widget =
-  // One in a line, in the order of the alphabet.
+  // One per line, in alphabetical order.
   | Attempts
   | Circle
   | Coins
@@ -33,48 +36,61 @@ export type Widget =
   | Values
   | Vessel;
 
-/** A request, message or item with an identity. It looks the same on a wire and in every widget. */
+/** A request, message or entry with a stable id. It looks the same on a link and in every widget. */
 export type Item = {
   id: number | string;
-  /** Its key, token or try, in at most 18 letters. */
+  /** Its label, such as a key, token or attempt number; at most 18 characters. */
   text: string;
   /**
-   * `repeat`: a retry, a hedge or a needless load. `gone`: its caller has given up. `wrong`: it does harm. `note`: it is
-   * no traffic. `dim`: it matters little.
+   * Its style:
+   * - `asks`, `answers`: a request, a response.
+   * - `refused`, `failed`: it was rejected, it failed.
+   * - `repeat`: a retry, a hedge or a redundant load.
+   * - `gone`: its caller has given up.
+   * - `wrong`: it does damage.
+   * - `note`: it is not request traffic.
+   * - `dim`: it is unimportant.
    */
   look: 'asks' | 'answers' | 'repeat' | 'gone' | 'wrong' | 'refused' | 'failed' | 'note' | 'dim';
-  /** The number of its sender among those that are told apart. It gives the colour, so `text` must name the sender. */
+  /** The index of its sender, which selects the colour. `text` must also name the sender, as colour is not enough. */
   who?: number;
 };
 
-/** `hurts`: somebody is harmed. `warns`: no reserve is left. */
+/** Severity. `calm`: healthy. `warns`: no headroom is left. `hurts`: users are affected. */
 export type Stress = 'calm' | 'warns' | 'hurts';
 
-/** A number with its words: `50`, `answers/s for nobody`. */
+/** A number with its label (`says`): `50`, `answers/s for nobody`. */
 export type LabelledValue = { value: number | string; says: string; stress?: Stress };
 
-/** The last messages that went over one way of a link, the oldest first. `isOnIt`: where wires cross, they lie on theirs. */
+/** A sample of the latest messages in one direction of a link, oldest first. */
 export type Wire = {
+  /** Draws only the last message, on the link and not beside it. Use it where links cross. */
   isOnIt?: true;
   from: string;
   to: string;
   items: readonly Item[];
+  /** A number to show at the link. */
   said?: LabelledValue;
 };
 
-/** Words along the lower edge of a card, from the longest to the shortest. `off`: the place of a defence that is not there. */
+/**
+ * A banner at the bottom of a card about a protection, such as a retry budget: it is `off`, is `on`, or `costs`
+ * something. `says` lists alternative texts, longest first; the first that fits is shown.
+ */
 export type Strip = { is: 'off' | 'on' | 'costs'; says: readonly string[] };
 
+/** Everything that an expanded card shows. */
 export type CardDetail = {
-  /** It stands before an id that says little: `lock server`. */
+  /** A noun to put before a node id that does not explain itself: `lock server`. */
   noun?: string;
   strip?: Strip;
-  /** Its role, in place of the settings. */
+  /** The node's role, such as leader. It is shown as a chip in place of `setting`. */
   chip?: string;
   /** The settings that matter, in a few words: `8 places, evicts by LRU`. */
   setting?: string;
+  /** The headline number. */
   said?: LabelledValue;
-  /** The case that the card follows. */
+  /** Describes the example that the card follows, such as one request. */
   follows?: string;
   widgets: readonly Widget[];
 };

@@ -82,7 +82,10 @@ function countWork({ nowUs }: ServiceContext, cores: Cores): void {
   cores.atUs = nowUs;
 }
 
-/** The busy time that an autoscaler is told. Between two reports the workers or the cores count, whichever were busier. */
+/**
+ * The busy time that is reported to an autoscaler. Between two reports the workers or the cores count, whichever were
+ * busier.
+ */
 export function busyUsOf(ctx: ServiceContext, cores: Cores, workerUs: number): number {
   countWork(ctx, cores);
   const { reported: last, workedUs: coreUs } = cores;

@@ -1,4 +1,4 @@
-/** The detail of a service: its workers, what they wait for, its queue, and what guards its calls. */
+/** The detail view of a service: its workers, what they wait for, its queue, and what guards its calls. */
 import { policyStateOf, US_PER_MS, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { defineDetail, type Seen, type Watched } from '../details/contract';

@@ -1,4 +1,4 @@
-/** What chance decides in an operation: its way, and its times. */
+/** The random choices of an operation: its route and its durations. */
 import { US_PER_MS, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { Time } from '../operations';

@@ -1,7 +1,7 @@
 /**
- * A service: workers with a bounded queue. It takes requests, and messages from queues and topics. Before it answers
- * it may call other nodes, use stores and send events. Each of these has its own timeout, circuit breaker, bulkhead and
- * retries, and a fallback if it is optional. Workers, cores, connections and memory are limited.
+ * A service: workers with a bounded queue. It takes requests, and messages from queues and topics. Before it responds
+ * it may call other nodes, use stores and publish events. Each dependency has its own timeout, circuit breaker,
+ * bulkhead and retries, and a fallback if it is optional. Workers, cores, connections and memory are limited.
  */
 import { defineNode, US_PER_MS } from '../../../kernel/index';
 import type { Message, Plain, Unaffected } from '../../../kernel/index';

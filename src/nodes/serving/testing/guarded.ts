@@ -49,7 +49,7 @@ const scenario: Scenario = {
   links: [{ between: ['clients', 'caller'] }, { between: ['caller', 'dependency'], latencyMs: 150 }],
 };
 
-/** A breaker that allows all calls while it is in a mode. These calls belong to that mode. */
+/** A breaker that allows all calls while it is in a state. These calls belong to that state. */
 function leaky(sound: AnyPolicyKind, mode: string): AnyPolicyKind {
   return {
     ...sound,
@@ -65,7 +65,7 @@ function leaky(sound: AnyPolicyKind, mode: string): AnyPolicyKind {
 export type GuardedRun = {
   inputs: readonly string[];
   params?: Readonly<Record<string, number | string | boolean>>;
-  /** Mode in which the breaker allows all calls. Without it the breaker is correct. */
+  /** State in which the breaker allows all calls. Without it the breaker is correct. */
   leaksWhile?: string;
 };
 

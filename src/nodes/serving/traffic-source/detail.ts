@@ -1,4 +1,4 @@
-/** The detail of clients: their requests with all tries, and the retry budget. */
+/** The detail view of clients: their requests with all tries, and the retry budget. */
 import { policyName, policyStateOf, US_PER_MS, US_PER_S, type Message } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { attemptsOf, type AttemptRow, type Attempts } from '../details/attempts';

@@ -1,6 +1,6 @@
 /**
- * Clients: the beginning and end of logical requests. In the open loop, arrivals do not depend on answers. In the
- * closed loop, a fixed number of users wait, think and send again.
+ * Clients: the load generator, where each logical request starts and ends. In an open loop, arrivals do not depend on
+ * responses. In a closed loop, a fixed number of users each wait for a response and a think time, and send again.
  */
 import {
   counter,

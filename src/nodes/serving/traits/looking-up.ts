@@ -198,7 +198,7 @@ export function inspectLookup(lookup: Lookup | null): {
   return lookup ? { list: lookup.instances, lastFetch: lookup.lastFetch } : {};
 }
 
-/** The part of a caller's copy in an impact, for `tells.explains`. */
+/** How a caller's cached list of instances contributes to failures, for `narration.explains`. */
 export function staleCopy(lookup: Lookup | null, it: string, isGone: boolean): string | null {
   if (!lookup) return null;
   if (!lookup.instances) return '{me} has no list, so it can ask nobody';

@@ -19,7 +19,7 @@ import { standbyParams } from '../standby-params';
 import { within } from './timeout';
 
 type Member = Omit<Context, 'params'> & { readonly params: ParamsOf<typeof standbyParams> };
-/** The context of a kind, which knows only the messages of its own room. */
+/** The context of a kind, which knows only the messages of its own module. */
 type Own = Pick<Member, 'params' | 'id' | 'nowUs' | 'members' | 'kindOf'>;
 const asMember = (ctx: Own) => ctx as Member;
 

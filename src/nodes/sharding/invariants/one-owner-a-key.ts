@@ -5,7 +5,7 @@ import { plannerIn, hasOwnershipChanged, shardsIn, type ShardOnDisk } from './su
 
 interface Memo {
   seen: number[];
-  /** Every shard has been told a map. */
+  /** Every shard has received a map. */
   isSettled: boolean;
   version: number;
   broken: string;

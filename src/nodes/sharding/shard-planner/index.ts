@@ -1,6 +1,6 @@
 /**
- * A planner of shards keeps the map of keys and their owners. It moves keys from one shard to another while both serve.
- * It stores each decision on its disk before it tells a shard, and repeats each request until a shard answers.
+ * A shard planner: owns the shard map, and migrates keys between shards while both serve requests. It persists each
+ * decision before it informs a shard, and retries each request until the shard responds.
  */
 import { defineNode, isAnswered, US_PER_S, type Ended, type Received } from '../../../kernel/index';
 import { keepsOrder, type MoveAsk } from '../../../patterns/sharding/index';

@@ -1,4 +1,4 @@
-/** The detail of a router: how it has found the shards of the last requests. */
+/** The detail view of a router: how it has found the shards of the last requests. */
 import { kindName } from '../../../kernel/index';
 import { keepsOrder } from '../../../patterns/sharding/index';
 import type { Arrow } from '../../serving/details/arrows';

@@ -1,6 +1,6 @@
 /**
- * A router in front of shards. Its map says which shard owns which keys, and the router sends each request to the
- * owners of its keys. A shard that refuses a request sends the newer map.
+ * A shard router: sends each request to the shards that own its keys, according to the router's copy of the shard map.
+ * A shard that rejects a request returns the newer map.
  */
 import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type { NodeSummary, Plain } from '../../../kernel/index';

@@ -1,4 +1,6 @@
-/** The detail of a shard: its load, and those of the last requests that came to it. All shards share their columns. */
+/**
+ * The detail view of a shard: its load, and those of the last requests that came to it. All shards share their columns.
+ */
 import { diskOf } from '../../../kernel/index';
 import { keepsOrder } from '../../../patterns/sharding/index';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';

@@ -1,6 +1,6 @@
 /**
- * A shard stores rows behind workers and a queue. It serves the keys that it owns by its newest map, also while they
- * move to another shard. It refuses requests for other keys, and sends its map with the refusal.
+ * A shard: stores rows behind workers and a queue. It serves the keys that its newest shard map assigns to it, also
+ * while they migrate. It rejects requests for other keys, and returns its map with the rejection.
  */
 import { counter, defineNode, gauge, US_PER_MS, type Received } from '../../../kernel/index';
 import { dropCancelled, underOverload } from '../../serving/dropping';

@@ -1,4 +1,4 @@
-/** The detail of a feed store: the feeds of the celebrity's followers, and how far her newest photo has come. */
+/** The detail view of a feed store: the feeds of the celebrity's followers, and how far her newest photo has come. */
 import { diskOf } from '../../../kernel/index';
 import { heldUp } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';

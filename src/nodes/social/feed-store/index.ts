@@ -1,4 +1,4 @@
-/** One copy of all feeds. For a read it looks up the ids, and has the post store turn them into posts. */
+/** One replica of all feeds. A read looks up the post ids in the feed, and fetches the posts from the post store. */
 import { counter, defineNode, int, isAnswered, ref, US_PER_S } from '../../../kernel/index';
 import type { Asked, Context, Ended, Received } from '../../../kernel/index';
 import { append, feedOf } from '../../../patterns/feed/feeds';

@@ -7,7 +7,7 @@ export type Request = Asked<SocialMessages, 'read' | 'append'>;
 
 export type FeedStoreState = {
   station: Station<Request>;
-  /** By writer: its posts from before this time are in the feeds. Until it has told that, the start counts. */
+  /** By writer: its posts from before this time are in the feeds. Until it has reported that, the start counts. */
   progress: Map<string, number>;
   startedAtUs: number;
   isOld: boolean;

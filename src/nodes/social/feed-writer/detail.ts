@@ -1,4 +1,4 @@
-/** The detail of a feed writer: the post that it writes, and those that wait behind it. */
+/** The detail view of a feed writer: the post that it writes, and those that wait behind it. */
 import type { Message } from '../../../kernel/index';
 import { heldUp, type Spread, type Waiting } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';

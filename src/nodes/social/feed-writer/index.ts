@@ -1,7 +1,7 @@
 /**
- * Takes the posts of its authors from the post store, and writes them into the feeds of their followers, at a fixed
- * rate and in their order. It makes the next batch while the last one is on its way to the copies of the feeds. Each
- * copy must confirm each batch.
+ * A fan-out worker: takes the posts of its authors from the post store, and writes them into their followers' feeds, in
+ * order and at a fixed rate. It prepares the next batch while the last is in flight to the feed replicas. Every replica
+ * must acknowledge every batch.
  */
 import { defineNode, isAnswered, isGood, real, ref, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { CallEnd, Context, Ended, NodeSummary } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** An object store for photos. It refuses a size of a photo whose original has not arrived yet. */
+/** An object store for photos. It rejects a resized version of a photo whose original has not arrived yet. */
 import { counter, defineNode, real, US_PER_MS } from '../../../kernel/index';
 import type { Context, Received, Work } from '../../../kernel/index';
 import { PHOTO_STORE } from '../kinds';

@@ -1,4 +1,4 @@
-/** The posts of a photo feed. The store takes them from authors, publishes them, and decides what a reader sees. */
+/** The post store of a photo feed: accepts posts from authors, publishes them, and decides what a reader sees. */
 import { defineNode, type Asked, type Received } from '../../../kernel/index';
 import { busyMeter, createStation, QUEUED } from '../../serving/station';
 import { workerPool } from '../../serving/traits/worker-pool';

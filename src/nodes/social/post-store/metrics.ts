@@ -15,7 +15,7 @@ export const postStoreMetrics = {
   followCost: cost('by follow'),
 } as const;
 
-/** Of the run, because the line about an action knows metrics by their full names only. */
+/** Of the run, because the narration of an action knows metrics by their full names only. */
 export const postStoreRunMetrics = {
   latePosts: gauge('posts', 'posts that are not in all their feeds a second after their publication', 'less'),
   answersHeld: counter('reads', 'reads in which an answer was held back, because its post was missing'),

@@ -1,4 +1,4 @@
-/** The detail of a database: one transfer that all databases got, with its two writes. */
+/** The detail view of a database: one transfer that all databases got, with its two writes. */
 import type { SeenNode } from '../../../kernel/index';
 import { AMOUNT, shardOf, type Family } from '../../../patterns/access-paths/index';
 import type { Coins, Purse } from '../../serving/details/coins';

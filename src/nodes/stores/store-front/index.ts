@@ -1,6 +1,6 @@
 /**
- * The front of a sharded database. It takes the queries that its rules allow, asks the shards that have the data, and
- * answers when the slowest of them has answered.
+ * The query router of a sharded database. It accepts the queries that its type of database supports, sends them to the
+ * shards with the data, and responds when the slowest shard has.
  */
 import { counter, defineNode, isAnswered, type Ended, type Received } from '../../../kernel/index';
 import { gather, readsOf, shardOf, type ReadQuery } from '../../../patterns/access-paths/index';

@@ -1,4 +1,4 @@
-/** A machine with one shard of each database that asks it. Accounts and prepared transactions are on its disk. */
+/** A machine that hosts one shard of each database that uses it. Accounts and prepared transactions are on disk. */
 import { counter, defineNode, real, type Asked, type Context } from '../../../kernel/index';
 import { perform, type Change } from '../../../patterns/access-paths/index';
 import type { CommitMessage } from '../../../patterns/two-phase-commit/index';

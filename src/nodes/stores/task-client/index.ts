@@ -1,6 +1,6 @@
 /**
- * An application that does each task of its users on several databases at the same moment, each by the rules of that
- * database. It counts the round trips, rows and shards that the answers report.
+ * An application that runs each user task on several databases at once, with the queries that each supports, to compare
+ * them. It counts the round trips, rows and shards that the responses report.
  */
 import {
   counter,

@@ -26,7 +26,7 @@ export type TaskClientState = Users & {
   awaited: Map<number, number>;
   begun: number;
   durable: {
-    /** Of the databases that have told their rules, in the order of the scenario. */
+    /** Of the databases that have reported their rules, in the order of the scenario. */
     measures: Measures[];
     /** Transfers that were given up between their two writes. */
     halfDone: number;

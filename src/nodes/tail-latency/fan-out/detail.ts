@@ -1,4 +1,4 @@
-/** The detail of a fan-out: a sample of its requests, each with the time that its parts took. */
+/** The detail view of a fan-out: a sample of its requests, each with the time that its parts took. */
 import { policyName, policyStateOf } from '../../../kernel/index';
 import type { Bar } from '../../serving/details/attempts';
 import { defineDetail, type Seen } from '../../serving/details/contract';

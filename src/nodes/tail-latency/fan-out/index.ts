@@ -1,6 +1,6 @@
 /**
- * A fan-out: requests the parts of one answer from many leaves. It answers when all parts have arrived, or enough of
- * them. It can request a late part from a second leaf.
+ * A fan-out (scatter-gather): requests the parts of one response from many leaves, and responds when all or enough
+ * parts have arrived. It can hedge a late part with a request to a second leaf.
  */
 import { counter, defineNode, gauge, histogram, isGood, US_PER_MS } from '../../../kernel/index';
 import type {

@@ -1,4 +1,4 @@
-/** The detail of leaves: which of them are slow, and which work on copies. */
+/** The detail view of leaves: which of them are slow, and which work on copies. */
 import type { Message, SeenNode } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';

@@ -1,6 +1,6 @@
 /**
- * A leaf: a server at the bottom of a tree of requests, which answers with one part. Some requests take much longer than
- * others. A leaf stops work on a cancelled request, and drops a tied request that another leaf has started.
+ * A leaf server of a fan-out, which returns one part of a response. Some requests take much longer than others. A leaf
+ * stops work on a cancelled request, and drops a tied request that another leaf has started.
  */
 import { counter, defineNode, histogram, US_PER_MS } from '../../../kernel/index';
 import type { Context, NodeSummary, Message, Received, Work } from '../../../kernel/index';

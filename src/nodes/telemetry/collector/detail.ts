@@ -1,4 +1,4 @@
-/** The detail of a collector: the traces that it holds until they end, one trace, and those that it has stored. */
+/** The detail view of a collector: the traces that it holds until they end, one trace, and those that it has stored. */
 import { US_PER_MS } from '../../../kernel/index';
 import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
 import { defineDetail, type Seen } from '../../serving/details/contract';
@@ -15,7 +15,7 @@ type Collector = Seen<CollectorState, CollectorContext['params']>;
 
 /** The trace in sight changes after this time. */
 const STEP_SEC = 2;
-/** More traces in memory are told as a cost. */
+/** More traces in memory are shown as a cost. */
 const MANY = 80;
 
 function pileOf(name: string, level: number, itemOf: (i: number) => Item): Vessel {

@@ -1,4 +1,4 @@
-/** A collector: puts the spans of services together to traces, and keeps all of them, or those that are worth it. */
+/** A trace collector: assembles the spans of services into traces, and keeps all traces or a sample of them. */
 import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
 import type { Context, Picture, Received, Timer } from '../../../kernel/index';
 import { isWorthKeeping, rowsOf, type Span } from '../../../patterns/telemetry/index';

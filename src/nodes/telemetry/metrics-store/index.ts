@@ -1,6 +1,6 @@
 /**
- * A metrics store: fetches the counts of services regularly, and fires alerts on them. One alert is on the burn rate
- * of an SLO, one on missing data. The store may find its targets through a registry.
+ * A metrics store: scrapes the counters of services at an interval, and fires alerts: one on the burn rate of an SLO,
+ * one on missing data. It may discover its targets through a registry.
  */
 import { counter, defineNode, gauge, isAnswered, US_PER_S, type Ended } from '../../../kernel/index';
 import { addSample, bucketQuantile, burnOf, isBurning } from '../../../patterns/telemetry/index';

@@ -1,6 +1,6 @@
 /**
- * The fast store between tallies and displays. It keeps the newest report of each partition in memory. After a crash the
- * next reports fill it again. It also measures the lag, by the ends of the log that the controller knows.
+ * The in-memory store between tally servers and displays. It keeps the newest report of each partition; after a crash
+ * the next reports refill it. It also measures consumer lag, from the log end offsets that the controller knows.
  */
 import { defineNode, gauge, isGood, ref, type Context } from '../../../kernel/index';
 import { timeout } from '../../serving/traits/timeout';

@@ -1,4 +1,4 @@
-/** The detail of a display: the result as a viewer sees it, and whether it is up to date or final. */
+/** The detail view of a display: the result as a viewer sees it, and whether it is up to date or final. */
 import { diskOf, stateOf } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';

@@ -1,4 +1,4 @@
-/** The display of a vote. It asks the store for the counts, and says whether their sum is final. */
+/** The results display of a vote. It polls the tally store for the counts, and shows whether the total is final. */
 import { counter, defineNode, gauge, isAnswered, ref } from '../../../kernel/index';
 import type { Context, MetricSpec } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';

@@ -1,6 +1,6 @@
 /**
- * The intake of a vote: it writes each vote to the log, and answers the voter when the log has it. It counts nothing.
- * After the close it ends every partition with a close mark.
+ * The ingestion service of a vote: appends each vote to the log, and responds once the log has it. It counts nothing.
+ * When voting closes, it appends a close marker to every partition.
  */
 import { choice, counter, defineNode, real, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, NodeSummary, Picture, Timer } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The detail of the log of a vote: a row for each partition with its newest votes, and an arrow to its tally. */
+/** The detail view of the log of a vote: a row for each partition with its newest votes, and an arrow to its tally. */
 import { diskOf } from '../../../kernel/index';
 import { OPTIONS, partitionFor } from '../../../patterns/tally/index';
 import { clientFields } from '../../serving/client-fields';

@@ -1,4 +1,4 @@
-/** The detail of a tally: the votes that wait in its partitions, in front of the door at which it counts them. */
+/** The detail view of a tally: the votes that wait in its partitions, in front of the door at which it counts them. */
 import { diskOf, stateOf } from '../../../kernel/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Seen, type Watched } from '../../serving/details/contract';

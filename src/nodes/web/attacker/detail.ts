@@ -1,4 +1,4 @@
-/** The detail of an attacker: what it has typed, and what it got. */
+/** The detail view of an attacker: what it has typed, and what it got. */
 import { ATTACKER } from '../../../patterns/web-defences/index';
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';

@@ -1,6 +1,6 @@
 /**
- * An attacker with an account at the shop, and a site of its own that users visit. It looks at the front page until an
- * action starts an attack: twenty tries with textbook payloads.
+ * An attacker with an account at the shop, and its own site that users visit. It browses the front page until the user
+ * starts an attack: twenty attempts with textbook payloads.
  */
 import { defineNode, ref, US_PER_MS } from '../../../kernel/index';
 import type { Context, NodeAction, Received, Timer } from '../../../kernel/index';

@@ -1,4 +1,4 @@
-/** The attacks in words: their buttons, and what the line says of them. */
+/** The attacks in words: their buttons, and what the narration says of them. */
 import type { Acted, KindNarration } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { ATTACKS, LAYERS, type Attack } from '../attacks';

@@ -1,4 +1,4 @@
-/** A proxy with a web application firewall. It refuses forms that look like known attacks, and forwards the rest. */
+/** A proxy with a web application firewall. It rejects forms that look like known attacks, and forwards the rest. */
 import { counter, defineNode, onOff, ref, type Context, type Message } from '../../../kernel/index';
 import { problemResponse, sentFor } from '../../../patterns/edge/index';
 import { looksLikeAttack } from '../../../patterns/web-defences/index';

@@ -1,4 +1,7 @@
-/** The detail of a shop: the rows that a text reaches, or else its defences as gates, with a lane for each recent attack. */
+/**
+ * The detail view of a shop: the rows that a text reaches, or else its defences as gates, with a lane for each recent
+ * attack.
+ */
 import { ORDERS } from '../../../patterns/web-defences/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';
 import type { Gate, GateLane, GateQuote, Gates, GateTable } from '../../serving/details/gates';

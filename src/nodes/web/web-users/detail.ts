@@ -1,4 +1,4 @@
-/** The detail of a shop's users: the browser of one user, with a search, or with a comment that has markup. */
+/** The detail view of a shop's users: the browser of one user, with a search, or with a comment that has markup. */
 import type { Arrow } from '../../serving/details/arrows';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import type { Screen } from '../../serving/details/screen';

@@ -1,4 +1,7 @@
-/** The detail of a consumer: its workers and the messages that it has fetched ahead, or what it took with it when it crashed. */
+/**
+ * The detail view of a consumer: its workers and the messages that it has fetched ahead, or what it took with it when
+ * it crashed.
+ */
 import { stateOf, type Message } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { NO_NUMBER } from '../../serving/details/notes';

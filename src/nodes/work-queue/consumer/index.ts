@@ -1,6 +1,6 @@
 /**
- * A consumer: tells its queue how many messages it can take, does the work each one makes, lets it take effect in
- * the ledger, and only then answers. A good answer acknowledges the message, a bad one refuses it.
+ * A queue consumer: tells its queue how many messages it can take, processes each, records its effect in the ledger,
+ * and only then responds. A success acknowledges the message (ack), a failure rejects it (nack).
  */
 import {
   counter,
@@ -228,7 +228,7 @@ function summary({ station, running }: ConsumerState, params: ConsumerContext['p
   };
 }
 
-/** A queue finds a loss only after its timeout. Until then the line must not say that the others do the work. */
+/** A queue finds a loss only after its timeout. Until then the narration must not say that the others do the work. */
 function withoutCopy({ gone, nodes }: Absence): string | null {
   const queue = nodes.find((node) => {
     const state = stateOf(node, QUEUE);

@@ -1,4 +1,4 @@
-/** The detail of a ledger: the last requests that have taken effect, and those that came more than once. */
+/** The detail view of a ledger: the last requests that have taken effect, and those that came more than once. */
 import { diskOf, type Sent } from '../../../kernel/index';
 import { defineDetail, type Watched } from '../../serving/details/contract';
 import { keptAround, NO_NUMBER, noteOver, type LogEntry, type LogRows } from '../../serving/details/log';

@@ -1,6 +1,6 @@
 /**
- * A ledger: where work takes effect. An entry that may be booked once is kept out when it comes again; any other is
- * booked as often as it comes. What was booked survives a crash, what waits to be booked does not.
+ * A ledger: records the side effects of jobs. An entry marked `once` is deduplicated; any other is recorded each time
+ * it arrives. Recorded entries survive a crash, queued ones do not.
  */
 import { counter, defineNode, failEverything } from '../../../kernel/index';
 import type { Asked, Context, NodeSummary } from '../../../kernel/index';

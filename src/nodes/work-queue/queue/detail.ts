@@ -1,4 +1,7 @@
-/** The detail of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that are given up. */
+/**
+ * The detail view of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that
+ * are given up.
+ */
 import { US_PER_MS, type Message } from '../../../kernel/index';
 import type { Entry } from '../../../patterns/work-queue/index';
 import { defineDetail, type Seen } from '../../serving/details/contract';

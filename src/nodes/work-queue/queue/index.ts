@@ -1,6 +1,6 @@
 /**
- * A queue stores the messages of producers on its disk, and delivers each message to one of the consumers that ask.
- * A delivery is a call: a good answer acknowledges the message, a bad one refuses it.
+ * A work queue: stores the messages of producers on disk, and delivers each to one of its competing consumers. A
+ * delivery is a call: a success acknowledges the message (ack), a failure rejects it (nack).
  */
 import { defineNode, isClosed, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Message, Received, ReceivedNote, Unaffected, Work } from '../../../kernel/index';

@@ -1,6 +1,6 @@
 /**
- * One event of a server in words. The phases before the broadcast are always told. Each change is a case of its own,
- * since several are open at once.
+ * One event of a server in words. The phases before the broadcast are always narrated. Each change is a case of its
+ * own, since several are open at once.
  */
 import type { ProtocolStep, Wording } from '../../../kernel/index';
 import { lastZxid, zxidText } from '../../../patterns/zab/index';

@@ -52,7 +52,7 @@ export function requests(fleet: readonly ServerHealth[], letters: string, rules 
   return change;
 }
 
-/** A fleet of four servers. The first one entered this mode at time 0. */
+/** A fleet of four servers. The first one entered this state at time 0. */
 export function fleetIn(mode: HealthStateName, rules = RULES): ServerHealth[] {
   const fleet = fleetOf(4);
   const [server] = fleet;

@@ -1,7 +1,7 @@
 import { transition, type AnyStateMachine } from 'xstate';
 import { nextState, type CompiledMachine, type MachineEvent } from '../index';
 
-/** Each mode and event for which the compiled table and XState go to different modes. */
+/** Each state and event for which the compiled table and XState go to different states. */
 export function differences<Mode extends string, Event extends MachineEvent>(
   machine: AnyStateMachine,
   compiled: CompiledMachine<Mode, Event>,

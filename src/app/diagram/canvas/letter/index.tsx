@@ -1,3 +1,7 @@
+/**
+ * Overlays for a single message on the diagram: the next one while the user steps through events (drawn as a letter on
+ * its link), and the action bar of the selected one.
+ */
 import { useLab } from '../../../state/run/store';
 import { ReplayOnPicture } from '../../replay/index';
 import { useChosen } from './choose';

@@ -24,7 +24,7 @@ function facingSides(a: Box, b: Box): [Side, Side] {
   return b.y >= a.y ? ['bottom', 'top'] : ['top', 'bottom'];
 }
 
-/** The curve between two boxes, from the middle of a side to that which summaries it. */
+/** The curve between two boxes, from the middle of a side to the side that faces it. */
 export function linkCurve(a: Box, b: Box): Curve {
   const [sideA, sideB] = facingSides(a, b);
   const from = socket(a, sideA);

@@ -1,4 +1,7 @@
-/** Attempts: a row for each request, with its tries over time. *Now* is at the right, so retries form stairs. */
+/**
+ * Draws the `attempts` widget: a row for each request, with its attempts over time. The present is at the right, so
+ * retries form a staircase.
+ */
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';
 import { box, group, line, text, type Mark } from '../marks';

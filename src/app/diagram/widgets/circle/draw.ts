@@ -1,4 +1,4 @@
-/** Circle: members as discs, arrows between them, and a few lines that say what the colours mean. */
+/** Draws the `circle` widget: the members of a group as discs, arrows between them, and a legend of the colours. */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';

@@ -1,4 +1,6 @@
-/** At each paused step of the labs about copies, locks and events, the followed case shows what the line claims. */
+/**
+ * At each paused step of the labs about copies, locks and events, the followed case shows what the narration claims.
+ */
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { runFor } from '../../../../labs/testing/runs';

@@ -1,4 +1,4 @@
-/** At each paused step of the labs about messages, the followed case shows what the line claims. */
+/** At each paused step of the labs about messages, the followed case shows what the narration claims. */
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import { gaugeOf } from '../../../../run/lesson/figure';

@@ -1,4 +1,4 @@
-/** At each paused step of the labs about traffic and security, the picture shows what the line claims. */
+/** At each paused step of the labs about traffic and security, the picture shows what the narration claims. */
 import { describe, expect, it } from 'vitest';
 import { openLab, testedLabs } from '../../../../labs/testing/open-lab';
 import type { Widget } from '../../../../protocol/messages';

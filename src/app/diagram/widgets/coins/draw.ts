@@ -1,4 +1,6 @@
-/** Coins: two purses with the coins of one payment, below them its steps, and at the bottom all coins that were lost. */
+/**
+ * Draws the `coins` widget: one payment as coins between two purses, its steps below, and all lost coins at the bottom.
+ */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';

@@ -1,4 +1,4 @@
-/** Crowd: exact numbers above a field of dots. A dot stands for many, and the field says for how many. */
+/** Draws the `crowd` widget: exact counts above a field of dots. A label says how many things one dot stands for. */
 
 import type { Box, Point } from '../../canvas/geometry';
 import type { Drawer, Named, Place } from '../drawers';

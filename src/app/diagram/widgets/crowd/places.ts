@@ -12,7 +12,7 @@ export function unitOf(size: number, { width, height }: Box): number {
     for (const step of [1, 2, 5]) if (size / (step * power) <= Math.max(1, room)) return step * power;
 }
 
-/** A number from 0 to 1 that looks like chance. */
+/** A number from 0 to 1 that looks random. */
 function rough(cell: number): number {
   const mixed = (value: number): number => Math.imul(value ^ (value >>> 15), 0x85ebca6b);
   return (mixed(mixed(Math.imul(cell + 1, 0x9e3779b1))) >>> 16) / 0x10000;

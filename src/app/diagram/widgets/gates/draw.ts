@@ -1,4 +1,7 @@
-/** Gates: posts in the order of the checks, and a lane for each sender that ends where it is refused. */
+/**
+ * Draws the `gates` widget: a post for each check, in order, and a lane for each sender that ends at the check that
+ * rejects it.
+ */
 import type { Size } from '../../../../ui/use-size';
 import type { Drawer, Named } from '../drawers';
 import {
@@ -143,7 +146,7 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   ];
 }
 
-/** Where room is short, the lanes that are refused or do harm stay. */
+/** Where room is short, the lanes that are rejected or malicious stay. */
 function chosen({ gates, lanes }: Gates, most: number): Lane[] {
   const isPlain = ({ passed, isHarmful }: Lane): number => Number(passed === gates.length && !isHarmful);
   const kept = lanes.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, most);
@@ -174,7 +177,7 @@ function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
   ].filter((mark) => mark.is !== 'text' || mark.text !== '');
 }
 
-/** A post has an item for each lane that gets as far, so that no words cross it. */
+/** A post has a segment for each lane that reaches it, so that no words cross it. */
 function postMarks({ isOff }: Gates['gates'][number], reached: readonly number[], height: number): Mark[] {
   const paint: Paint = isOff ? { stroke: 'you', dash: [6, 5], thick: 2 } : { fill: 'line2' };
   return reached.map((y) => box(around({ x: 0, y }, 12, Math.max(0, height - 4)), 4, paint));

@@ -1,4 +1,7 @@
-/** Lease: bars over time. What is left of a lease is bright, and a belief that outlasts the truth is vermillion. */
+/**
+ * Draws the `lease` widget: bars over time. The remaining time of a lease is bright, and the time in which a node
+ * wrongly believes that it still holds the lease is vermillion.
+ */
 import { formatSince } from '../../../../ui/format';
 import type { Drawer, Named, Place } from '../drawers';
 import { around, box, group, line, text, type Ink, type Mark, type Type } from '../marks';

@@ -1,4 +1,4 @@
-/** Log: numbered entries, in rows or as a list. */
+/** Draws the `log` widget: numbered entries, in rows or as a list. */
 import type { Drawer, Named } from '../drawers';
 import { labelledValueWords } from '../type';
 import type { Entry, List, Rows } from './cell';

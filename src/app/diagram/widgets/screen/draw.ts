@@ -1,4 +1,4 @@
-/** Screen: the phone of one person, with a few items and one verdict. Without room it is a strip. */
+/** Draws the `screen` widget: one user's phone, with a few items and a verdict. In a small space it is a strip. */
 import type { ClientSignals, SummaryView } from '../../../../protocol/messages';
 import { signalWordings } from '../../canvas/client-words';
 import type { Box } from '../../canvas/geometry';
@@ -18,7 +18,7 @@ const VERDICTS = { calm: 'ok', warns: 'warn', hurts: 'bad' } as const;
 
 const isDamage = ({ state, form }: Item): boolean => state === 'harm' || form === 'hole';
 
-/** Those that did harm, and then the newest. */
+/** Those that show damage, and then the newest. */
 function byWeight(items: readonly Item[]): Item[] {
   return items.toReversed().sort((a, b) => Number(isDamage(b)) - Number(isDamage(a)));
 }

@@ -1,4 +1,4 @@
-/** Seats: the workers at the right, each with the request that it has, and their queue at the left. */
+/** Draws the `seats` widget: a worker pool at the right, each worker with its request, and the queue at the left. */
 import { formatNumber, formatSince } from '../../../../ui/format';
 import type { Drawer, Named, Place } from '../drawers';
 import type { Mark } from '../marks';

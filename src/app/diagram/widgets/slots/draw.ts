@@ -1,4 +1,4 @@
-/** Slots: named things in their places. */
+/** Draws the `slots` widget: named entries in fixed positions, such as the keys of a cache. */
 import type { Box } from '../../canvas/geometry';
 import { formatNumber } from '../../../../ui/format';
 import type { Drawer, Named, Place } from '../drawers';

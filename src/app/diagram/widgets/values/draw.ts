@@ -1,4 +1,7 @@
-/** Values: simple variables as fields, and below them each collection as a row of chips. All cards share one plan. */
+/**
+ * Draws the `values` widget: a program's scalar variables as fields, and each collection as a row of chips below them.
+ * All cards share one layout.
+ */
 import type { Drawer, Named, Place } from '../drawers';
 import { box, text, type Mark, type Paint, type Type } from '../marks';
 import { widthOf } from '../../../../ui/text-width';

@@ -1,4 +1,4 @@
-/** Vessel: items lie from the floor up, and free places are dots, so that empty looks empty. */
+/** Draws the `vessel` widget: a container that fills from the bottom. Free capacity is drawn as dots. */
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../../../ui/use-size';
 import { formatNumber } from '../../../../ui/format';

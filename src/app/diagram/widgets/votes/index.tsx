@@ -1,3 +1,4 @@
+/** The `votes` widget: the progress of an election towards a majority. */
 import { Fragment, type CSSProperties } from 'react';
 import type { VoteSeats } from '../../../../nodes/serving/view';
 import styles from './votes.module.css';

@@ -1,3 +1,7 @@
+/**
+ * The panel of a *Why?* replay: the question, the captions, and the request over time. It replaces the narration and
+ * the chart.
+ */
 import { ArrowRight, Check, List, Pause, Play, Shuffle, StepBack, StepForward, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { Replay } from '../../../../protocol/messages';
@@ -10,7 +14,6 @@ import styles from '../../../diagram/replay/replay.module.css';
 import { Rows } from './rows';
 import { Says } from '../../../diagram/replay/says';
 
-/** The question, the captions in words, and the request over time, in place of the line and the chart. */
 export function Panel({ replay }: { replay: Replay }) {
   const { captions, question, request } = replay;
   const index = usePlayer((state) => state.index);

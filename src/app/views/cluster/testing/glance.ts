@@ -1,6 +1,6 @@
 import type { Glance, NodeView } from '../../../../protocol/messages';
 
-/** The data of a node that is up and has no modes, unless the test says otherwise. */
+/** The data of a node that is up and has no states, unless the test says otherwise. */
 export function glance<V extends NodeView>(
   id: string,
   picture: Glance<V>['picture'],

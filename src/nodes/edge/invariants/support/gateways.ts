@@ -1,4 +1,4 @@
-/** What promises see of the requests at gateways. They judge the messages, and not what a gateway says of itself. */
+/** What invariants see of the requests at gateways. They judge the messages, and not what a gateway says of itself. */
 import { diskOf } from '../../../../kernel/index';
 import type { LifeEntry, Message, SeenNode, SeenWorld, TraceEntry } from '../../../../kernel/index';
 import type { HttpRequest } from '../../../../patterns/edge/index';

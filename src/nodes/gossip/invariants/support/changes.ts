@@ -1,4 +1,4 @@
-/** Changes in the lists of members, as promises read them from the trace. */
+/** Changes in the lists of members, as invariants read them from the trace. */
 import { stateOf, type StateChange, type SeenWorld, type TraceEntry } from '../../../../kernel/index';
 import { GOSSIP_MEMBER } from '../../kinds';
 

@@ -55,7 +55,7 @@ function unmatched(op: Op | undefined, { replies, ops }: Facts): Reason | undefi
   return { cause: causeAt({ atUs: reply.message.sentAtUs, event: reply.event }, says, lineOf(reply)) };
 }
 
-/** An error that nothing has caught: of the call whose message was lost, or of one for a request that was harmed. */
+/** An error that nothing has caught: of the call whose message was lost, or of one for a request that went wrong. */
 function droppedIn({ ops = [] }: FoundViolation, { passage, told }: Partial<Reason>, { dropped }: Facts) {
   if (passage?.lost)
     return dropped.find(

@@ -69,7 +69,7 @@ function span({ atUs, endedUs }: Spell): string {
 
 /**
  * A sentence that lists the faults, and a note for each.
- * @param told those that the cause names already
+ * @param told the ones that the cause names already
  * @param blamed those that are kept when there are too many
  */
 export function faultsInWords(

@@ -19,7 +19,7 @@ export function guardOf(world: SeenWorld, message: Message): Guard | null {
   return policy && { node, key, breaker: policy.breaker };
 }
 
-/** The number of open calls that the breaker allowed in its current mode, according to the kernel's own records. */
+/** The number of open calls that the breaker allowed in its current state, according to the kernel's own records. */
 export function callsOut({ node, key, breaker }: Guard): number {
   const open = node.calls.filter((call) => call.id > 0 && call.key === key).flatMap((call) => call.open);
   return open.filter((attempt) => memoOf(attempt, CIRCUIT_BREAKER) === breaker.generation).length;

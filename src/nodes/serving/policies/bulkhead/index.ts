@@ -1,6 +1,6 @@
 /**
- * A bulkhead: the number of open calls with one key is at most the number of its permits. So these calls cannot use
- * all resources.
+ * A bulkhead: limits the concurrent calls with one key to a number of permits, so that they cannot exhaust the caller's
+ * resources.
  */
 import { definePolicy, REFUSE, US_PER_MS, type Before, type PolicyContext } from '../../../../kernel/index';
 import {

@@ -1,6 +1,6 @@
 /**
- * A circuit breaker for the calls of a node. A call that the caller gives up itself (`cancelled`) says nothing about
- * the callee. Every other end that is not good counts as a failure.
+ * A circuit breaker for the calls of a node. A call that the caller cancels (`cancelled`) is ignored, because it says
+ * nothing about the callee. Every other unsuccessful outcome counts as a failure.
  */
 import { definePolicy, isGood, NO_EVENT, REFUSE } from '../../../../kernel/index';
 import type { EventHandle, PolicyContext } from '../../../../kernel/index';
@@ -30,7 +30,7 @@ type BreakerContext = PolicyContext<typeof breakerParams>;
 /** State of the policy in the caller. */
 export type BreakerPolicyState = {
   breaker: Breaker;
-  /** The timer that ends the current mode; `NO_EVENT` when there is none. */
+  /** The timer that ends the current state; `NO_EVENT` when there is none. */
   modeTimer: EventHandle;
 };
 
@@ -41,7 +41,7 @@ function show(ctx: BreakerContext, state: BreakerPolicyState, change: Change | n
   if (change.from !== change.to) setModeTimer(ctx, state);
 }
 
-/** A timer or the user changes the mode. */
+/** A timer or the user changes the state. */
 function showOwn(ctx: BreakerContext, state: BreakerPolicyState, change: Change | null): void {
   if (change !== null) ctx.step(sayChanged, { breaker: state.breaker, change });
   show(ctx, state, change);
@@ -53,7 +53,7 @@ function setModeTimer(ctx: BreakerContext, state: BreakerPolicyState): void {
   state.modeTimer = leftUs === null ? NO_EVENT : ctx.setTimer(`${state.breaker.mode}Time`, leftUs);
 }
 
-/** An action of the user. It changes nothing when the breaker already has the resulting mode. */
+/** An action of the user. It changes nothing when the breaker already has the resulting state. */
 function byHand(title: string, help: string, act: typeof forceOpen) {
   return {
     title,

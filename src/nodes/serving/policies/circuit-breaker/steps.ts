@@ -24,7 +24,7 @@ function percent(ratio: number): string {
   return `${Math.round(1000 * ratio) / 10} %`;
 }
 
-/** A timer or a user has changed the mode. */
+/** A timer or a user has changed the state. */
 export const sayChanged: Wording<{ breaker: Breaker; change: Change }> = ({ breaker, change }, me) => {
   const { openTimeUs, maxHalfOpenUs } = breaker.settings;
   const its = `The breaker of {${me}}`;

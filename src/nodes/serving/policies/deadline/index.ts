@@ -1,4 +1,7 @@
-/** Ends a whole call, with all its attempts and waits, at its deadline or at that of the served request. */
+/**
+ * A deadline: ends a whole call, with all attempts and backoffs, at its own deadline or at the one inherited from the
+ * request being served.
+ */
 import { definePolicy, US_PER_MS } from '../../../../kernel/index';
 import { callEndsByUs } from '../../../../patterns/retrying/index';
 import { deadlineParams } from './params';

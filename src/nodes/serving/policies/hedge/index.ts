@@ -1,4 +1,4 @@
-/** Sends a second copy of a request that has had no answer for some time. The first good answer wins. */
+/** Hedged requests: sends a second attempt when the first has no response after a delay. The first success wins. */
 import { definePolicy, PASS, REFUSE, US_PER_MS } from '../../../../kernel/index';
 import type { Before, PolicyContext } from '../../../../kernel/index';
 import {

@@ -1,4 +1,4 @@
-/** Limits the rate of a node's own calls. Calls above the limit wait, or are not sent. */
+/** A client-side rate limit on the calls of a node. Calls above the limit wait, or are not sent. */
 import { definePolicy, PASS, REFUSE, type PolicyContext } from '../../../../kernel/index';
 import {
   admit,

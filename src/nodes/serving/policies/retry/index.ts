@@ -1,4 +1,4 @@
-/** Repeats a failed call after a backoff, within the limits of attempts, deadline and budget. */
+/** Retries a failed call after a backoff, within the maximum of attempts, the deadline and the retry budget. */
 import { definePolicy, PASS, type PolicyContext } from '../../../../kernel/index';
 import {
   createBudget,

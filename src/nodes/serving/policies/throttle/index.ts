@@ -1,4 +1,4 @@
-/** Does not send some requests while few of them get good answers. */
+/** Client-side throttling: rejects a share of calls locally while few of them succeed. */
 import { definePolicy, isGood, PASS, REFUSE, US_PER_S, type PolicyContext } from '../../../../kernel/index';
 import {
   countAccept,

@@ -1,4 +1,4 @@
-/** Gives an attempt up when there is no answer in time. The callee continues to work unless it is told. */
+/** A timeout: abandons an attempt that gets no response in time. The callee keeps working unless it is notified. */
 import { definePolicy, US_PER_MS, type Before, type ParamsOf } from '../../../../kernel/index';
 import { timeoutParams } from './params';
 

@@ -1,4 +1,4 @@
-/** The detail of a kind with a pool of workers: who is served, and who waits. */
+/** The detail view of a kind with a pool of workers: who is served, and who waits. */
 import type { ParamsOf } from '../../../../kernel/index';
 import { defineDetail, type Seen } from '../../details/contract';
 import { requestItem } from '../../details/items';
