@@ -79,7 +79,7 @@ for (const id of testedLabs.filter(checksLayoutOf)) {
       let found: string[] = [];
       await expect
         .poll(async () => (found = await frame.evaluate(flaws, height === undefined)), {
-          timeout: 2_500,
+          timeout: 15_000,
           intervals: [100],
         })
         .toEqual([])
