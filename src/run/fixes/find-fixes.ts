@@ -1,4 +1,7 @@
-/** *Fix it for me*: tries edits against the failures of a report, and keeps those that help. It simulates nothing itself. */
+/**
+ * Searches for fixes: tries edits of the system against the failures of a resilience report, and keeps those that
+ * reduce the impact (the share of failed or slow requests). The simulations are submitted as jobs.
+ */
 import { cardOf } from '../../builder/cards';
 import { costOf } from '../../builder/cost';
 import { growthWords } from '../../builder/growth';
@@ -15,29 +18,30 @@ import { baselinePrice, mean, moneyWords, worseRows } from './price';
 import { Tries } from './tries';
 import type { Fix, FixSearch } from './types';
 
-/** After so many events, no further failure is taken up. */
+/** The budget of simulator events. Once it is spent, no further failure is taken up. */
 export const FIX_EVENTS = 3_000_000;
-/** An edit helps when it takes away this part of the impact, and at least `TOO_MUCH` of all requests. */
+/** An edit helps when it removes this fraction of the impact, and at least `IMPACT_THRESHOLD` of all requests. */
 const LEAST_GAIN = 0.3;
-/** A later candidate comes first only when it leaves this much less harm. */
+/** A later candidate is preferred only when its impact is lower by more than this. */
 const CLEARLY_LESS = 0.04;
-/** A slow part is fixed before a lost one only when it does four times the impact. */
+/** A slow component is fixed before a lost one only when it has four times the impact. */
 const SLOW_WEIGHT = 1 / 4;
-/** So many fixes are shown for the loss of a part, and for other failures. */
+/** How many fixes are shown for the loss of a component, and for other failures. */
 const SHOWN = { lost: 2, other: 1 };
 
 export interface FixOptions extends Effort {
-  /** What a challenge allows. */
+  /** The restrictions of a challenge, which the edits must respect. */
   limits?: Limits;
 }
 
-/** A failure that a fix should fix. */
+/** A failure to find fixes for. */
 interface Target {
   part: string;
   title: string;
   fault: NonNullable<Trial['fault']>;
-  /** Null for an overload, which is no row and is measured first. */
+  /** The row of the report. Null for an overload, which has no row and is measured first. */
   row: Failure | null;
+  /** For an overload, the factor by which the capacity must grow; else null. */
   needs: number | null;
 }
 
@@ -78,7 +82,7 @@ export async function findFixes(
   return found;
 }
 
-/** An overload first. Then the loss of each part in its worse form, and slow parts, by their impact. */
+/** An overload first. Then, ordered by impact, each component's worse loss (crash or kill) and its slowdown. */
 function targetsOf({ failures, calm: baseline, load }: Report): Target[] {
   const isSlow = ({ fault }: Failure): number => Number(fault === 'slow');
   const weight = (one: Failure): number => mean(one.harmed) * (isSlow(one) ? SLOW_WEIGHT : 1);
@@ -101,7 +105,7 @@ function targetsOf({ failures, calm: baseline, load }: Report): Target[] {
   ];
 }
 
-/** A run that had too many events to count any request shows no gain. */
+/** A run that hit the limit on events before it counted any request has full impact, so that it shows no gain. */
 function impactOf({ run, tried }: Compared): number {
   return run.toUs > run.fromUs ? Math.max(run.share, tried.backlog?.share ?? 0) : 1;
 }
@@ -109,7 +113,7 @@ function impactOf({ run, tried }: Compared): number {
 const helps = (before: number, after: number): boolean =>
   before - after >= Math.max(TOO_MUCH, LEAST_GAIN * before);
 
-/** @returns the fixes that are not known yet, or the sentence that nothing helps */
+/** @returns the fixes that are not in `known` yet, or a sentence that explains why there are none */
 async function fixOne(bench: Bench, target: Target, known: readonly Fix[]): Promise<Fix[] | string> {
   const { kinds, scenario, report, tries, limits } = bench;
   const { fault, row, needs, title } = target;
@@ -142,7 +146,9 @@ async function fixOne(bench: Bench, target: Target, known: readonly Fix[]): Prom
   return `Nothing helps much when ${title}. Tried: ${listed(means, 'and')}.`;
 }
 
-/** Runs a candidate with all seeds, against the failure and against the calm. Null when it does not hold up. */
+/**
+ * Runs a candidate with all seeds, with the fault and without it. Null when it does not help, or hurts the baseline.
+ */
 async function proven(
   { kinds, scenario, report, tries }: Bench,
   { part, title, fault }: Target,

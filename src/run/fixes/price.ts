@@ -1,4 +1,4 @@
-/** What a fix costs besides money: time, harm without a failure, and other rows that get worse. */
+/** Describes the trade-offs of a fix: cost, latency, errors without any fault, and other failures that get worse. */
 import { cardsOf } from '../../builder/cards';
 import { US_PER_MS } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
@@ -9,9 +9,9 @@ import type { Fault } from '../resilience/jobs';
 import { amounts, percents } from '../resilience/report-words';
 import type { Tries } from './tries';
 
-/** A row is worse when one run lies this far above its range. */
+/** A failure has got worse when one run's impact is this far above the range in the report. */
 const WORSE = 0.1;
-/** Less than these may be chance. */
+/** Smaller increases than these, in relative latency and in the share of failed or slow requests, may be noise. */
 const NOTICED = { longer: 0.05, harmed: 0.003 };
 
 export const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length;
@@ -20,7 +20,10 @@ export function moneyWords(euros: number): string {
   return euros === 0 ? 'Free.' : `${euros > 0 ? '+' : '−'}${Math.abs(euros).toLocaleString('en')} € a month.`;
 }
 
-/** @param baselines of the changed system */
+/**
+ * Describes what the fix makes worse when there is no fault.
+ * @param baselines the runs of the modified system without a fault, each compared with the original system
+ */
 export function baselinePrice(baselines: readonly Compared[]): string[] {
   const both = (read: (one: Compared['baseline']) => number): number[] =>
     (['baseline', 'tried'] as const).map((which) => mean(baselines.map((one) => read(one[which]))));
@@ -36,7 +39,10 @@ export function baselinePrice(baselines: readonly Compared[]): string[] {
   ].filter((words) => words !== false);
 }
 
-/** Each other row that can get worse is run with its worst seed, and each new part is crashed. */
+/**
+ * Finds regressions: reruns each other failure that can get worse with its worst seed, and crashes each new
+ * component.
+ */
 export async function worseRows(
   tries: Tries,
   { failures, seeds, calm: baseline }: Report,

@@ -1,4 +1,4 @@
-/** Runs the failures of a report again, on the system as it is and on changed ones. */
+/** Reruns the trials of a resilience report, on the original system and on modified ones. */
 import { US_PER_MS } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
 import { compare, type Compared } from '../resilience/comparing';
@@ -6,13 +6,13 @@ import type { Report } from '../resilience/findings';
 import type { Ask, Trial, Tried } from '../resilience/jobs';
 import { laterUs } from '../resilience/sizing';
 
-/** A changed system may have so many times the events of the first. */
+/** A run of a modified system may take this multiple of the events of the original. */
 const MORE_EVENTS = 5;
 
 export class Tries {
   /** The events of all runs so far. */
   events = 0;
-  /** Of the system as it is, for each seed. */
+  /** The runs of the original system without a fault, one for each seed. */
   baselines: Tried[] = [];
   private readonly ask: Ask;
   private readonly trials: Trial[];
@@ -38,7 +38,7 @@ export class Tries {
     for (const trial of this.trials) trial.mostEvents = mostEvents;
   }
 
-  /** @param changed null for the system as it is */
+  /** Runs one seed, given by its index. @param changed the modified scenario, or null for the original */
   async one(changed: Scenario | null, fault: Trial['fault'], nth: number): Promise<Compared> {
     const trial = { ...this.trials[nth], fault, ...(changed && { changed }) };
     return compare(trial, await this.make(trial), this.baselines[nth]);

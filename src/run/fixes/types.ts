@@ -1,34 +1,35 @@
-/** What *Fix it for me* has found. `faultline report --json` prints it as it is. Types only. */
+/** The result types of the search for fixes. `faultline report --json` prints them as they are. */
 import type { Scenario } from '../../scenario/types';
 import type { Range, Sample } from '../resilience/findings';
 
-/** An edit that was run against a failure, and helped. */
+/** An edit of the system that was tested against a failure, and reduced its impact. */
 export interface Fix {
-  /** `Give db a replica` */
+  /** The edit, in words: `Give db a replica`. */
   says: string;
   /** How it helps, in a sentence. */
   why: string;
-  /** The part whose failure it fixes, and the title of that row. */
+  /** The component whose failure it fixes. */
   part: string;
+  /** The title of that failure. */
   cures: string;
-  /** The harmed shares in that failure. For workers that fall behind, the shares of the messages that are left. */
+  /** The share of failed or slow requests in that failure. For lagging consumers, the share of unprocessed messages. */
   before: Range;
   after: Range;
-  /** Its whole price, in sentences: money, time, harm without a failure, and the rows that get worse. */
+  /** Its trade-offs, in sentences: cost, latency, errors without a fault, and the failures that get worse. */
   costs: string;
-  /** Another row gets worse, or the crash of a new part does harm. */
+  /** Another failure gets worse, or the crash of a new component has an impact. */
   harmsElsewhere: boolean;
-  /** What it adds to the cost of a month. */
+  /** The change in monthly cost. */
   euros: number;
-  /** The changed system with the worst seed of the row. */
+  /** The run of the modified system with the failure's worst seed. */
   run: Sample;
-  /** The changed system. It has the values of the knobs. */
+  /** The modified system, with the values of the knobs applied. */
   scenario: Scenario;
 }
 
 export interface FixSearch {
-  /** For the worst failure first. */
+  /** The fixes, those for the worst failure first. */
   mends: Fix[];
-  /** The failures against which nothing helped or nothing was tried, in a sentence each. */
+  /** The failures without a fix, because nothing helped or nothing was tried, in a sentence each. */
   unmended: string[];
 }

@@ -1,4 +1,4 @@
-/** The sentences about fixes, for the page, the command line and the clipboard. */
+/** Formats the fixes that were found, for the page, the command line and the clipboard. */
 import { percents } from '../resilience/report-words';
 import type { Fix, FixSearch } from './types';
 
@@ -7,7 +7,7 @@ const NO_NEED = 'No single failure harms enough requests to need a mend.';
 
 export const gainWords = ({ before, after }: Fix): string => `${percents(before)} → ${percents(after)}`;
 
-/** What is said below the fixes, or in their place. */
+/** The notes below the list of fixes, or in its place. */
 export const restWords = ({ mends: fixes, unmended }: FixSearch): string[] =>
   fixes.length + unmended.length === 0 ? [NO_NEED] : unmended;
 

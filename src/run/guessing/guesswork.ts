@@ -1,4 +1,7 @@
-/** Halves and doubles each guess, and finds what of a report holds anyway. It simulates nothing itself. */
+/**
+ * Sensitivity analysis of a resilience report: halves and doubles each parameter that is marked as a guess, and finds
+ * which conclusions still hold. The simulations are submitted as jobs.
+ */
 import type { Kinds } from '../../builder/kinds';
 import { US_PER_S } from '../../kernel/time';
 import { compare, type Run } from '../resilience/comparing';
@@ -12,15 +15,15 @@ import { candidatesOf, type Variant } from './variants';
 import { Search, weakestOf } from './weakest';
 import { findingsOf, NEAR_LIMIT } from './words';
 
-/** The runs of the guesses may have so many times the events of the report, whose fixes come on top. */
+/** The analysis may take this multiple of the report's events. The search for fixes is not included. */
 const BUDGET_TIMES = 2.5;
-/** The runs of a seed that are near the tipping load. */
+/** The number of runs per seed that are near the capacity. */
 const LOAD_RUNS = 5;
-/** Workers that keep up with less than this times the load may fall behind with other seeds. */
+/** Consumers whose capacity is below this multiple of the load may lag with other seeds. */
 const NEARLY_BEHIND = 1.25;
 
 export interface GuessOptions extends ReportOptions {
-  /** In place of the bound that follows from the report. */
+  /** The budget of simulator events, in place of the one that is derived from the report. */
   mostEvents?: number;
 }
 
@@ -29,12 +32,12 @@ interface Bench {
   report: Report;
   ask: Ask;
   options: ReportOptions;
-  /** The work so far. */
+  /** The simulator events spent so far. */
   events: number;
 }
 
 /**
- * @param options those of the report. Without a limit, each changed system gets its own default
+ * @param options those of the report. Without a latency limit, each modified system gets its own default
  * @returns undefined for a system without guesses
  */
 export async function tryGuesses(
@@ -52,7 +55,7 @@ export async function tryGuesses(
   const weakest = inOrder(report, weakestOf(report));
   const tried: TriedGuess[] = [];
   for (const [nth, candidate] of candidates.entries()) {
-    // The next guess is likely to cost what the others did.
+    // Stop early, since the next guess is likely to cost about as much as each of the others.
     if (nth > 0 && bench.events * (1 + 0.5 / nth) > budget) break;
     const done = Math.max(nth / candidates.length, bench.events / budget);
     onProgress?.(Math.min(0.99, done), `Halving and doubling ${candidate.title}`);
@@ -69,12 +72,12 @@ export async function tryGuesses(
   return { ...findingsOf(report, found), ...found };
 }
 
-/** Equal sets of parts get the same order, which is that of the report's rows. */
+/** Orders components as the report's rows do, so that equal sets compare as equal. */
 function inOrder({ failures }: Report, parts: readonly string[]): string[] {
   return [...new Set([...failures.map(({ part }) => part), ...parts])].filter((part) => parts.includes(part));
 }
 
-/** The events of a report follow from the requests of its runs. Those under more load have more. */
+/** Estimates the report's events from the requests of its runs, with more for the load tests, and scales that. */
 async function budgetOf(
   { runs, seeds, calm: baseline, load, slowRise, failures: [{ run }] }: Report,
   ask: Ask,
@@ -86,7 +89,7 @@ async function budgetOf(
   return BUDGET_TIMES * eventsPerSec * sec;
 }
 
-/** Undefined when the changed system allows no report. */
+/** Finds the weakest components and the capacity of one variant. Undefined when it allows no report. */
 async function vary(bench: Bench, variant: Variant): Promise<Variation | undefined> {
   const { scenario: changed, value } = variant;
   if (!(await bench.ask({ does: 'runs', changed }))) return undefined;
@@ -94,7 +97,7 @@ async function vary(bench: Bench, variant: Variant): Promise<Variation | undefin
   const prepared = await prepareRuns(bench.plan, ask, bench.options);
   if (typeof prepared === 'string') return undefined;
   const { survey, size, trials } = prepared;
-  // A warm-up is made once, though each run counts its events.
+  // A warm-up is simulated only once, although each run includes it in its count of events.
   const eventsUntil = (us: number): number => (survey.eventsPerSec * us) / US_PER_S;
   const counted = (tried: Tried): Tried => {
     bench.events += Math.round(Math.max(0, tried.events - eventsUntil(tried.fromUs)));
@@ -137,7 +140,7 @@ async function loadOf(
   const near = await loadNear(survey, baseline, run, times);
   const mayBeBehind = baseline.backlog !== null || (near?.fallsBehind && near.times[0] < NEARLY_BEHIND);
   if (!mayBeBehind && (near || !isOver(baseline))) return near;
-  // The search of a report decides at the very limit, and with all seeds whether workers are the weakest part.
+  // The report's full search decides borderline cases, and uses all seeds when consumers may be the weakest component.
   const sudden: Survey = { ...survey, scalingUs: null };
   const calms = mayBeBehind ? await Promise.all(trials.map((_, nth) => baselineOf(nth))) : [baseline];
   return (await raiseLoad(sudden, calms, run)).load;

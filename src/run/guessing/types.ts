@@ -1,17 +1,18 @@
-/** How far a report rests on guesses. `faultline report --json` prints it as it is. Types only. */
+/** The result types of the sensitivity analysis: how far a report depends on guessed parameters. */
 
-/** The system with one guess halved or doubled. */
+/** The result for the system with one guessed parameter halved or doubled. */
 export interface Variation {
-  /** Within the range of the parameter, and rounded where it must be whole. */
+  /** The new value: clamped to the parameter's range, and rounded if it must be an integer. */
   value: number;
-  /** The weakest part and those that are about as weak. Empty when no failure does harm. */
+  /** The weakest component and those that are about as weak. Empty when no failure has an impact. */
   weakest: string[];
-  /** The tipping load, good to about a fifth; null when none was found. */
+  /** The capacity in requests per second, accurate to about 20 %; null when none was found. */
   tipsPerSec: number | null;
-  /** Without a failure it is over its limit, or near it. */
+  /** Even without a fault, the load is above or near the capacity. */
   isOverloaded: boolean;
 }
 
+/** A parameter whose value is marked as a guess. */
 export interface Guess {
   /** `api.serviceTimeMs`, or `api.count` for the size of a group. */
   target: string;
@@ -22,24 +23,25 @@ export interface Guess {
 export interface TriedGuess extends Guess {
   value: number;
   unit: string;
-  /** Null where the range of the parameter allows no such value. */
+  /** Null when the parameter's range allows no such value. */
   halved: Variation | null;
   doubled: Variation | null;
-  /** The weakest parts are the same in both. */
+  /** The weakest components stay the same with both values. */
   holds: boolean;
 }
 
+/** The sensitivity analysis: each guess is halved and doubled, one at a time. */
 export interface Guesswork {
-  /** What holds anyway and what does not, in a sentence each. */
+  /** Which conclusions hold and which do not, in a sentence each. */
   says: string[];
-  /** The weakest parts with the values as they are, as in a `Variation`. */
+  /** The weakest components with the original values, as in a `Variation`. */
   weakest: string[];
-  /** The targets that change a finding or move the tipping load most, in that order. */
+  /** The parameters worth measuring first: those that change a conclusion or move the capacity most, in that order. */
   measureFirst: string[];
   tried: TriedGuess[];
-  /** The bound on work left no time for them, or the changed system allows no report. */
+  /** Not tested, because the budget of events was spent or the modified system allows no report. */
   untried: Guess[];
-  /** They cannot be halved or doubled: a choice, a switch, a name or a zero. */
+  /** Guesses that cannot be halved or doubled: a choice, a switch, a name or a zero. */
   fixed: Guess[];
 }
 

@@ -1,4 +1,4 @@
-/** The systems with one guess halved or doubled, and the order in which they are worth trying. It runs nothing. */
+/** Builds the variants of a system with one guess halved or doubled, and orders the guesses by likely importance. */
 import { setParam } from '../../builder/edits';
 import { guessesOf, type GuessedValue } from '../../builder/guesses';
 import type { Kinds } from '../../builder/kinds';
@@ -13,7 +13,7 @@ import type { Guess } from './types';
 export interface Variant {
   value: number;
   scenario: Scenario;
-  /** By arithmetic, its room for more load over that of the system as it is. */
+  /** Its headroom relative to that of the original system, calculated from utilisation without simulating. */
   room: number;
 }
 
@@ -25,13 +25,13 @@ interface Candidate extends Guess {
 }
 
 const COUNT_RANGE = { min: 1, max: LIMITS.nodes, integer: true, unit: '' };
-/** What arithmetic of the load cannot see, on its scale: there, 1 is a guess that moves the room by a factor of 2. */
+/** Weights for effects that the utilisation estimate misses. On this scale, 1 is a guess that doubles the headroom. */
 const WEIGHT = { spare: 0.9, timeoutOfSpread: 0.5, timeout: 0.1, otherPart: 0.5 };
 
 function titleOf({ card, owner, spec }: GuessedValue): string {
   const isOfOne = card.members.length > 1 && card.members.some(({ id }) => id === owner);
   const of = isOfOne ? owner : card.name;
-  // Only the titles of numbers are nouns.
+  // Only numeric parameters have titles that are nouns, so the others are quoted.
   if (spec && spec.type !== 'number') return `“${spec.title}” of ${of}`;
   const what = spec?.title.replace(/^\p{Lu}(?!\p{Lu})/u, (letter) => letter.toLowerCase());
   return `the ${what ?? `number of ${unitOf(card.part)[1]}`} of ${of}`;
@@ -55,7 +55,7 @@ function variantOf(kinds: Kinds, scenario: Scenario, guess: GuessedValue, factor
   return { value, scenario: edit.value, room: was > 0 && is > 0 ? was / is : 1 };
 }
 
-/** A guess of how much a guess matters. It decides only the order. */
+/** A heuristic for how much a guess matters. It decides only the order in which guesses are tested. */
 function weightOf(kinds: Kinds, scenario: Scenario, report: Report, candidate: Candidate): number {
   const { target, value, halved, doubled } = candidate;
   const [less, more] = [halved, doubled].map((one) => one?.room ?? 1);
@@ -73,7 +73,7 @@ function weightOf(kinds: Kinds, scenario: Scenario, report: Report, candidate: C
   );
 }
 
-/** The candidates that are likely to matter most come first. */
+/** The guesses that can be varied, the most important first, and those that cannot (`fixed`). */
 export function candidatesOf(
   kinds: Kinds,
   scenario: Scenario,

@@ -1,6 +1,7 @@
 /**
- * Finds the weakest parts of a changed system with few runs. Each is a run that its whole report would make, or the
- * beginning of one. A range begins at its lowest seed, so one good run shows that a failure is not among the worst.
+ * Finds the weakest components of a modified system with far fewer runs than a full report. Each run is one that the
+ * report would make, or a prefix of one. Failures are ranked by ranges over the seeds, so one run with a low impact
+ * is enough to show that a failure is not among the worst.
  */
 import { TOO_MUCH, type Compared, type Run } from '../resilience/comparing';
 import { failureOf, faultsOf, ranked, spreadsWidely } from '../resilience/failures';
@@ -10,27 +11,27 @@ import type { Prepared } from '../resilience/report';
 import { isOver } from '../resilience/tipping';
 import { isBehind } from '../resilience/verdict';
 
-/** The share of a run that shows whether a part is lost for good, or whether enough requests get through. */
+/** The fraction of a run that is enough to show whether a component stays lost, or enough requests succeed. */
 const BEGINNING = 1 / 6;
-/** A run with a failure may have some more requests than the calm one. */
+/** A margin, since a run with a fault may have somewhat more requests than the baseline. */
 const ROOM = 1.2;
-/** No seed is likely to bring such a spread below the line. */
+/** A collateral impact this large is unlikely to fall below the threshold with another seed. */
 const CLEAR_SPREAD = 0.5;
-/** Other seeds may add so much to the impact of one, besides the width of the row in the report. */
+/** How much higher the impact may be with other seeds, on top of the width of the row's range in the report. */
 const NOISE = { factor: 1.3, share: 0.05 };
 
 interface Row {
   part: Part;
   fault: Fault;
-  /** The same row of the system as it is. */
+  /** The same row in the report of the original system. */
   old: Failure | undefined;
-  /** By seed, from the first. */
+  /** The runs so far, by seed index. */
   runs: Compared[];
 }
 
 const middle = ({ harmed: [low, high] }: Failure): number => (low + high) / 2;
 
-/** The parts of the first row and of the rows that are about as bad. */
+/** The components of the first row and of the rows that are about as bad. */
 function worstParts(failures: readonly Failure[]): string[] {
   const first = failures.at(0);
   if (!first || !(first.harms || spreadsWidely(first))) return [];
@@ -42,7 +43,7 @@ function worstParts(failures: readonly Failure[]): string[] {
   return [...new Set(rows.map(({ part }) => part))].sort();
 }
 
-/** The weakest part of a report, and those that are about as weak. */
+/** The weakest component of a report, and those that are about as weak. */
 export const weakestOf = ({ load, failures }: Report): string[] =>
   isBehind(load) ? load.full.slice(0, 1) : worstParts(failures);
 
@@ -50,7 +51,7 @@ const worstOf = (rows: readonly Row[]): string[] => worstParts(ranked(rows.map(f
 
 export class Search {
   private readonly rows: Row[];
-  /** The worst failure of the system as it is. */
+  /** The worst failure of the original system. */
   private readonly first: Failure;
   private readonly prepared: Prepared;
   private readonly run: Run;
@@ -70,12 +71,12 @@ export class Search {
     );
   }
 
-  /** In the order of a report: harm that spreads, losses that stop everything, and other harm. */
+  /** Follows the ranking of a report: failures that spread, then single points of failure, then other impact. */
   async weakest(): Promise<string[]> {
     return (await this.bySpread()) ?? (await this.byLoss()) ?? this.byImpact();
   }
 
-  /** Runs further seeds of each row while it is still a rival. @returns the rows that are to the end */
+  /** Runs further seeds of each row while it may still be among the worst. @returns the rows that remain so */
   private async runWhile(rows: readonly Row[], isRival: (row: Row) => boolean, seeds = Infinity) {
     const most = Math.min(seeds, this.prepared.size.seeds);
     await Promise.all(
@@ -95,10 +96,10 @@ export class Search {
   private async bySpread(): Promise<string[] | null> {
     const isWide = (row: Row): boolean => spreadsWidely(failureOf(row));
     const all = this.rows.filter(({ part }) => part.notNeededBy.length > 0);
-    // A part that refuses holds no workers, so its impact seldom spreads where that of a silent one does not.
+    // A killed component rejects at once and blocks no workers, so its impact seldom spreads unless a crash's does.
     const likely = all.filter(({ fault, old }) => fault.action !== 'kill' || old?.spreads);
     const first = await this.runWhile(likely, isWide, 1);
-    // In a system that is overloaded without a failure, one seed tells nothing of the next.
+    // In a system that is overloaded without a fault, one seed says nothing about the next.
     const isClear = (row: Row): boolean =>
       !isOver(row.runs[0].baseline) &&
       (failureOf(row).spreads?.harmed[0] ?? 0) >= CLEAR_SPREAD &&
@@ -134,7 +135,7 @@ export class Search {
     return [...lost.map(({ part }) => part), ...fatal.flat()].map(({ name }) => name).sort();
   }
 
-  /** The beginning of its run has so many good answers that the whole harms less than a share. */
+  /** Whether a prefix of the row's run has so many good responses that the whole run's impact is below `share`. */
   private async isMild(row: Row, share: number): Promise<boolean> {
     const good = ROOM * (1 - share);
     if (row.runs.length > 0 || good > BEGINNING * (1 - (row.old?.harmed[0] ?? 0))) return false;

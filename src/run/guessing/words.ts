@@ -1,4 +1,7 @@
-/** The sentences about guesses, for the page, the command line and the clipboard. None speaks of an untried guess. */
+/**
+ * Formats the sensitivity analysis for the page, the command line and the clipboard. No conclusion is drawn about a
+ * guess that was not tested.
+ */
 import { counted } from '../../scenario/wording';
 import type { Report } from '../resilience/findings';
 import { amounts } from '../resilience/report-words';
@@ -6,9 +9,9 @@ import { listed } from '../resilience/verdict';
 import type { Guess, Guesswork, TriedGuess, Variation } from './types';
 
 export const GUESSES_HEADING = 'What rests on guesses';
-/** A system that tips over below this times its load is near its limit. */
+/** A system whose capacity is below this multiple of its load is near its limit. */
 export const NEAR_LIMIT = 1.15;
-/** A smaller factor between the tipping loads of a guess may be the coarseness of their search. */
+/** A smaller ratio between the two capacities of a guess may be due to the coarse search. */
 const CLEAR_SWING = 1.5;
 const MOST_NAMED = 3;
 
@@ -23,7 +26,7 @@ interface Change {
 
 const titles = (guesses: readonly Guess[]): string[] => guesses.map(({ title }) => title);
 
-/** The rows name all. */
+/** Lists the first few items and counts the rest. The rows below name them all. */
 function some(words: readonly string[], last: string): string {
   const rest = words.length - MOST_NAMED;
   return listed(rest > 1 ? [...words.slice(0, MOST_NAMED), `${rest} more`] : words, last);
@@ -69,7 +72,7 @@ function holdsWords({ weakest, tried, untried }: Found): string {
   return `${stays} ${when} halved or doubled${rest.length > 0 ? `; ${rest.join(', and ')}` : ''}.`;
 }
 
-/** One sentence for each other finding. */
+/** One sentence for each conclusion that differs from the report's. */
 function changedWords(found: Found): string[] {
   const byFinding = new Map<string, string[]>();
   for (const { words, is } of changesOf(found).filter(({ is }) => is.weakest.join() !== found.weakest.join()))
@@ -78,8 +81,8 @@ function changedWords(found: Found): string[] {
 }
 
 /**
- * The factor between its two tipping loads. The report stands in for a side that is not possible, or whose load was not
- * found; the true factor can then be larger.
+ * The ratio between the capacities with a guess halved and doubled. The report's capacity stands in for a side that
+ * is impossible or whose capacity was not found; the true ratio can then be larger.
  */
 function swingOf({ halved, doubled }: TriedGuess, usual: number): number | null {
   const [one, other] = [halved, doubled].map((is) => is?.tipsPerSec ?? usual);
@@ -91,7 +94,7 @@ function swingOf({ halved, doubled }: TriedGuess, usual: number): number | null 
 const isWhole = ({ halved, doubled }: TriedGuess): boolean =>
   halved?.tipsPerSec !== null && doubled?.tipsPerSec !== null;
 
-/** Several guesses can tie, as workers and their time do. So all are named that come near the first. */
+/** The guesses that move the capacity most. Some tie, as workers and service time do, so all near the top are named. */
 function tippingOf({ load, slowRise }: Report, { tried, untried }: Found) {
   const usual = load?.tips ? (load.perSec[0] + load.perSec[1]) / 2 : 0;
   const swings = tried
@@ -142,7 +145,7 @@ export function valueWords(value: number, { unit }: Pick<TriedGuess, 'unit'>): s
   return `${Number(value.toPrecision(6)).toLocaleString('en', { maximumFractionDigits: 6 })} ${unit}`.trim();
 }
 
-/** What one change of a guess does. It names the weakest parts only where they are others. */
+/** Describes the effect of one variation. It names the weakest components only if they have changed. */
 export function variationWords({ weakest }: Guesswork, guess: TriedGuess, is: Variation): string {
   const { tipsPerSec } = is;
   const news = [
@@ -153,19 +156,19 @@ export function variationWords({ weakest }: Guesswork, guess: TriedGuess, is: Va
   return `At ${valueWords(is.value, guess)}: ${news.join('; ') || 'the weakest stays, and no tipping load was found'}.`;
 }
 
-/** Those to measure first come first. */
+/** The tested guesses, starting with those that are worth measuring first. */
 export function rowsOf({ tried, measureFirst }: Guesswork): { guess: TriedGuess; isFirst: boolean }[] {
   const first = measureFirst.flatMap((target) => tried.filter((one) => one.target === target));
   return [...new Set([...first, ...tried])].map((guess) => ({ guess, isFirst: first.includes(guess) }));
 }
 
-/** The sentences that the rows do not repeat. */
+/** The conclusions, without those that the rows repeat. */
 export const mainWords = ({ says }: Guesswork): string =>
   says.filter((one, i) => i === 0 || !one.startsWith('With ')).join(' ');
 
 export const capitalised = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
-/** What is said below the rows. */
+/** The notes below the rows, about guesses that were not tested. */
 export function leftWords({ untried, fixed }: Guesswork): string[] {
   return [
     untried.length > 0 ? `Not tried: ${titles(untried).join(', ')}.` : [],

@@ -1,4 +1,4 @@
-/** The words of a kind about its whole system, while one of its nodes is gone and when it is back. */
+/** Asks node kinds for their own sentences about the system, while one of its nodes is unavailable or recovering. */
 import type { SimNode } from '../../kernel/world';
 import { takesAway, type Look } from './look';
 import { withLinks } from './parts';
@@ -6,12 +6,12 @@ import type { NarrationPart } from './narration';
 
 export function absenceWords(look: Look, when: 'whileGone' | 'whenBack'): NarrationPart[] | null {
   const { victim, action } = look;
-  // The words assume that everything else works.
+  // The kinds' sentences assume that no other fault is active.
   if (!victim || !look.isVictimGone || action.alsoOpen.length > 0) return null;
   return wordsOf(look, victim, victim, when);
 }
 
-/** What a node that is back still waits for, as any node of its system says it. */
+/** What a restarted or reconnected node still waits for, in the words of the first running node that has any. */
 export function comingBack(look: Look): NarrationPart[] | null {
   const { world, session, action, atUs, nowUs } = look;
   if (action.alsoOpen.length > 0) return null;

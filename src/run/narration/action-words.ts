@@ -1,4 +1,4 @@
-/** Actions of the user in words, when they are done and when they are undone. */
+/** Describes the user's actions, such as injecting or healing a fault, for the narration. */
 import {
   actionSpec,
   parseLinkTarget,
@@ -13,13 +13,13 @@ import { fill, node, say } from './parts';
 import { numberWord } from './quantities';
 import type { NarrationPart } from './narration';
 
-/** The action, or its end: the first sentence of a line, without its full stop. */
+/** The first sentence of the narration, without its full stop: the action, or its end if it has been healed. */
 export function userActionWords(model: Model, { input, healedUs, alsoHealed }: UserAction): NarrationPart[] {
   if (healedUs === null) return done(model, input);
   return alsoHealed.length > 0 ? say`All faults are healed` : undone(input);
 }
 
-/** The action, also when it is over. */
+/** Describes the action itself, even if it has been healed since. */
 export function done(model: Model, input: Input): NarrationPart[] {
   const { action, target, args } = input;
   const value = Number(args[0]);
@@ -58,7 +58,7 @@ export function done(model: Model, input: Input): NarrationPart[] {
   }
 }
 
-/** What the line calls the action after *this*. */
+/** The noun for the action, as in "this fault". */
 export function actionNoun({ input }: UserAction): string {
   return ({ set: 'setting', do: 'action' } as Record<string, string | undefined>)[input.action] ?? 'fault';
 }
@@ -122,13 +122,13 @@ function setWords(model: Model, { target, args }: Input): NarrationPart[] {
   const option = spec.type === 'choice' ? spec.options.find(({ value }) => value === args[0]) : undefined;
   if (option) return say`“${spec.title}” of ${who} is now “${option.title}”`;
   const value = typeof args[0] === 'boolean' ? (args[0] ? 'on' : 'off') : String(args[0]);
-  // A plural such as *points* does not fit after 1.
+  // A plural unit such as *points* does not fit after 1.
   const hasUnit = spec.type === 'number' && spec.unit !== '' && (args[0] !== 1 || !/\w{3}s$/.test(spec.unit));
   const unit = hasUnit ? ` ${spec.unit}` : '';
   return say`“${spec.title}” of ${who} is ${value}${unit} now`;
 }
 
-/** The action in the words of its kind, else as its button calls it. */
+/** Describes a kind's custom action with the kind's own template, or else with the title of its button. */
 function actionWords(model: Model, { target, args }: Input): NarrationPart[] {
   const index = model.nodeIndex.get(target);
   const kind = index === undefined ? undefined : model.nodes[index].kind;
@@ -138,7 +138,7 @@ function actionWords(model: Model, { target, args }: Input): NarrationPart[] {
   return say`You told ${node(target)}: “${action?.title ?? name}”`;
 }
 
-/** That other faults are still there: what follows may be their work too. */
+/** Says which other faults are still active, since they may contribute to the impact. */
 export function alsoWords(open: readonly Input[]): NarrationPart[] {
   const [first, ...rest] = open.map(stillWords);
   if (rest.length === 0) return first;

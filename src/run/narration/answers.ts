@@ -1,4 +1,7 @@
-/** The answers of the system to an action: declared changes of state, and news in the log that there was none of before. */
+/**
+ * Finds how the system reacted to an action: a new leader, state transitions for which a kind or policy declares a
+ * sentence, and log notes of a type that did not occur before.
+ */
 import type { KindNarration } from '../../kernel/narration';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
@@ -12,18 +15,18 @@ import type { NarrationPart } from './narration';
 export interface Answered {
   parts: NarrationPart[];
   atUs: number;
-  /** Only a note in the log tells of it, so it need not be a remedy. */
+  /** It is known only from a note in the log, so it may not be a remedy. */
   isNote?: boolean;
 }
 
-/** The answers to the action: another leader first, then those about the victim, else any declared one. */
+/** The reactions since a time: a new leader first, then those about the action's target, or else any declared one. */
 export function answersOf(look: Look, sinceUs: number): Answered[] {
   const { action } = look.action.input;
   const ends = endsOf(look.action.input);
   const led = newLeader(look, sinceUs);
   const news = look.marks
     .filter(({ atUs }) => atUs >= sinceUs)
-    // A node that is cut off takes all others for dead: that is no answer.
+    // An isolated node considers all others dead, which is not a reaction of the system.
     .filter((mark) => !(action === 'isolate' && ends.includes(mark.node)));
   const turns = news.flatMap((mark) => turnOf(look, mark));
   const notes = news.filter(({ kind, about = '' }) => kind === 'note' && ends.includes(about));
@@ -33,13 +36,13 @@ export function answersOf(look: Look, sinceUs: number): Answered[] {
       .filter((note) => !isUsual(look, note))
       .map((note) => ({ parts: noteWords(look, note), atUs: note.atUs, isNote: true })),
   ];
-  // What is done about the victim of another fault is no answer to this one.
+  // A reaction to the target of another fault is not a reaction to this one.
   const others = look.action.alsoOpen.flatMap(endsOf);
   const rest = together(turns.filter(({ it }) => !others.includes(it)));
   return [...(led ? [led] : []), ...(about.length > 0 ? about : rest)];
 }
 
-/** Tells whether notes of the same sort came before the action. */
+/** Whether the same node wrote such a note, apart from its numbers, before the action. */
 function isUsual({ marks, usualFromUs, atUs }: Look, note: Mark): boolean {
   const sort = ({ node, text }: Mark): string => `${node} ${text.replace(/\d+/g, '#')}`;
   return marks.some(
@@ -57,7 +60,7 @@ function noteWords({ session }: Look, { node: id, text }: Mark): NarrationPart[]
   return /^[a-z]/.test(text) ? say`${node(id)} ${text}` : say`${node(id)} reports: “${text}”`;
 }
 
-/** Somebody else now has the mode that one node has for all others. */
+/** A different node has become the leader since a time; else null. */
 export function newLeader(look: Look, sinceUs: number): Answered | null {
   for (const one of look.world.nodes) {
     const leads = kindNarrationOf(look, one)?.leads;
@@ -71,7 +74,7 @@ export function newLeader(look: Look, sinceUs: number): Answered | null {
   return null;
 }
 
-/** One node had the mode that one has for all others, and now none has it. */
+/** Says that there is no leader, if there was one before the action; else null. */
 export function leaderless(look: Look): NarrationPart[] | null {
   for (const one of look.world.nodes) {
     const leads = kindNarrationOf(look, one)?.leads;
@@ -87,7 +90,10 @@ export function leaderless(look: Look): NarrationPart[] | null {
   return null;
 }
 
-/** A machine that has left its usual mode since the action, about a node that runs, and is not back in it. */
+/**
+ * Describes a state machine, such as a circuit breaker, that has left its normal state since the action and has not
+ * returned to it. Machines about a node that is down are ignored.
+ */
 export function notBack(look: Look): NarrationPart[] | null {
   const { sim, model } = look.session;
   for (const one of look.world.nodes) {
@@ -106,7 +112,7 @@ export function kindNarrationOf(look: Look, one: SimNode): KindNarration | undef
   return look.kindOf(one).narration;
 }
 
-/** A change of state with its declared sentence, and the names in it. */
+/** A state transition with its sentence template, and the node ids for `{me}` and `{it}`. */
 interface Turn {
   says: string;
   me: string;
@@ -114,7 +120,7 @@ interface Turn {
   atUs: number;
 }
 
-/** Each sentence names all nodes to which the same was done: `ops took s1, s2 and s3 out`. */
+/** Makes each sentence name all nodes to which the same was done: `ops took s1, s2 and s3 out`. */
 function together(turns: readonly Turn[]): Answered[] {
   return turns.map(({ says, me, atUs }) => {
     const same = turns.filter((one) => one.says === says && one.me === me && one.it !== '');
@@ -134,14 +140,14 @@ function turnOf(look: Look, mark: Mark): Turn[] {
   return [{ says: answers[change.to], me: mark.node, it, atUs: mark.atUs }];
 }
 
-/** An answer is why losses ended when it came as the last lost request was asked, or soon after. */
+/** The reaction that ended the failures: one that came about when the last failed request was sent, or soon after. */
 export function endedBy(answers: readonly Answered[], lastLostUs: number): Answered | null {
   const near = ({ atUs }: Answered): boolean =>
     atUs >= lastLostUs - 0.5 * US_PER_S && atUs <= lastLostUs + 1.5 * US_PER_S;
   return answers.find((one) => !one.isNote && near(one)) ?? null;
 }
 
-/** The invariant that the loss of this node has put at risk, when it has held. */
+/** Says that the invariant which the loss of a leader puts at risk has held; else null. */
 export function keptInvariant(look: Look): NarrationPart[] | null {
   const risks = look.victim && kindNarrationOf(look, look.victim)?.leads?.risks;
   const { invariants } = look.session.model;

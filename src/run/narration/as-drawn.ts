@@ -1,4 +1,7 @@
-/** The line names things as the drawing does. Nobody has drawn a router, a witness, or the group `db-replicas`. */
+/**
+ * Replaces internal node names in the narration with those of the user's diagram. A card can expand into nodes and
+ * groups that the user never drew, such as a router, a witness or `db-replicas`.
+ */
 import { cardOf, type DrawnCard } from '../../builder/cards';
 import { isHelper, partOf, unitOf } from '../../builder/palette';
 import type { Session } from '../session';
@@ -7,7 +10,7 @@ import { endsOf } from './group-faults';
 import { link, say } from './parts';
 import type { NarrationPart } from './narration';
 
-/** A router has the name of its card and stands for it, unless a fault has hit it inside the card. */
+/** A router has the name of its card and stands for it, unless a fault inside the card has hit the router. */
 function isRouterHit({ name, nodes }: DrawnCard, { input, alsoOpen }: UserAction): boolean {
   return [input, ...alsoOpen]
     .map(endsOf)
@@ -38,7 +41,7 @@ export function asDrawn(
   for (let i = 0; i < parts.length; i++) {
     const name = nameIn(parts[i]);
     const card = cardOf(session.spec.scenario, name);
-    // Both ends of a link are one group.
+    // Both ends of a link are the same group, so the pair is named once.
     if (card && nameIn(parts[i + 2]) === name && parts[i + 1].text === ' and ') {
       drawn.push({ text: `the ${unitOf(card.part)[1]} of ${card.name}` });
       i += 2;

@@ -1,4 +1,4 @@
-/** The reason for the impact of an action, as the kind of a node that takes part in it explains it. */
+/** Asks the kinds of the nodes to explain the impact of an action, through their `explains` hook. */
 import { parseLinkTarget } from '../../kernel/input';
 import { localTimeUs } from '../../kernel/lifecycle';
 import type { SimNode } from '../../kernel/world';
@@ -7,7 +7,7 @@ import { fill, node, say } from './parts';
 import { sourcesOf } from './requests';
 import type { NarrationPart } from './narration';
 
-/** The words of the first node that has some; null when none has. */
+/** The explanation of the first node that has one; else null. */
 export function explanation(look: Look): NarrationPart[] | null {
   const { target, action } = look.action.input;
   const ends = parseLinkTarget(target);
@@ -42,10 +42,13 @@ function sendsTo({ world, session }: Look, from: SimNode, to: SimNode): boolean 
   return link >= 0 && world.links[link].sent > 0;
 }
 
-/** What a part can still do without the victim helps nobody while the workers of its caller are used up. */
+/**
+ * Overrides a node's explanation when its caller's workers are all blocked: what the node can still do without the
+ * fault's target then helps nobody.
+ */
 function stalledCaller(look: Look, part: SimNode): NarrationPart[] | null {
   const { victim, action, world, session } = look;
-  // Nobody waits for a process that refuses.
+  // A killed process rejects calls at once, so it blocks no workers.
   if (!victim || !look.isVictimGone || action.input.action === 'kill' || !sendsTo(look, part, victim))
     return null;
   const isPeer = session.model.nodes[part.index].group === session.model.nodes[victim.index].group;

@@ -1,11 +1,11 @@
-/** The input and the result of a rule of the line. */
+/** The input and the result of a narration rule. */
 import type { World } from '../../kernel/world';
 import { answersOf, type Answered } from './answers';
 import { Look } from './look';
 import { failsAnyway, fateOfRequests, lostByAction, type Fate } from './requests';
 import type { NarrationPart, NarrationRule, NarrationTone } from './narration';
 
-/** The words of a rule: a clause, and at most one more. */
+/** The result of a rule: a main clause, and at most one addition. */
 export interface Sentence {
   rule: NarrationRule;
   tone: NarrationTone;
@@ -13,20 +13,20 @@ export interface Sentence {
   addition?: NarrationPart[] | null;
 }
 
-/** The facts that the rules share. They are made once a line. */
+/** The facts that all rules share. They are computed once for each narration. */
 export interface Facts {
   look: Look;
   fate: Fate;
   answers: readonly Answered[];
-  /** The share of requests that went through the node before; null when that says nothing. */
+  /** The share of requests that passed through the action's target before it; null when that is not meaningful. */
   through: number | null;
-  /** The number of requests lost by the action, when others were lost anyway; null while that is not known. */
+  /** How many requests failed because of the action, when others fail anyway; null while that is unknown. */
   byAction: number | null;
-  /** The same run without the action; null while it is not known. It costs as much as the run. */
+  /** The same run without the action; null while it is not available. Lazy, since it costs as much as the run. */
   there: () => Look | null;
 }
 
-/** @param without gives the same run without the action; null while it is not known */
+/** @param without returns the world of the same run without the action; null while it is not available */
 export function factsOf(look: Look, without: () => Readonly<World> | null): Facts {
   const fate = fateOfRequests(look);
   const isMixed =
@@ -44,12 +44,12 @@ export function factsOf(look: Look, without: () => Readonly<World> | null): Fact
     there,
     byAction: other && lostByAction(look, fate, other.metrics),
     answers: answersOf(look, look.action.healedUs ?? look.atUs),
-    // It explains the losses of all clients, when there were none before.
+    // The share explains failures only if they concern all clients, and there were none before.
     through: fate.from.length === 0 && fate.wasHealthy ? throughOf(look) : null,
   };
 }
 
-/** The share of requests that came through the node before, by its own count. */
+/** The share of requests that passed through the action's target before the action, by the target's own count. */
 function throughOf(look: Look): number | null {
   const { victim, usualFromUs, atUs } = look;
   if (!victim || look.kindOf(victim).isSource === true) return null;

@@ -1,21 +1,21 @@
-/** The log has a fault of a group or zone as one input for each node or link. The line tells it as one again. */
+/** The input log stores a fault of a group or zone as one input for each node or link. This merges them again. */
 import { parseLinkTarget, type Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import { onNodes } from '../../scenario/targets';
 import type { Clip } from '../history/log';
 
 export interface Fault extends Input {
-  /** The inputs of the log, when the target names a group or a zone. */
+  /** The original inputs, when the target names a group or a zone. */
   parts?: readonly Input[];
 }
 
 export const inputsIn = (fault: Fault): readonly Input[] => fault.parts ?? [fault];
 
-/** The nodes that a fault hits, or between which it lies. */
+/** The nodes that a fault hits, or the ends of the links that it hits. */
 export const endsOf = (fault: Fault): string[] =>
   inputsIn(fault).flatMap(({ target }) => target.split(/<?->/));
 
-/** The targets that may stand for this one and others, the widest first. */
+/** The targets that include this one: by zone, by group and by id, the widest first. */
 function widerTargets({ nodes }: Model, target: string): string[] {
   const namesOf = (id: string): string[] => {
     const { zone, group } = nodes.find((node) => node.id === id) ?? {};
@@ -28,7 +28,7 @@ function widerTargets({ nodes }: Model, target: string): string[] {
   );
 }
 
-/** Like faults that begin and end together, and hit a whole group or zone, become one clip. */
+/** Merges equal faults that begin and end together, and cover a whole group or zone, into one clip. */
 export function joined(model: Model, clips: readonly Clip[]): Clip[] {
   const alike = new Map<string, Clip[]>();
   const keyOf = ({ input, endsAtUs }: Clip): string =>

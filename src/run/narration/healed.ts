@@ -1,4 +1,4 @@
-/** The rules of the line after an action has been undone. */
+/** The narration rules that apply after a fault has been healed: has the system recovered, and at what cost? */
 import { US_PER_S } from '../../kernel/time';
 import { absenceWords, comingBack } from './absence';
 import { answersOf, notBack } from './answers';
@@ -16,15 +16,15 @@ import { errorRateWords } from './signal-words';
 import { slowness } from './slowness';
 import type { NarrationPart } from './narration';
 
-/** Requests still fail when one did in this last stretch of those that can be judged. */
+/** Requests count as still failing if one did within this time before `dueUs`. */
 const STILL_US = 0.5 * US_PER_S;
 
-/** What the system did about the fault and has not taken back: the reason why the impact goes on. */
+/** A reaction to the fault that the system has not reverted, which explains why the impact continues. */
 function stillInForce({ look, answers }: Facts): NarrationPart[] | null {
   return answers.length > 0 ? null : (answersOf(look, look.atUs).at(0)?.parts ?? null);
 }
 
-/** Requests from the time of the fault that are not decided yet. */
+/** Describes the requests from the time of the fault that are still pending. */
 function leftOver({ look, fate }: Facts): NarrationPart[] | null {
   const { asked, answered, givenUp } = look.asked(fate.since.fromUs, look.action.healedUs ?? 0);
   const waiting = asked - answered - givenUp;
@@ -33,7 +33,7 @@ function leftOver({ look, fate }: Facts): NarrationPart[] | null {
     : null;
 }
 
-/** The outage is counted from its beginning. */
+/** Describes a continuing outage. Its failures are counted from its beginning. */
 function stillNobody(facts: Facts): NarrationPart[] {
   const { fate } = facts;
   const { since, from } = fate;
@@ -43,11 +43,11 @@ function stillNobody(facts: Facts): NarrationPart[] {
   return say`but still ${who} is served${size ? say`: ${size}` : ''}`;
 }
 
-/** Many of the newest requests get no good answer. */
+/** Describes the failures when many of the newest requests still do not succeed; else null. */
 function stillFailing(facts: Facts): NarrationPart[] | null {
   const { look, fate } = facts;
   const { since, share, from, silent, coming, isStuck } = fate;
-  // Users who wait for an answer send no new request that could be judged.
+  // Closed-loop clients that are waiting send no new requests from which a share could be computed.
   if (share === null && silent && isStuck) return stillNobody(facts);
   if (share === null || share <= 0.08 || (!silent && look.dueUs - since.lastUs >= STILL_US)) return null;
   if (coming && look.action.alsoOpen.length === 0) return null;
@@ -56,20 +56,20 @@ function stillFailing(facts: Facts): NarrationPart[] | null {
   return say`but ${words ?? say`some requests${whose(from)} failed a moment ago`}`;
 }
 
-/** A node that went down by itself, such as for lack of memory. */
+/** Names a node that went down by itself, for example out of memory. */
 function diedMeanwhile({ world, atUs }: Look): NarrationPart[] | null {
   const down = world.nodes.find(({ present, up, sinceUs }) => present && !up && sinceUs >= atUs);
   return down ? say`${node(down.id)} is down` : null;
 }
 
-/** The counters do not show yet that requests are answered as before. */
+/** Says why recovery is not certain yet, when the counters do not show that requests succeed as before. */
 function unproven({ look, fate: { since, silent, wasHealthy } }: Facts): NarrationPart[] | null {
   if (silent && look.usualCount('requests.completed', US_PER_S) > 0) return say`no answer comes`;
   const isFailing = wasHealthy && since.lastUs > Math.max(look.action.healedUs ?? 0, look.dueUs - STILL_US);
   return isFailing ? say`some requests failed a moment ago` : null;
 }
 
-/** The words about an action that has been undone, and about its cost. They say nothing more while that is not known. */
+/** The sentence about recovery from a healed fault, and its cost. Null while it is too early to tell. */
 export function afterwards(facts: Facts): Sentence | null {
   const { look } = facts;
   const broken = brokenInvariant(facts);
@@ -96,7 +96,7 @@ export function afterwards(facts: Facts): Sentence | null {
     leftOver(facts) ??
     (open ? null : (diedMeanwhile(look) ?? notBack(look) ?? unproven(facts)));
   const loss = lossOf(look);
-  // Beside an open fault it is not known which of the two this is left from.
+  // With another fault active, it is unknown which of the two the remaining impact comes from.
   const left = rest && (open ? say`but ${rest}` : say`it is not over yet: ${rest}`);
   if (loss && (rest || open) && !(rest && textOf(rest).includes(textOf(loss))))
     return { ...still, parts: loss, addition: open ?? left };
@@ -105,7 +105,7 @@ export function afterwards(facts: Facts): Sentence | null {
   return recovered(facts, loss);
 }
 
-/** Requests are answered again. That is not all well where an invariant broke, or something was lost for good. */
+/** Requests succeed again. The sentence avoids "all is well" if an invariant was violated or data was lost. */
 function recovered(facts: Facts, loss: NarrationPart[] | null): Sentence {
   const { look, fate } = facts;
   const lost = fate.since.givenUp > 0 ? lossWords(facts) : null;

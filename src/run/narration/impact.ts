@@ -1,4 +1,7 @@
-/** Harm that requests do not show: what piles up, and what is lost, in the words of its kind. */
+/**
+ * Measures the impact that client requests do not show, such as backlogs and lost data, from the metrics that each
+ * node kind declares for it. Also finds violated invariants.
+ */
 import { windowsBetween } from '../../kernel/readings';
 import type { Impact } from '../../kernel/narration';
 import { US_PER_S } from '../../kernel/time';
@@ -9,31 +12,31 @@ import { node, say } from './parts';
 import { countWords } from './quantities';
 import type { NarrationPart } from './narration';
 
-/** So many things may wait anywhere at any time. A gauge that is always 0 otherwise needs to stay above 0 only. */
+/** A smaller backlog is normal anywhere. The exception is a gauge that is otherwise always 0. */
 const SMALL_PRINT = 5;
-/** Harm goes on when there was some in this last stretch. */
+/** An impact is ongoing if there was some within this time. */
 const LATELY_US = 2 * US_PER_S;
-/** Right after a healing, nodes count the old harm that they find. */
+/** Just after a healing, nodes still count old damage that they discover, so this time is ignored. */
 const SETTLED_US = 0.7 * US_PER_S;
 
 interface Found {
   /** The node and the metric. */
   name: string;
-  /** The number that the words have. */
+  /** The number that the sentence quotes. */
   size: number;
-  /** Something still waits, or more goes wrong. */
+  /** The impact is ongoing: a backlog remains, or the counter still grows. */
   goesOn: boolean;
   /** The number is a sum since the action. */
   isTotal: boolean;
-  /** The excess over the usual value. */
+  /** The excess over the baseline, scaled by the square root of the baseline so that metrics can be compared. */
   score: number;
   parts: NarrationPart[];
 }
 
 /**
- * The worst harm since the action that its kind has declared; null when there is none.
- * @param goesOn true for harm that goes on only, false for harm that is over only
- * @param since what follows a sum of impact that goes on
+ * Describes the worst declared impact since the action; null when there is none.
+ * @param isOngoing true for ongoing impact only, false for past impact only
+ * @param since the words that follow the total of an ongoing impact
  */
 export function impactOf(
   look: Look,
@@ -46,7 +49,7 @@ export function impactOf(
   return goesOn && worst.isTotal ? say`${worst.parts} ${since}` : worst.parts;
 }
 
-/** The lasting losses that the kinds of this run declare. */
+/** The metrics of permanent loss that the kinds of this run declare. */
 function lastingOf(look: Look): { one: SimNode; impact: Impact }[] {
   return look.world.nodes.flatMap((one) =>
     (look.kindOf(one).narration?.impact ?? [])
@@ -55,13 +58,13 @@ function lastingOf(look: Look): { one: SimNode; impact: Impact }[] {
   );
 }
 
-/** The worst lasting loss since the action; null when there is none. */
+/** Describes the worst permanent loss since the action; null when there is none. */
 export function lossOf(look: Look): NarrationPart[] | null {
   const found = lastingOf(look).flatMap(({ one, impact }) => measure(look, one, impact) ?? []);
   return found.sort((a, b) => b.score - a.score).at(0)?.parts ?? null;
 }
 
-/** Something was lost for good at any time of the run. */
+/** Whether something was permanently lost at any time of the run. */
 export function hasLoss(look: Look): boolean {
   const { places } = look.session.model.catalog;
   return lastingOf(look).some(({ one, impact: { metric } }) => {
@@ -71,7 +74,7 @@ export function hasLoss(look: Look): boolean {
   });
 }
 
-/** The size of the worst harm of each node, by the names of node and metric. */
+/** The size of each node's worst impact, keyed by node and metric. */
 export function impactsOf(look: Look): Map<string, number> {
   return new Map(allImpact(look).map(({ name, size }) => [name, size]));
 }
@@ -81,22 +84,22 @@ function allImpact(look: Look, goesOn?: boolean): Found[] {
   const { input, healedUs } = look.action;
   const cutOff = input.action === 'isolate' && !healedUs ? endsOf(input) : [];
   for (const one of look.world.nodes) {
-    // A node that is cut off does not know.
+    // An isolated node has no reliable view of the system.
     if (!one.present || cutOff.includes(one.id)) continue;
-    // The queue of a twin is not the work of a slow node.
+    // The queue of a sibling is not caused by the slow node.
     if (look.action.input.action === 'slow' && one !== look.victim && isTwin(look, one)) continue;
     for (const impact of look.kindOf(one).narration?.impact ?? []) {
       const found = measure(look, one, impact);
       if (!found || (goesOn !== undefined && found.goesOn !== goesOn)) continue;
       all.push(found);
-      // The first declaration of a kind is the worst one.
+      // A kind declares its worst impact first.
       break;
     }
   }
   return all;
 }
 
-/** The node stands beside the victim: the same node sends to both, and they are of one kind. */
+/** Whether a node is a sibling of the action's target: of the same kind, and with the same senders. */
 function isTwin({ victim, world }: Look, { kind, index }: SimNode): boolean {
   const sendersTo = (node?: number): string =>
     world.links
@@ -110,10 +113,10 @@ function measure(look: Look, one: SimNode, impact: Impact): Found | null {
   const { places } = look.session.model.catalog;
   const own = places.get(`${one.id}.${impact.metric}`);
   const place = own ?? places.get(impact.metric);
-  // Of a node that is down only its disk is known, and what it has lost.
+  // For a node that is down, only its gauges and its permanent losses count.
   if (!place || (!one.up && place.type !== 'gauge' && !impact.stays)) return null;
   const isGauge = place.type === 'gauge';
-  // All nodes of the kind count together.
+  // Counters are summed over all nodes of the kind.
   const counters = own
     ? look.world.nodes.filter(({ kind }) => kind === one.kind).map(({ id }) => `${id}.${impact.metric}`)
     : [impact.metric];
@@ -138,7 +141,7 @@ function isUnusual(now: number, usual: number): boolean {
   return now >= (usual > 0 ? 2 * usual + 2 : 1);
 }
 
-/** A gauge of lasting losses is higher than at the action. */
+/** The growth of a gauge of permanent losses since the action. */
 function grown(look: Look, index: number): Excess | null {
   const now = Math.round(look.metrics.gauges[index]);
   const usual = look.gauge(index, Math.max(0, look.atUs - US_PER_S), look.atUs);
@@ -148,7 +151,7 @@ function grown(look: Look, index: number): Excess | null {
 function piledUp(look: Look, index: number): Excess | null {
   const now = Math.round(look.metrics.gauges[index]);
   const usual = look.gauge(index, look.usualFromUs, look.atUs);
-  // A short peak is no harm.
+  // A short peak does not count as impact.
   const steady = Math.min(now, look.gauge(index, Math.max(look.atUs, look.nowUs - LATELY_US)) + 0.01);
   if (!isUnusual(steady, usual) || (usual > 0 && now < SMALL_PRINT)) return null;
   return { now, usual, goesOn: true };
@@ -156,14 +159,14 @@ function piledUp(look: Look, index: number): Excess | null {
 
 function countedUp(look: Look, metrics: readonly string[], { stays }: Impact): Excess | null {
   const { nowUs, action, usualFromUs } = look;
-  // A crash loses data at its very instant, so the window that the action divides counts in full.
+  // A crash loses data at its very instant, so the metric window that contains the action counts in full.
   const divided = stays && windowsBetween(look.metrics, look.atUs, look.atUs + 1, nowUs).at(0);
   const atUs = divided ? Math.min(look.atUs, divided.fromUs) : look.atUs;
   const count = (fromUs: number, toUs?: number): number =>
     metrics.reduce((sum, metric) => sum + look.count(metric, fromUs, toUs), 0);
   const usualIn = (lengthUs: number): number =>
     atUs > usualFromUs ? (count(usualFromUs, atUs) * lengthUs) / (atUs - usualFromUs) : 0;
-  // Where some are counted at any time, those after the healing are not the work of the action.
+  // If the counter also grows in the baseline, its growth after the healing is not attributed to the action.
   const untilUs = usualIn(1) > 0 ? (action.healedUs ?? nowUs) : nowUs;
   const now = Math.round(count(atUs, untilUs));
   const usual = usualIn(untilUs - atUs);
@@ -175,7 +178,7 @@ function countedUp(look: Look, metrics: readonly string[], { stays }: Impact): E
     : { now, usual, goesOn };
 }
 
-/** The invariant that broke last since the action, with the first sentence of what it says; null when none broke. */
+/** The invariant that was violated last since the action, with the first sentence of its message; else null. */
 export function newestBreak({
   world,
   session,

@@ -1,6 +1,6 @@
 /**
- * The narration: what followed from the newest action of the user. It is a function of a session at its playhead, so
- * it is the same however the run came there.
+ * The narration: one or two sentences about what followed from the user's latest action. It is a function of the
+ * session at its playhead, so it is the same however the run got there.
  */
 import { ALL_CLIENTS, type ChartContext } from '../../scenario/signals';
 import type { Session } from '../session';
@@ -21,8 +21,8 @@ import { Without } from './without';
 export { Without };
 
 /**
- * The line at the playhead; null before the first action, when the lab's invitation stands there.
- * @param without runs on beside the session, and tells what was not the action's work
+ * The narration at the playhead; null before the first action.
+ * @param counterfactual simulates the run without the action, to tell which impact the action did not cause
  */
 export function narrate(
   session: Session,
@@ -47,7 +47,7 @@ export function narrate(
   const said = action.healedUs === null ? firstOf(facts) : afterwards(facts);
   if (!said) return { parts: say`${head}.`, rule: 'healing', tone: 'calm', ...about };
   const { rule, tone, parts } = said;
-  // Beside another fault, trouble may be the work of both.
+  // With another fault active, the impact may be due to both.
   const isShared =
     action.healedUs === null && action.alsoOpen.length > 0 && rule !== 'none' && rule !== 'early';
   const names = (one: NarrationPart[]): boolean => textOf(parts).includes(textOf(one));
@@ -57,7 +57,7 @@ export function narrate(
   return { parts: say`${head}. ${sentence(parts)}${more}.`, rule, tone, ...about };
 }
 
-/** The action and its end, when a node has ended it and not the user. */
+/** Describes the action and its end, when the system has healed the fault and not the user. */
 function healedBySystem({ look: { action, session }, answers }: Facts): NarrationPart[] | null {
   const { healedUs, input } = action;
   const by = answers.find((answer) => answer.atUs === healedUs);
@@ -74,7 +74,7 @@ function firstOf(facts: Facts): Sentence | null {
   return null;
 }
 
-/** Good news gives way to a lasting loss. */
+/** A permanent loss takes precedence over good news. */
 function lossFirst({ look }: Facts, sentence: Sentence): Sentence {
   const isGood = sentence.tone === 'good' || ['none', 'early', 'needless', 'answer'].includes(sentence.rule);
   const loss = isGood ? (lossOf(look) ?? olderLoss(look)) : sentence.rule === 'unaffected' && olderLoss(look);
@@ -87,7 +87,7 @@ function lossFirst({ look }: Facts, sentence: Sentence): Sentence {
   };
 }
 
-/** The lasting loss since the oldest fault that is still open. */
+/** Describes the permanent loss since the oldest fault that is still active. */
 function olderLoss({ session, action, charts }: Look): NarrationPart[] | null {
   const input = action.alsoOpen.at(-1);
   const loss =

@@ -1,4 +1,4 @@
-/** The data of a line: the run at its playhead, beside what was usual before the action. */
+/** What narration rules read: the metrics of the run at its playhead, and the baseline before the action. */
 import { askedBetween, type AskedSums } from '../../kernel/asked';
 import type { AnyNodeKind } from '../../kernel/contract';
 import { quantile } from '../../kernel/histogram';
@@ -12,13 +12,13 @@ import type { Mark } from '../history/marks';
 import type { Session } from '../session';
 import type { UserAction } from './user-action';
 
-/** The values in this time before an action are the usual ones. */
+/** The length of the baseline period before an action. */
 const USUAL_US = 8 * US_PER_S;
-/** Answers may be slower after an action. A request is overdue after this time all the same. */
+/** Responses may get slower after an action, but a request counts as overdue after this time in any case. */
 const SLOWEST_US = 2.5 * US_PER_S;
 const LEAST_PATIENCE_US = 200 * US_PER_MS;
 
-/** The fault keeps its node from answering anybody. */
+/** Whether a fault keeps its node from responding to anybody. */
 export function takesAway(input: Input): boolean {
   return takesDown(input.action) || ['isolate', 'pause'].includes(input.action);
 }
@@ -30,17 +30,17 @@ export class Look {
   readonly world: Readonly<World>;
   readonly metrics: Metrics;
   readonly nowUs: number;
-  /** When the action began, and where what was usual before it begins. */
+  /** When the action began, and when the baseline period before it begins. */
   readonly atUs: number;
   readonly usualFromUs: number;
-  /** The usual time limit of an answer: before that, silence means nothing. */
+  /** How long a response may normally take, from the baseline p99. Until then, a missing response means nothing. */
   readonly patienceUs: number;
-  /** Requests that were asked before this time should be answered by now, as slow as answers are of late. */
+  /** Requests sent before this time should have a response by now, given the recent latency. */
   readonly dueUs: number;
-  /** The marks until now. A run that went back knows more. */
+  /** The marks up to the playhead. After a rewind, the session also holds later ones. */
   readonly marks: readonly Mark[];
 
-  /** @param world that of another run at the same time, to look at its numbers */
+  /** @param world by default the session's; pass that of another run at the same time to read its metrics */
   constructor(
     session: Session,
     action: UserAction,
@@ -64,18 +64,18 @@ export class Look {
     this.dueUs = playheadUs - Math.max(this.patienceUs, slowUs);
   }
 
-  /** The node that the action was done to, unless it was done to something else. */
+  /** The node that the action targets; undefined when it targets something else, such as a link. */
   get victim(): SimNode | undefined {
     const index = this.session.model.nodeIndex.get(this.action.input.target);
     return index === undefined ? undefined : this.world.nodes[index];
   }
 
-  /** The action keeps its node from answering anybody. */
+  /** Whether the action keeps its target from responding to anybody. */
   get isVictimGone(): boolean {
     return takesAway(this.action.input);
   }
 
-  /** The time since the action was done, or undone. */
+  /** The time since the action, or since it was healed. */
   get sinceUs(): number {
     return this.nowUs - (this.action.healedUs ?? this.atUs);
   }
@@ -84,13 +84,13 @@ export class Look {
     return this.session.model.nodes[index].kind;
   }
 
-  /** The count of a counter between two times; 0 when the run has none of that name. */
+  /** The growth of a counter between two times; 0 when the run has none of that name. */
   count(metric: string, fromUs: number, toUs = this.nowUs): number {
     const place = this.session.model.catalog.places.get(metric);
     return place === undefined ? 0 : countBetween(this.metrics, place.index, fromUs, toUs, this.nowUs);
   }
 
-  /** The fate of the requests that all clients have asked between two times. */
+  /** The requests that all clients sent between two times: how many there were, succeeded and failed. */
   asked(fromUs: number, toUs = Infinity): AskedSums {
     const all = { asked: 0, answered: 0, givenUp: 0 };
     for (const node of this.world.nodes.filter((one) => this.kindOf(one).isSource === true)) {
@@ -102,7 +102,7 @@ export class Look {
     return all;
   }
 
-  /** The usual count of a counter, for a stretch of this length. */
+  /** The growth of a counter that the baseline predicts for an interval of this length. */
   usualCount(metric: string, lengthUs: number): number {
     const usualUs = this.atUs - this.usualFromUs;
     return usualUs > 0 ? (this.count(metric, this.usualFromUs, this.atUs) * lengthUs) / usualUs : 0;
@@ -114,7 +114,7 @@ export class Look {
     return Number.isNaN(mean) ? 0 : mean;
   }
 
-  /** Times from requests to good answers, in whole seconds. */
+  /** The latency histogram of successful requests. The interval has a resolution of whole seconds. */
   responseTimes(fromUs: number, toUs: number): ReturnType<typeof histogramBetween> {
     return histogramBetween(this.metrics, this.session.model.responseTime, fromUs, toUs - 1);
   }

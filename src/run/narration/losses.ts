@@ -1,4 +1,4 @@
-/** The rules of the line about requests that wait or have failed. */
+/** The narration rules about client requests that are pending or have failed. */
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
 import { formatLatency } from '../../scenario/signal-format';
@@ -17,15 +17,15 @@ import { currentSignals, errorRateWords, longErrorRateWords } from './signal-wor
 import { slowness } from './slowness';
 import type { NarrationPart } from './narration';
 
-/** Failures of this last period are recent. */
+/** Failures within this time count as recent. */
 const RECENT_US = 10 * US_PER_S;
-/** Without a reason it is the end of losses only when there were none for so long. */
+/** Without a reaction that explains it, failures count as over only after this long without any. */
 const ENDED_US = 5 * US_PER_S;
-/** A new leader may need so long for its first answers. */
+/** A new leader may need this long for its first responses. */
 const TAKING_OVER_US = US_PER_S;
-/** A share of failed requests that is this far above the usual one is no chance. */
+/** An error rate this far above the baseline is not noise. */
 const STILL_FAILING = 0.015;
-/** Requests are said to have ended in one way when this share of them did. */
+/** The failures are described by one status when this share of them has it. */
 const MOST = 0.97;
 
 const ENDS = {
@@ -36,7 +36,7 @@ const ENDS = {
   lost: ['was lost', 'were lost'],
 } as const;
 
-/** `14 requests got no answer`: how they ended, and whose they were when others fare well. */
+/** `14 requests got no answer`: how they failed, and whose they were if other clients are unaffected. */
 export function lossWords({ look, fate }: Facts): NarrationPart[] {
   const { since, from } = fate;
   const sources = from.length > 0 ? from : sourcesOf(look);
@@ -51,7 +51,10 @@ export function lossWords({ look, fate }: Facts): NarrationPart[] {
   return say`${requests(fate, since.givenUp)}${whose(from)} ${words}${by ? say` by ${node(by.id)}` : ''}`;
 }
 
-/** The lesson chart counts from the first input. The line says when it counts from a later one. */
+/**
+ * The words after a count of failures. The lesson's chart counts from the first input, so they say when this count
+ * starts at a later one.
+ */
 export function soFar(facts: Facts): string {
   const { look, fate } = facts;
   const sources = fate.from.length > 0 ? fate.from : sourcesOf(look);
@@ -61,7 +64,7 @@ export function soFar(facts: Facts): string {
   return shown.givenUp > 0 ? 'in all' : 'so far';
 }
 
-/** Some recent failures are from before the action. */
+/** Whether some recent failures are from before the action. */
 export function failedBefore({ look, fate: { since } }: Facts): boolean {
   const fromUs = Math.max(0, look.nowUs - RECENT_US);
   return look.asked(fromUs, since.fromUs).givenUp > 0;
@@ -76,7 +79,7 @@ export function whose(from: Fate['from']): NarrationPart[] {
   return from.length === 0 ? [] : say` from ${nodes(from.map(({ id }) => id))}`;
 }
 
-/** The system's answer, or its part in the impact. Another open fault comes first: the two may harm only together. */
+/** The system's reaction, or its role in the impact. Another active fault comes first: it may take both to fail. */
 function cause(facts: Facts): NarrationPart[] | null {
   const { look, answers } = facts;
   const { alsoOpen } = look.action;
@@ -85,7 +88,7 @@ function cause(facts: Facts): NarrationPart[] | null {
     : (explanation(look) ?? notEnough(facts) ?? answers.at(0)?.parts ?? impactOf(look));
 }
 
-/** A new leader sounds like the end of the trouble. Long after it, clearly more requests fail than before the action. */
+/** A new leader sounds like the end of the incident, so this says when the error rate is still raised long after. */
 function notEnough({ look, fate }: Facts): NarrationPart[] | null {
   const led = newLeader(look, look.atUs);
   const fromUs = look.dueUs - RECENT_US;
@@ -97,7 +100,7 @@ function notEnough({ look, fate }: Facts): NarrationPart[] | null {
     : null;
 }
 
-/** The share of requests that fail now, beside the share that needed the node: a plain loss, or a cascade. */
+/** Compares the error rate with the share of requests that needed the target, to tell a plain loss from a cascade. */
 function reach({ look, fate: { share, since, from }, through }: Facts): NarrationPart[] | null {
   if (from.length > 0 || share === null || share < 0.05 || since.without < 5) return null;
   const it = node(look.action.input.target);
@@ -111,26 +114,26 @@ function reach({ look, fate: { share, since, from }, through }: Facts): Narratio
   return errorRate;
 }
 
-/** A killed process differs from a crash in this: nobody waits for a timeout. */
+/** Adds how a kill differs from a crash: calls are rejected at once, so nobody waits for a timeout. */
 function refused(facts: Facts): NarrationPart[] | null {
   const share = reach(facts);
   if (facts.look.action.input.action !== 'kill' || !facts.look.victim) return share;
   return share ? say`${share}. Its machine refuses calls at once` : say`its machine refuses calls at once`;
 }
 
-/** @param because names the cause, when that is not the action of the line */
+/** The rule for a total outage. @param because names the cause, when that is not the latest action */
 export function outage(facts: Facts, because: NarrationPart[] = []): Sentence | null {
   const { fate, look } = facts;
   const { since, share, from } = fate;
   if (!fate.silent || fate.coming || since.givenUp === 0 || (share !== null && share < 1)) return null;
-  // Whoever has just taken over has had no time to answer.
+  // A leader that has just taken over has had no time to respond.
   if (newLeader(look, Math.max(look.atUs, look.nowUs - TAKING_OVER_US))) return null;
   const who = from.length === 0 ? say`nobody is` : say`no request${whose(from)} is`;
   const parts = say`${who} served${because.length > 0 ? because : ' any more'}: ${requests(fate, since.givenUp)} failed ${blame(facts)}`;
   return { rule: 'outage', tone: 'bad', parts, addition: storm(facts) ?? cause(facts) ?? refused(facts) };
 }
 
-/** A node that is gone is the cause itself, however often it is tried. */
+/** Describes a retry storm. An unavailable node is the cause itself, however often it is retried. */
 function storm({ look }: Facts): NarrationPart[] | null {
   return look.isVictimGone || look.action.alsoOpen.length > 0 ? null : retryLoad(look);
 }
@@ -150,12 +153,12 @@ export function inFlightWords({ look, fate }: Facts): NarrationPart[] | null {
   return say`${requests(fate, inFlight)}${whose(fate.from)} ${rest} for ${formatLatency(waitingMs)}`;
 }
 
-/** Of the newest requests that can be judged none is lost, and answers come. */
+/** Whether the failures have stopped: responses arrive, and the newest requests that are due have not failed. */
 export function hasEnded({ look, fate: { since, share, silent } }: Facts): boolean {
   return !silent && (share === 0 || look.dueUs - since.lastUs >= 2 * US_PER_S);
 }
 
-/** Requests were lost, and of those asked later none is. */
+/** The rule for failures that have stopped. */
 export function ended(facts: Facts): Sentence | null {
   const { fate, look, answers } = facts;
   const { since } = fate;
@@ -183,7 +186,7 @@ export function ended(facts: Facts): Sentence | null {
       };
 }
 
-/** What follows the number of failed requests: since when they count, and how many are the work of the action. */
+/** The words after the number of failed requests: since when they count, and how many the action caused. */
 export function blame(facts: Facts): string {
   const { look, fate, byAction } = facts;
   if (byAction === null || byAction === fate.since.givenUp) return soFar(facts);

@@ -1,23 +1,25 @@
-/** The narration, as data: what followed from the newest action of the user. Types only. */
+/** The narration as data: what followed from the user's latest action. Types only. */
 
-/** The subject of a part of the line: the page lights it when the part is pointed at. */
+/** What a part of the narration refers to. The page highlights it when the pointer is over the part. */
 export type NarrationLink =
   | { node: string }
-  /** Number of an event: *Why?* begins there. */
+  /** The number of the event at which *Why?* starts. */
   | { event: number }
-  /** Requests that were asked between two times: by these clients, else by all. */
+  /** The requests that were sent between two times: by the clients in `from`, or else by all. */
   | { asked: readonly [fromUs: number, toUs: number]; from?: readonly string[] };
 
 export interface NarrationPart {
   text: string;
   link?: NarrationLink;
-  /** A number of a lesson step: of the other run, or of this one, where it may be an impact. */
+  /**
+   * Styles a number of a lesson step: from the run that it is compared with, or from this one, perhaps as an impact.
+   */
   mark?: 'before' | 'now' | 'harm' | 'cost';
 }
 
 /**
- * The rule that spoke. Two lines of one rule are the same news with other numbers.
- * - `invariant`, `outage`: too important to wait until the line before has been read.
+ * The rule that produced a narration. Two narrations of one rule say the same thing with different numbers.
+ * `invariant` and `outage` are too important to wait until the previous narration has been read.
  */
 export type NarrationRule =
   | 'lessonStep'
@@ -45,14 +47,14 @@ export type NarrationRule =
 export type NarrationTone = 'calm' | 'warn' | 'bad' | 'good';
 
 export interface Narration {
-  /** One or two sentences, in pieces that follow one another without a space between them. */
+  /** One or two sentences, in parts that are concatenated without spaces. */
   parts: readonly NarrationPart[];
   rule: NarrationRule;
   tone: NarrationTone;
-  /** Id of the input that it is about: for *Undo*, and for the band in the chart. */
+  /** The id of the input that it is about: for *Undo*, and for the band in the chart. */
   aboutInput: string;
   /** The action in a few words: `s2 crashed`. */
   action: string;
-  /** The first answer of the system, without its reason; null when it has done nothing. */
+  /** The first reaction of the system, without its reason; null when there has been none. */
   answer: { atUs: number; text: string } | null;
 }

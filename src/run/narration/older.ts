@@ -1,4 +1,4 @@
-/** Harm that is the work of an older fault: the run without the newest action has it too. */
+/** Attributes ongoing impact to an earlier fault, when a replay without the latest action shows the same impact. */
 import { takesDown, type Input } from '../../kernel/input';
 import { alsoWords, actionNoun } from './action-words';
 import { factsOf, type Facts, type Sentence } from './facts';
@@ -11,17 +11,19 @@ import { sourcesOf } from './requests';
 import { slowness } from './slowness';
 import type { NarrationPart } from './narration';
 
-/** Two runs differ a little by chance. An action adds to an impact when it makes it larger by this part. */
+/** Two runs differ a little at random. The action adds to the failures only if it raises them by this fraction. */
 const MORE = 0.1;
-/** What piles up differs more: it must be so many times larger. */
+/** Backlogs and throughput vary more, so they must differ by this factor. */
 const MUCH_MORE = 1.25;
-/** An outage has begun before an action when no answer came for so long. */
+/** An outage began before the action if no request has succeeded since this long before it. */
 const SILENT_US = 500_000;
 
-/** The impact that goes on, with its real cause; null when there is none, or the newest action has a part in it. */
+/**
+ * The rule for impact that an earlier fault causes; null when there is none, or the latest action contributes to it.
+ */
 export function impactOfEarlierFault(facts: Facts): Sentence | null {
   const { look } = facts;
-  // Clients that do not run ask no more, so they lose no more.
+  // Stopped clients send no requests, so a fault that stops them causes no further failures.
   const oldest = look.action.alsoOpen.findLast((one) => !stopsSource(look, one));
   if (!oldest || sourcesOf(look).every(({ up }) => !up)) return null;
   const action = { ...look.action, input: oldest, beganUs: oldest.atUs, alsoOpen: [] };
@@ -35,16 +37,16 @@ export function impactOfEarlierFault(facts: Facts): Sentence | null {
   if (there && (losesMore(look, there) || !isSameNews(older, olderIn(there))))
     return olderOutage(older, facts);
   const impactsMore = there !== null && addsImpact(look, there);
-  // Failed requests come first, whatever else the action does.
+  // Failed requests take precedence, whatever else the action does.
   if (impactsMore && sentence.rule === 'harm') return null;
   if (there && isAlone) return { ...sentence, addition: impactsMore ? ownWords(look) : null };
-  // Until the run without the action is known, the line blames no single fault.
+  // Until the run without the action is available, the narration blames no single fault.
   const open = alsoWords(look.action.alsoOpen);
   const addition = there ? say`it would be so without this ${actionNoun(look.action)} too: ${open}` : open;
   return { ...(impactWords(older, []) ?? sentence), addition };
 }
 
-/** An outage that began before the newest action is counted from its beginning, also when that action adds to it. */
+/** An outage that began before the latest action is counted from its beginning, even if that action adds to it. */
 function olderOutage(older: Facts, { look, fate }: Facts): Sentence | null {
   const down = older.look.atUs < look.atUs && !fate.wasHealthy ? outage(older) : null;
   const hit = older.fate.from.length > 0 ? older.fate.from : sourcesOf(look);
@@ -54,7 +56,7 @@ function olderOutage(older: Facts, { look, fate }: Facts): Sentence | null {
   return down && isUnbroken ? { ...down, addition: alsoWords(look.action.alsoOpen) } : null;
 }
 
-/** The work that nobody does without the newest victim. */
+/** Describes the work that is not done while the latest action's target is unavailable. */
 function ownWords(look: Look): NarrationPart[] | null {
   const missed = look.victim && look.isVictimGone ? look.kindOf(look.victim).narration?.missed : undefined;
   return missed === undefined ? null : say`without ${node(look.action.input.target)}, ${missed}`;
@@ -67,7 +69,7 @@ function stopsSource(look: Look, input: Input): boolean {
   );
 }
 
-/** The same rule speaks in both runs, and about no clients that fare well in the other one. */
+/** Whether the same rule applies in both runs, and no client is affected only in the run with the action. */
 function isSameNews(here: Facts, there: Facts): boolean {
   const hit = there.fate.from.map(({ id }) => id);
   const { from } = here.fate;
@@ -77,7 +79,7 @@ function isSameNews(here: Facts, there: Facts): boolean {
   );
 }
 
-/** All was calm before the older fault, and nothing but the newest action was done since. */
+/** Whether the system was healthy before the earlier fault, and the latest action is the only input since. */
 function isOnlyCause(
   { look: { action, usualFromUs }, fate }: Facts,
   { session, nowUs, action: newest }: Look,
@@ -102,16 +104,16 @@ function impactWords(older: Facts, because: NarrationPart[]): Sentence | null {
   return { rule: 'harm', tone: 'warn', parts: say`${loss ? say`${loss} so far` : impact}${comma}` };
 }
 
-/** Requests fare worse than in the run without the action. */
+/** Whether requests fare worse than in the run without the action. */
 function losesMore(here: Look, there: Look): boolean {
-  // Requests that were under way can be lost by the action too.
+  // The action can also fail requests that were already in flight.
   const [lost, lostThere] = [here, there].map((look) => lostSince(look, look.atUs - look.patienceUs));
   if (lost - lostThere > MORE * lostSince(there, there.atUs)) return true;
-  // Clients that wait for an answer before they ask again lose few requests, but they get fewer answers.
+  // Closed-loop clients see few failures, but their throughput drops.
   return !isSourceHit(here) && MUCH_MORE * answersSince(here) + 1 < answersSince(there);
 }
 
-/** Something else is worse than in the run without the action. */
+/** Whether an impact metric, the latency or an invariant is worse than in the run without the action. */
 function addsImpact(here: Look, there: Look): boolean {
   const impactsThere = impactsOf(there);
   return (
@@ -125,7 +127,7 @@ function isSourceHit(look: Look): boolean {
   return look.victim !== undefined && look.isVictimGone && look.kindOf(look.victim).isSource === true;
 }
 
-/** Requests since a time that have failed or are overdue. */
+/** The number of requests since a time that have failed or are overdue. */
 function lostSince(look: Look, fromUs: number): number {
   const dueUs = Math.max(fromUs, look.nowUs - look.patienceUs);
   const { asked, answered } = look.asked(fromUs, dueUs);

@@ -1,19 +1,19 @@
-/** Sentences in pieces: text, and the things it names. */
+/** Builds sentences as lists of parts: plain text, and links to the things that it names. */
 import type { NarrationLink, NarrationPart } from './narration';
 
 type Piece = string | number | NarrationPart | readonly NarrationPart[];
 
-/** A thing named in a sentence. */
+/** A part that links to a node, an event or requests. */
 export function link(text: string, to: NarrationLink): NarrationPart {
   return { text, link: to };
 }
 
-/** A node by its name. */
+/** A link to a node, labelled with its id. */
 export function node(id: string): NarrationPart {
   return link(id, { node: id });
 }
 
-/** A sentence with things in it. Neighbours without a link become one piece. */
+/** A template tag that builds a sentence from text and parts. Adjacent parts without a link are merged. */
 export function say(texts: readonly string[], ...pieces: readonly Piece[]): NarrationPart[] {
   const parts: NarrationPart[] = [];
   const add = (part: NarrationPart): void => {
@@ -32,9 +32,7 @@ export function say(texts: readonly string[], ...pieces: readonly Piece[]): Narr
   return parts;
 }
 
-/**
- * A declared sentence with its names: `{me} stopped asking {it}`. A name that is missing takes the space before it along.
- */
+/** Fills a template such as `{me} stopped asking {it}` with node links. A missing name is dropped with its space. */
 export function fill(
   sentence: string,
   names: Readonly<Record<string, string | readonly string[]>>,
@@ -48,7 +46,7 @@ export function fill(
   return say(['', ''], pieces.flat());
 }
 
-/** A sentence in which ids stand in braces: `{c1} waits`. */
+/** Parses a sentence with node ids in braces: `{c1} waits`. Full-width braces stand for literal ones. */
 export function withLinks(sentence: string): NarrationPart[] {
   return sentence
     .split(/[{}]/)
@@ -58,7 +56,7 @@ export function withLinks(sentence: string): NarrationPart[] {
     .filter(({ text }) => text !== '');
 }
 
-/** Names in a row: `s1, s2 and s3`. */
+/** A list of node links: `s1, s2 and s3`. */
 export function nodes(ids: readonly string[]): NarrationPart[] {
   return ids.reduce<NarrationPart[]>((row, id, i) => {
     if (i === 0) return [node(id)];
@@ -66,7 +64,7 @@ export function nodes(ids: readonly string[]): NarrationPart[] {
   }, []);
 }
 
-/** The sentence with a capital letter, unless it begins with a name. */
+/** Capitalises a sentence, unless it begins with the name of a node. */
 export function capital(parts: readonly NarrationPart[]): NarrationPart[] {
   const [first, ...rest] = parts;
   if (parts.length === 0 || (first.link && 'node' in first.link) || /^[a-z]\d/.test(first.text))
@@ -74,7 +72,7 @@ export function capital(parts: readonly NarrationPart[]): NarrationPart[] {
   return [{ ...first, text: first.text.charAt(0).toUpperCase() + first.text.slice(1) }, ...rest];
 }
 
-/** The plain text of a line. */
+/** The plain text of a sentence. */
 export function textOf(parts: readonly NarrationPart[]): string {
   return parts.map(({ text }) => text).join('');
 }

@@ -1,4 +1,4 @@
-/** Numbers as people say them. */
+/** Formats numbers, shares and durations for use in sentences. */
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
 
@@ -9,7 +9,7 @@ export function numberWord(value: number): string {
   return Number.isInteger(value) && value >= 0 && value < WORDS.length ? WORDS[value] : String(value);
 }
 
-/** A count with its thing: `1 request`, `1,204 requests`. */
+/** A count with its noun: `1 request`, `1,204 requests`. */
 export function countWords(count: number, one: string, many?: string): string {
   return counted(Math.round(count), one, many);
 }
@@ -24,7 +24,7 @@ export function shareWords(share: number): string {
   return `one in ${numberWord(Math.max(3, Math.round(1 / share)))}`;
 }
 
-/** The duration of an answer: `278 ms`, `1.4 s`. */
+/** A latency: `278 ms`, `1.4 s`. */
 export function timeWords(us: number): string {
   if (us >= 0.95 * US_PER_S) return `${(us / US_PER_S).toFixed(1)} s`;
   return `${Math.round(us / US_PER_MS)} ms`;

@@ -1,24 +1,24 @@
-/** The node that refuses requests itself, and does not only pass on that another one has refused them. */
+/** Finds the node at which rejections originate, as opposed to the nodes that only pass them on. */
 import type { SimNode } from '../../kernel/world';
 import type { Look } from './look';
 import { sourcesOf } from './requests';
 
-/** A node refuses alone when it has this part of all refusals that are as far from clients. */
+/** A node is the sole origin when it has this share of the rejections at its distance from the clients. */
 const ALONE = 0.8;
 
-/** @returns null when several nodes refuse, as gateways do that share the traffic */
+/** @returns null when several nodes reject, such as gateways that share the traffic */
 export function refuser(look: Look): SimNode | null {
   const refusals = stepsFromClients(look).map((nodes) =>
     nodes.map((node) => ({ node, count: look.count(`${node.id}.requests.rejected`, look.atUs) })),
   );
   const sums = refusals.map((step) => step.reduce((sum, { count }) => sum + count, 0));
   const most = Math.max(0, ...sums);
-  // Nodes that are nearer to clients pass the refusals of the others on.
+  // Nodes nearer to the clients pass on the rejections of the others, so the farthest tier is the origin.
   const last = sums.findLastIndex((sum) => sum > 0 && sum > most / 2);
   return refusals[last]?.find(({ count }) => count > ALONE * sums[last])?.node ?? null;
 }
 
-/** All other nodes by the number of links between them and the next client. */
+/** The nodes other than clients, in tiers by their distance in links from the nearest client. */
 function stepsFromClients(look: Look): SimNode[][] {
   const { nodes, links } = look.world;
   let step = sourcesOf(look);

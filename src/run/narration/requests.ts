@@ -1,4 +1,4 @@
-/** The fate of the requests of clients since an action, and the clients that feel it. */
+/** Summarises the outcomes of client requests since an action, and finds which clients are affected. */
 import { askedBetween, type AskedSums } from '../../kernel/asked';
 import type { Metrics } from '../../kernel/metrics';
 import { firstWindowAfter } from '../../kernel/first-window';
@@ -12,64 +12,64 @@ import { countIn, endCounters, ERROR_REASONS } from '../metrics/signals';
 import type { Look } from './look';
 import { chartedClients } from './signal-words';
 
-/** Requests that were asked in one window. */
+/** The requests that were sent in one metric window. */
 interface Column extends AskedSums {
   fromUs: number;
   toUs: number;
 }
 
-/** Requests of some clients that were asked in one stretch of time. */
+/** The requests that some clients sent in one interval. `asked` is their number. */
 export interface Stretch {
   fromUs: number;
   toUs: number;
   asked: number;
-  /** Those that are decided, or should be by now. */
+  /** Those that have ended, or should have by now. */
   due: number;
-  /** Those of them without a good answer, and those of these that are given up. */
+  /** Those of the due requests without a successful response, and those of these that have definitely failed. */
   without: number;
   givenUp: number;
-  /** End of the last window in which one was asked that has no good answer; −1 for none. */
+  /** The end of the last window in which a request without a successful response was sent; −1 for none. */
   lastUs: number;
 }
 
-/** The newest requests that can be judged were asked in so much time. */
+/** The current share of unsuccessful requests is measured over this time. */
 const JUDGED_US = 1.5 * US_PER_S;
-/** So many times what an answer usually takes at most is far too long. */
+/** A request is stuck after this multiple of the normal latency bound. */
 const STUCK_AFTER = 3;
-/** Fewer say nothing of a share. */
+/** Fewer requests than this give no meaningful share. */
 const FEWEST_JUDGED = 3;
 
 const NOTABLE = { count: 5, share: 0.1 };
 
-/** More clients than these are not called by name. */
+/** More clients than this are not named individually. */
 const MOST_NAMED = 3;
 
-/** The state of the requests of clients. */
+/** The outcomes of client requests since the action. */
 export interface Fate {
-  /** The clients that it is about; empty when it is about all. */
+  /** The clients that this describes; empty when it describes all. */
   from: readonly SimNode[];
-  /** Since the action, with those that were in flight then. `givenUp` is the count of the lesson chart. */
+  /** The requests since the action, with those in flight then. `givenUp` equals the count of the lesson's chart. */
   since: Stretch;
-  /** Some have waited for so long that they will hardly get an answer. */
+  /** Some requests have been pending for so long that a response is unlikely. */
   isStuck: boolean;
-  /** The newest ones that can be judged; null while there are too few. */
+  /** The unsuccessful share of the newest requests that are due; null while there are too few. */
   share: number | null;
-  /** Nearly all requests got a good answer before the action. */
+  /** Nearly all requests succeeded before the action. */
   wasHealthy: boolean;
-  /** The share that failed before the action. */
+  /** The error rate before the action. */
   usualShare: number;
-  /** Good answers come in again, whatever becomes of those that were asked before. */
+  /** Successful responses are arriving, at more than half the baseline rate, whatever becomes of older requests. */
   coming: boolean;
-  /** Nobody has had a good answer for much longer than there usually is none. */
+  /** No request has succeeded for much longer than the longest gap in the baseline. */
   silent: boolean;
 }
 
-/** The nodes at which requests begin. */
+/** The client nodes, at which requests begin. */
 export function sourcesOf(look: Look): SimNode[] {
   return look.world.nodes.filter((node) => look.kindOf(node).isSource === true);
 }
 
-/** The fate of the requests of one client node, window by window. */
+/** The request counts of one client node, window by window. */
 function columnsOf({ usualFromUs }: Look, m: Metrics, { index }: SimNode): Column[] {
   const closed = m.fast.slice(firstWindowAfter(m.fast, usualFromUs));
   return [...closed, { fromUs: m.fromUs, toUs: m.closesAtUs }].map(({ fromUs, toUs }) => ({
@@ -95,7 +95,7 @@ function stretch(look: Look, columns: readonly Column[], fromUs: number, toUs: n
   return sum;
 }
 
-/** The start of the window that a time lies in. Old windows are merged, so the count would shrink without it. */
+/** The start of the window that contains a time. Old windows are merged, so an unaligned count would shrink. */
 function startOf(columns: readonly Column[], us: number): number {
   return columns.find(({ fromUs, toUs }) => fromUs <= us && us < toUs)?.fromUs ?? us;
 }
@@ -121,7 +121,7 @@ export function errorsSince(
 function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[]): Fate {
   const { atUs, nowUs, dueUs, patienceUs, action } = look;
   const columns = sources.flatMap((source) => columnsOf(look, look.metrics, source));
-  // In a window that is not due yet, only the quick ends would count.
+  // In a window that is not due yet only the fast outcomes are known, which would bias the share.
   const judgedUs = startOf(columns, dueUs);
   const lately = stretch(look, columns, Math.max(action.healedUs ?? atUs, judgedUs - JUDGED_US), judgedUs);
   const underWayUs = startOf(columns, atUs - patienceUs);
@@ -131,7 +131,7 @@ function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[
   const answers = (fromUs: number, toUs = nowUs): number =>
     sources.reduce((sum, { id }) => sum + look.count(`${id}.requests.completed`, fromUs, toUs), 0);
   const usualPerSec = (answers(look.usualFromUs, atUs) * US_PER_S) / Math.max(1, atUs - look.usualFromUs);
-  // The action can fail requests that were in flight, unless requests were lost before it anyway.
+  // The action can fail requests that were in flight, so they count, unless requests were failing before it anyway.
   const since = stretch(look, columns, wasHealthy ? underWayUs : atUs, Infinity);
   if (since.givenUp > 0) since.givenUp = errorsSince(look, look.metrics, sources, atUs);
   return {
@@ -146,7 +146,7 @@ function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[
   };
 }
 
-/** Tells whether no good answer has come for three times as long as there usually is none. */
+/** Whether no request has succeeded for three times the longest gap in the baseline. */
 function isSilent(look: Look, sources: readonly SimNode[]): boolean {
   const { metrics, atUs, nowUs, usualFromUs, session } = look;
   const indices = sources.map(({ index }) => session.model.nodeMetrics[index].requests + 1);
@@ -160,12 +160,15 @@ function isSilent(look: Look, sources: readonly SimNode[]): boolean {
   return nowUs - Math.max(lastUs, atUs) > Math.max(500 * US_PER_MS, 3 * longestUs);
 }
 
-/** The rare failures of a healthy system have added up to a notable part of all since the action. */
+/** Whether the rare failures of the baseline account for a notable part of all failures since the action. */
 export function failsAnyway({ wasHealthy, usualShare, since }: Fate): boolean {
   return wasHealthy && usualShare * since.due >= Math.max(NOTABLE.count, NOTABLE.share * since.givenUp);
 }
 
-/** Of the clients that the charts count, if they are hit. Otherwise of those that are hit while others are not. */
+/**
+ * The outcomes for the clients that the charts count, if they are affected. Otherwise for the affected clients, if
+ * they are few and others are unaffected. Otherwise for all.
+ */
 export function fateOfRequests(look: Look): Fate {
   const sources = sourcesOf(look);
   const whole = fateOf(look, sources, []);
@@ -174,19 +177,19 @@ export function fateOfRequests(look: Look): Fate {
   const onCharts = charted.length > 0 && charted.length <= MOST_NAMED && fateOf(look, charted, charted);
   if (onCharts && onCharts.since[whole.since.givenUp > 0 ? 'givenUp' : 'without'] > 0) return onCharts;
   const fates = sources.map((source) => fateOf(look, [source], [source]));
-  // Clients that only wait so far do not fare well either.
+  // Clients whose requests are only pending so far are affected too.
   if (whole.silent && fates.every(({ since }) => since.without > 0)) return whole;
   const hit = sources.filter((_, i) => fates[i].since[whole.since.givenUp > 0 ? 'givenUp' : 'without'] > 0);
-  // Others fare well only when enough of their requests can be judged.
+  // A client counts as unaffected only when enough of its requests are due.
   const isSure = fates.every(({ since }) => since.without > 0 || since.due >= FEWEST_JUDGED);
   if (!isSure || hit.length === sources.length || hit.length > MOST_NAMED) return whole;
   return fateOf(look, hit, hit);
 }
 
 /**
- * The number of lost requests that would not have been lost without the action; below 0 when the action has saved some.
- * @param without the numbers of the same run without it
- * @returns null when other requests were asked there: clients that wait for an answer before they ask again
+ * The number of requests that failed because of the action; negative when the action has saved some.
+ * @param without the metrics of the same run without the action
+ * @returns null when that run sent different requests, as closed-loop clients do
  */
 export function lostByAction(look: Look, { since, from }: Fate, without: Metrics): number | null {
   const sources = from.length > 0 ? from : sourcesOf(look);

@@ -1,4 +1,4 @@
-/** Retries that keep an outage going: a part gets many more requests than its callers do. */
+/** Detects a retry storm: a component gets many more requests than before, and than its callers do. */
 import { cardOf } from '../../builder/cards';
 import { unitOf } from '../../builder/palette';
 import type { ModelNode } from '../../kernel/model';
@@ -10,7 +10,7 @@ import { node, say } from './parts';
 import type { NarrationPart } from './narration';
 
 const LATELY_US = 5 * US_PER_S;
-/** So many times the usual requests, and the usual calls for each request, are no chance. */
+/** A rise by this factor, both in requests and in calls per request, is not noise. */
 const MANY = 1.5;
 const FEWEST_PER_SEC = 5;
 
@@ -26,7 +26,7 @@ function whoGets({ session }: Look, name: string, members: readonly ModelNode[])
     : say`${name} gets`;
 }
 
-/** The part that retries load most, with its requests now and before; null when there is none. */
+/** Describes the component that retries load most, with its request rate now and before; null when there is none. */
 export function retryLoad(look: Look): NarrationPart[] | null {
   const fromUs = Math.max(look.action.healedUs ?? look.atUs, look.nowUs - LATELY_US);
   if (look.nowUs - fromUs < US_PER_S) return null;

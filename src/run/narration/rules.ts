@@ -1,4 +1,4 @@
-/** The rules of the line while an action lasts: the first that has something to say speaks. */
+/** The narration rules that apply while an action is in effect. The first rule that returns a sentence wins. */
 import { unaffectedBy } from '../../kernel/contract';
 import { meanOf, quantile } from '../../kernel/histogram';
 import { takesDown } from '../../kernel/input';
@@ -22,7 +22,7 @@ import { chartedClients, higherLatencyWords } from './signal-words';
 import { FEWEST_ANSWERS, slowness } from './slowness';
 import type { NarrationPart } from './narration';
 
-/** A broken invariant speaks for so long. Then a badge shows it, and the line goes on. */
+/** A violated invariant is narrated for this long. After that a badge shows it, and other rules apply again. */
 const INVARIANT_US = 6 * US_PER_S;
 
 type Rule = (facts: Facts) => Sentence | null;
@@ -51,7 +51,7 @@ export const RULES: readonly Rule[] = [
   unnoticed,
 ];
 
-/** An invariant that broke since the action, and not long ago. A single case is told whole, and stays. */
+/** An invariant that was violated recently, since the action. A counterexample is quoted in full, and stays. */
 export function brokenInvariant(facts: Facts): Sentence | null {
   const { look } = facts;
   const found = findingIn({ model: look.session.model, world: look.world });
@@ -99,7 +99,7 @@ function crashedSource(facts: Facts): Sentence | null {
   if (!victim || !takesDown(look.action.input.action) || look.kindOf(victim).isSource !== true) return null;
   const areOthers = sourcesOf(look).some((one) => one.up && one.pauses === 0 && one !== victim);
   if (areOthers && look.action.alsoOpen.length > 0 && outage(facts)) return null;
-  // The others may be neither drawn nor charted.
+  // The other clients may be in neither the diagram nor the charts.
   const charted = chartedClients(look);
   const isLastCharted = charted.includes(victim) && charted.every(({ up }) => !up);
   const others = isLastCharted ? say`it sends no more requests` : say`only the other clients still ask`;
@@ -121,14 +121,14 @@ function takeover(facts: Facts): Sentence | null {
   const led = newLeader(look, look.atUs);
   if (!led) return null;
   const { alsoOpen } = look.action;
-  // The change may be the work of another fault, so the time since this one says nothing.
+  // Another fault may have caused the change, so the time since this one means nothing.
   if (alsoOpen.length > 0)
     return { rule: 'takeover', tone: 'good', parts: say`${led.parts} now`, addition: alsoWords(alsoOpen) };
   const parts = say`${led.parts} after ${lastedWords(led.atUs - look.atUs)}`;
   return { rule: 'takeover', tone: 'good', parts, addition: explanation(look) ?? unhurt(facts) };
 }
 
-/** Whoever led is gone, and nobody has taken over yet. */
+/** The leader is gone, and no node has taken over yet. */
 function waitsForLeader({ look }: Facts): Sentence | null {
   const parts = leaderless(look);
   const { alsoOpen } = look.action;
@@ -139,13 +139,13 @@ function waitsForLeader({ look }: Facts): Sentence | null {
 function answered(facts: Facts): Sentence | null {
   const { look, answers } = facts;
   const answer = answers.at(0);
-  // An impact with its reason tells more.
+  // An impact with its explanation is more informative, so a later rule takes this case.
   if (!answer || (impactOf(look) && explanation(look))) return null;
   const addition = impactOf(look) ?? slowness(look) ?? unhurt(facts);
   return { rule: 'answer', tone: 'warn', parts: answer.parts, addition };
 }
 
-/** Only when it is sure: those that were under way have had their time. */
+/** Says that no request was lost, but only once those that were in flight have had time to end. */
 function unhurt(facts: Facts): NarrationPart[] | null {
   const { look, fate } = facts;
   return fate.since.without === 0 &&
@@ -178,7 +178,7 @@ function absent(facts: Facts): Sentence | null {
   return parts && { rule: 'harm', tone: addition ? 'bad' : 'warn', parts, addition };
 }
 
-/** Nobody does what the node is there for, and no other node of its kind can. */
+/** The target's work is not being done, and no other node of its kind can do it. */
 function missed(facts: Facts): Sentence | null {
   const { look } = facts;
   const { victim } = look;
@@ -189,7 +189,7 @@ function missed(facts: Facts): Sentence | null {
   return { rule: 'harm', tone: 'warn', parts: say`${says}`, addition };
 }
 
-/** The work that goes on without the node, when its counters show that it does. */
+/** The work that continues without the target, when its counters show that it does. */
 function goesOn({ look, fate }: Facts, victim: SimNode): NarrationPart[] | null {
   const work = kindNarrationOf(look, victim)?.goesOn;
   if (!work || fate.since.without > 0) return null;
@@ -201,7 +201,7 @@ function goesOn({ look, fate }: Facts, victim: SimNode): NarrationPart[] | null 
   return work.counters.every(grows) ? say`${work.says}` : null;
 }
 
-/** Other nodes of the same kind run and can be reached. */
+/** Whether another node of the target's kind is running and reachable. */
 function hasOthers({ victim, world, action }: Look): boolean {
   const isCutOff = (id: string): boolean =>
     action.alsoOpen.some((fault) => fault.action === 'isolate' && endsOf(fault).includes(id));
@@ -212,12 +212,12 @@ function hasOthers({ victim, world, action }: Look): boolean {
 
 function needless({ look }: Facts): Sentence | null {
   const only = look.victim && kindNarrationOf(look, look.victim)?.neededOnly;
-  // Another fault may be just what it is needed for.
+  // Another fault may be just what the node is needed for.
   if (only === undefined || look.action.alsoOpen.length > 0) return null;
   return { rule: 'needless', tone: 'calm', parts: say`nothing follows for now: it is needed only ${only}` };
 }
 
-/** No request fails where none is sent. That is no good news. */
+/** No request fails because none is sent or none ends, which must not be reported as good news. */
 function unasked({ look, fate }: Facts): Sentence | null {
   const isAnyRunning = sourcesOf(look).some(({ up, pauses }) => up && pauses === 0);
   const isSilent = fate.silent && look.sinceUs >= Math.max(2 * US_PER_S, 2 * look.patienceUs);
@@ -233,7 +233,7 @@ function unasked({ look, fate }: Facts): Sentence | null {
   };
 }
 
-/** Before two patiences have passed nobody can know. Where that takes long, the line says why. */
+/** Before twice the latency bound has passed, it is too early to tell. If that takes long, the sentence says why. */
 function early({ look }: Facts): Sentence | null {
   const { patienceUs, sinceUs, victim, action, atUs } = look;
   if (sinceUs >= Math.max(2 * US_PER_S, 2 * patienceUs)) return null;
@@ -241,14 +241,14 @@ function early({ look }: Facts): Sentence | null {
   if (sinceUs > 2 * US_PER_S)
     return { ...said, parts: say`no client has noticed yet: answers may take ${timeWords(patienceUs)}` };
   const lost = victim && takesDown(action.input.action) ? look.count(`${victim.id}.requests.lost`, atUs) : 0;
-  // A window that the action divides counts in part.
+  // The metric window that contains the action counts in part, so the count can be fractional.
   const inside = Math.round(lost);
   if (inside === 0) return { ...said, parts: say`no client has noticed yet` };
   const were = `${countWords(inside, 'request')} ${inside === 1 ? 'was' : 'were'}`;
   return { ...said, parts: say`${were} in it; no client has noticed yet` };
 }
 
-/** Why one of several can be spared; null when that says nothing here. */
+/** The kind's explanation of why redundancy hides the loss of one node; null when that does not apply. */
 function spareOf(look: Look): string | null {
   const { victim } = look;
   if (!victim || !look.isVictimGone) return null;
@@ -269,7 +269,7 @@ function unnoticed({ look }: Facts): Sentence {
   if (isAsBefore && slowest > 1.3 * slowestBefore)
     return { ...said, parts: say`no request fails, and most answers are as fast as before` };
   if (isAsBefore) return { ...said, parts: say`no request fails, and answers are as fast as before` };
-  // A few answers may be fast or slow by chance.
+  // A few responses may be fast or slow at random.
   const higher =
     took > before && Math.min(now.count, usual.count) >= FEWEST_ANSWERS && higherLatencyWords(look);
   return { ...said, parts: higher ? say`no request fails, but ${higher}` : say`no request fails` };

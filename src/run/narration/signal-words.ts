@@ -1,4 +1,7 @@
-/** The signals that the narration quotes. They have the window and the rounding of the charts, and say where they do not. */
+/**
+ * Quotes error rate and latency in the narration, with the same window and rounding as the charts. Where the figure
+ * differs from the charts' in its clients or window, the sentence says so.
+ */
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { formatLatency, formatRatio } from '../../scenario/signal-format';
@@ -9,20 +12,20 @@ import type { Look } from './look';
 import { nodes, say } from './parts';
 import type { NarrationPart } from './narration';
 
-/** A percentile is quoted when it is so many times its baseline. */
+/** A percentile is quoted when it exceeds this multiple of its baseline. */
 const HIGHER = 1.2;
 
 function runOf({ session: { model }, world, nowUs }: Look): MeasuredRun {
   return { model, sim: { world }, playheadUs: nowUs };
 }
 
-/** The clients that the charts count, when there are others too; otherwise none. */
+/** The clients that the charts count, if they count only some; otherwise an empty list. */
 export function chartedClients({ session, charts, world }: Look): SimNode[] {
   const { names, nodes: indices } = sourcesOf(session.model, charts.scope);
   return names.length > 0 ? indices.map((index) => world.nodes[index]) : [];
 }
 
-/** @param clients none stands for all */
+/** @param clients an empty list stands for all */
 function scopeOf(look: Look, clients: readonly SimNode[]): SignalScope {
   const charted = chartedClients(look);
   const isCharted = charted.length === clients.length && charted.every((one) => clients.includes(one));
@@ -30,12 +33,12 @@ function scopeOf(look: Look, clients: readonly SimNode[]): SignalScope {
   return clients.length > 0 ? { victims: clients.map(({ id }) => id) } : {};
 }
 
-/** The signals of some clients, or else of all, in the window of the charts' large numbers. */
+/** The signals of some clients, or else of all, in the window of the charts' headline numbers. */
 export function currentSignals(look: Look, clients: readonly SimNode[]): Signals {
   return signalsNow(runOf(look), scopeOf(look, clients), gridAt(look.charts.step, look.nowUs));
 }
 
-/** Names the clients of a signal, unless all count both here and in the charts. */
+/** Names the clients of a signal, unless both the signal and the charts count all of them. */
 function ofClients(look: Look, clients: readonly SimNode[]): NarrationPart[] {
   if (clients.length > 0) return say` of ${nodes(clients.map(({ id }) => id))}`;
   return chartedClients(look).length > 0 ? say` of all clients` : [];
@@ -49,7 +52,7 @@ export function errorRateWords(look: Look, clients: readonly SimNode[], is = 'is
     : null;
 }
 
-/** The error rate of all clients over the last whole seconds. A small one needs many requests to show. */
+/** The error rate of all clients over the last whole seconds. A low rate needs many requests to show. */
 export function longErrorRateWords(look: Look, seconds: number): NarrationPart[] {
   const toUs = windowStart(PLAIN_GRID, look.nowUs);
   const [{ errorRate }] = signalsIn(runOf(look), {}, [{ fromUs: toUs - seconds * US_PER_S, toUs }]);

@@ -1,4 +1,4 @@
-/** A spike that the counters do not show: the line tells its effect, and not the order. */
+/** Detects a traffic spike that falls short of its factor, so that the narration reports the real traffic. */
 import { askedBetween } from '../../kernel/asked';
 import { endsOf } from './group-faults';
 import type { Look } from './look';
@@ -7,14 +7,14 @@ import { numberWord } from './quantities';
 import { sourcesOf } from './requests';
 import type { NarrationPart } from './narration';
 
-/** A shortfall among fewer expected requests may be chance. */
+/** A shortfall among fewer expected requests than this may be noise. */
 const FEWEST_EXPECTED = 20;
-/** A spike is seen when this share of its requests is sent. */
+/** A spike counts as delivered when this share of its requests is sent. */
 const SEEN = 0.5;
 /** Below this factor the traffic has not risen. */
 const RISEN = 1.5;
 
-/** Why an open spike is smaller than ordered; null when it is not, or that is not known yet. */
+/** Says how and why an active spike is smaller than requested; null when it is not, or that is not known yet. */
 export function weakSpike(look: Look): NarrationPart[] | null {
   const { input, healedUs } = look.action;
   const factor = Number(input.args[0]);

@@ -1,4 +1,4 @@
-/** The newest action of the user: what the line is about. */
+/** Finds the user's latest action, which is the subject of the narration. */
 import { US_PER_S } from '../../kernel/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
@@ -6,25 +6,25 @@ import { joined, type Fault } from './group-faults';
 
 export interface UserAction {
   input: Fault;
-  /** When it was done. Once it is undone: when the first of the faults began that overlap with it or with each other. */
+  /** When it began. Once it is healed: when the first fault began in the chain of faults that overlap with it. */
   beganUs: number;
-  /** When it was undone or over; null while it lasts, and for what is done at once. */
+  /** When it was healed or ended; null while it lasts, and for an instantaneous action. */
   healedUs: number | null;
   /** Other faults that ended at the same moment. */
   alsoHealed: readonly Fault[];
-  /** Other faults that were there before and still are, the newest first. */
+  /** Other faults that are still active, the newest first. */
   alsoOpen: readonly Fault[];
 }
 
-/** Actions that end others, and do nothing else unless there was nothing to end. */
+/** Actions whose purpose is to end other faults. */
 const HEALS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
 
-/** A fault that comes so soon after the end of another one finds the system still disturbed. */
+/** A fault within this time of the end of another counts as overlapping, since the system has not settled yet. */
 const SETTLES_US = 2 * US_PER_S;
 
-/** The action that was done or undone last; null before the first. */
+/** The action that was taken or healed last; null before the first. */
 export function newestAction({ model, branch, marks, playheadUs }: Session): UserAction | null {
-  // An act is done one microsecond after the playhead: while the run stands it counts already.
+  // A new action is scheduled one microsecond after the playhead, and must count already while the run is paused.
   const nowUs = playheadUs + 1;
   const inputs = branch.inputs.filter(({ atUs }) => atUs <= nowUs);
   const clips = joined(
@@ -42,7 +42,7 @@ export function newestAction({ model, branch, marks, playheadUs }: Session): Use
     .filter((clip) => clip.lasts && clip.input.action !== 'set' && !over.includes(clip))
     .map(({ input }) => input)
     .reverse();
-  // A new value of a setting ends the clip of the value before, which undoes nothing.
+  // A new value of a setting ends the clip of the previous value, which is not a healing.
   if (healedUs < begun.input.atUs || (begun.input.action === 'set' && healedUs === begun.input.atUs))
     return {
       input: begun.input,

@@ -1,4 +1,6 @@
-/** The warnings about an own system, with the names of its drawing. The command line keeps the addresses of the file. */
+/**
+ * The warnings about a user-built system, with the card names of its diagram. The command line keeps the file's ids.
+ */
 import { withCardNames } from '../../builder/card-names';
 import type { Model } from '../../kernel/model';
 import { lacksOf } from '../../scenario/lacks';

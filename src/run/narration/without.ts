@@ -1,4 +1,4 @@
-/** The same run without one action. What is lost there too was not the action's work. */
+/** Simulates the same run without one action, to tell which failures the action did not cause. */
 import { Simulation } from '../../kernel/simulation';
 import { RunStopped } from '../../kernel/stopped';
 import { copyWorld, type World } from '../../kernel/world';
@@ -8,11 +8,11 @@ import type { Session } from '../session';
 import type { UserAction } from './user-action';
 import { inputsIn, type Fault } from './group-faults';
 
-/** Events that are handled at most at one look: some ten milliseconds. */
+/** The most events that one call of `worldAt` simulates, which takes about ten milliseconds. */
 const MOST_EVENTS = 8_000;
 
 export class Without {
-  /** The last look has not come to the playhead. */
+  /** The last call of `worldAt` did not reach the playhead. */
   isBehind = false;
   private sim: Simulation | null = null;
   private inputs: Branch['inputs'] | null = null;
@@ -20,12 +20,12 @@ export class Without {
   private atUs = 0;
   private readonly mostEvents: number;
 
-  /** @param mostEvents the events that one look may handle */
+  /** @param mostEvents the most events that one call of `worldAt` may simulate */
   constructor(mostEvents = MOST_EVENTS) {
     this.mostEvents = mostEvents;
   }
 
-  /** Its world at the playhead; null while it has not come there yet: the next look takes it further. */
+  /** The world without the action at the playhead; null while it is catching up, which each call continues. */
   at(session: Session, { input }: UserAction): Readonly<World> | null {
     const { playheadUs, branch } = session;
     if (this.inputs !== branch.inputs || this.id !== input.id || this.atUs > playheadUs) {
@@ -39,7 +39,7 @@ export class Without {
       this.atUs = isThere ? playheadUs : sim.world.nowUs;
       return isThere ? sim.world : null;
     } catch (error) {
-      // Without the action the run ends earlier, so there is nothing to compare.
+      // Without the action the run stops earlier, so there is nothing to compare.
       if (error instanceof RunStopped) return null;
       throw error;
     }

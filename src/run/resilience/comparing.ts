@@ -1,25 +1,28 @@
-/** Compares a run with the baseline run of its seed. */
+/**
+ * Compares a run that has a fault or extra load with the baseline: the run of the same seed without either.
+ * The impact of a fault is the share of requests that fail or exceed the latency limit (`harmed` in the results).
+ */
 import { counted } from '../../scenario/wording';
 import { formatInput } from '../../scenario/words';
 import type { Failure, Range, Sample } from './findings';
 import type { Part, Tally, Trial, Tried } from './jobs';
 
-/** A load or a slowness is too much when it harms this share of the requests that a baseline run serves well. */
+/** A load or a slowdown is excessive when it makes this share of the otherwise good requests fail or be slow. */
 export const TOO_MUCH = 0.05;
-/** The limit of a very fast system. */
+/** The lowest default latency limit, which applies to very fast systems. */
 export const LEAST_DEFAULT_MS = 10;
-/** Fewer harmed requests than these may be chance. */
+/** Fewer additional failed or slow requests than this are treated as noise. */
 const LEAST_IMPACTED = 2;
 
 export interface Compared {
   tried: Tried;
   baseline: Tried;
   run: Sample;
-  /** The harmed share of the requests that the baseline run serves well. */
+  /** The share of failed or slow requests, among those that would be good in the baseline run. */
   added: number;
 }
 
-/** Makes the run with a fault for the seed at an index. */
+/** Runs one seed, given by its index, with a fault, and compares the result with that seed's baseline. */
 export type Run = (
   fault: NonNullable<Trial['fault']>,
   nth: number,
@@ -41,7 +44,8 @@ function addedBy(now: Tally, baseline: Tally): number {
 
 export function compare({ seed, fromUs }: Trial, tried: Tried, baseline: Tried): Compared {
   const { asked, harmed: impacted, toUs } = tried;
-  // Users who wait send nothing. A few requests less without any harm are chance.
+  // Closed-loop clients send nothing while they wait, so their missing requests count as impact. A few missing requests
+  // without any rise in errors are noise.
   const isHeldUp =
     toUs - fromUs === baseline.toUs - baseline.fromUs &&
     (shareOf(tried) > shareOf(baseline) || asked < baseline.asked / 2);
@@ -53,7 +57,7 @@ export function compare({ seed, fromUs }: Trial, tried: Tried, baseline: Tried):
   return { tried, baseline, run, added: addedBy(all, baseline) };
 }
 
-/** The worst harm to a sort of requests that does not need the part, if every seed shows it. */
+/** The blast radius: the worst impact on a class of requests that does not need the component, if all seeds show it. */
 export function spreadOf({ notNeededBy }: Part, runs: readonly Compared[]): Failure['spreads'] {
   const of = ({ sorts }: Tried, sort: string): Tally => sorts.get(sort) ?? { asked: 0, harmed: 0 };
   const spreads = notNeededBy
@@ -64,10 +68,14 @@ export function spreadOf({ notNeededBy }: Part, runs: readonly Compared[]): Fail
   return spreads.sort((a, b) => b.harmed[1] - a.harmed[1]).at(0) ?? null;
 }
 
-/** Chance changes a small count by a larger factor. */
+/** The count above which a rise is significant. Small counts vary by a larger factor, so they get a wider margin. */
 const farAbove = (count: number): number => Math.min(3 * (count + 1), 1.25 * count + 50);
 
-/** An invariant that only this run breaks, or another harm that is far above the calm one. @param times the load */
+/**
+ * Describes a side effect that the requests do not show: an invariant that only this run violates, or an impact
+ * metric that is far above its baseline.
+ * @param times the load as a multiple of the baseline's, by which the threshold is scaled
+ */
 export function alsoOf({ tried, baseline }: Compared, times = 1): string | null {
   const invariantId = tried.broken.find((title) => !baseline.broken.includes(title));
   if (invariantId !== undefined) return `The promise “${invariantId}” breaks`;

@@ -1,17 +1,18 @@
-/** Breaks each part in each way, and ranks what that does. */
+/** Injects each fault (crash, kill, slowdown) into each component, and ranks the failures by their impact. */
 import { alsoOf, rangeOf, spreadOf, TOO_MUCH, type Compared, type Run } from './comparing';
 import type { Failure, Report, Slowness } from './findings';
 import type { Fault, Part } from './jobs';
 import { faultTitle, wholePercent } from './report-words';
 import type { Size } from './sizing';
 
+/** The slowdown factor of the report's standard "slow" fault. */
 const SLOW = 5;
-/** The slowness that is tried below and above it. */
+/** The factors below and above the standard one that are tried in the search for the smallest harmful slowdown. */
 const MILDER = [1.5, 2, 3];
 const HARSHER = [10, 20, 50];
-/** A failure harms when it adds this share. */
+/** A failure has an impact when it adds more than this share of failed or slow requests, averaged over the seeds. */
 const NOTICED = 0.02;
-/** Harm to this share of the requests that do not need a part comes before all other harm. */
+/** A failure that hits this share of the requests that do not need the component ranks above all others. */
 const WIDE_SPREAD = 0.2;
 
 /** The runs of all seeds with one fault. */
@@ -21,7 +22,7 @@ interface Broken {
   runs: Compared[];
 }
 
-/** The least slowness that harms, with one seed. */
+/** The smallest slowdown with an excessive impact, for the seed at index `nth`. */
 type Least = Compared & { factor: number; nth: number };
 
 export function faultsOf({ name: part, isZone, canSlow, hasPrimary }: Part): Fault[] {
@@ -32,7 +33,7 @@ export function faultsOf({ name: part, isZone, canSlow, hasPrimary }: Part): Fau
   return [...faults, ...ofReplica.map((fault): Fault => ({ ...fault, sparesLeader: true }))];
 }
 
-/** The fault of a row. */
+/** Reconstructs the fault that produced a row of the report. */
 export function faultOf({ part, fault: action, sparesLeader }: Failure): Fault {
   return action === 'slow' ? { action, part, sparesLeader, factor: SLOW } : { action, part, sparesLeader };
 }
@@ -68,7 +69,7 @@ export function failureOf({ part, fault, runs }: Broken): Failure {
 
 const bySensitivity = (a: Least, b: Least): number => a.factor - b.factor || b.run.share - a.run.share;
 
-/** Each part is tried with the seed that suffered most, and the most sensitive one with all seeds. */
+/** Finds each component's smallest harmful slowdown with its worst seed. The most sensitive one gets all seeds. */
 async function slownessOf(slowed: readonly Broken[], run: Run): Promise<Slowness[]> {
   const tried = await Promise.all(
     slowed.map(async (one) => {
@@ -90,7 +91,7 @@ async function slownessOf(slowed: readonly Broken[], run: Run): Promise<Slowness
   });
 }
 
-/** Bisects the factors. */
+/** Binary search over the slowdown factors. Null when even the largest has no excessive impact. */
 async function leastSlowness({ fault, runs }: Broken, nth: number, run: Run): Promise<Least | null> {
   let least = runs[nth].added > TOO_MUCH ? { factor: SLOW, nth, ...runs[nth] } : null;
   for (let factors = least ? MILDER : HARSHER; factors.length > 0;) {
@@ -105,7 +106,10 @@ async function leastSlowness({ fault, runs }: Broken, nth: number, run: Run): Pr
 
 export const spreadsWidely = ({ spreads }: Failure): boolean => (spreads?.harmed[0] ?? 0) >= WIDE_SPREAD;
 
-/** That all requests need the entrance is no news. So harm that spreads is first, and of equals the most sensitive. */
+/**
+ * Sorts failures, the worst first. It is no surprise that all requests need the entry point, so failures that spread
+ * to unrelated requests come first. Then impact decides, then side effects, then sensitivity to slowdowns.
+ */
 export function ranked(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
   const spreads = (one: Failure): number => Number(spreadsWidely(one));
   const impact = ({ harms: impacts, harmed: [low, high] }: Failure): number =>

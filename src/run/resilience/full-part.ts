@@ -1,4 +1,4 @@
-/** Finds the part that is full in a run under load, and why it may be so before arithmetic says. */
+/** Finds the bottleneck of a run under load, and explains why it may saturate below its theoretical capacity. */
 import { TOO_MUCH, type Compared } from './comparing';
 import type { Backlog, Part, Strain, Tried } from './jobs';
 import { percents } from './report-words';
@@ -8,13 +8,13 @@ interface Full {
   why: string | null;
 }
 
-/** A part with less of its workers in use is not full by arithmetic. */
+/** Below this utilisation, a component has not reached its theoretical capacity. */
 const BUSY = 0.9;
-/** A part that is this much busier in the first seconds has got help since. */
+/** If utilisation was this much higher in the first seconds, the component has been relieved since. */
 const AT_FIRST = 0.1;
-/** Requests wait at a part for this share of the time, and so do the workers that call it. */
+/** A component whose queue is non-empty for this share of the time also holds up the workers of its callers. */
 const HOLDS_UP = 0.15;
-/** A queue that has requests for this share of the time does not drain. */
+/** A queue that is non-empty for this share of the time does not drain. */
 const ALWAYS = 0.95;
 
 const partAt = (parts: readonly Part[], id: string): Part | undefined =>
@@ -23,15 +23,18 @@ const partAt = (parts: readonly Part[], id: string): Part | undefined =>
 const deepestOf = (parts: readonly Part[]): Part | undefined =>
   parts.toSorted((a, b) => a.calls.length - b.calls.length).at(0);
 
-/** Requests wait or are refused somewhere, so less load may help. */
+/** Whether requests queue or are rejected anywhere, in which case a lower load may help. */
 export const isPressed = ({ strains }: Tried): boolean =>
   strains.some(({ queued, refused }) => queued >= 0.5 || refused > TOO_MUCH / 2);
 
-/** In a short run, the time until the workers are all held is more than `ALWAYS` leaves. */
+/** In a short run, filling the workers takes more time than `NEVER_DRAINS_SHARE` allows, so the end counts too. */
 const neverDrains = ({ queued, queuedAtEnd }: Strain): boolean =>
   queued > ALWAYS || (queued > 0 && queuedAtEnd > 0.5);
 
-/** A part that few requests need, such as the primary for writes, can be full while nearly all are answered. */
+/**
+ * The nodes that are saturated in this run but not in the baseline. A component that few requests need, such as the
+ * primary for writes, can be saturated while nearly all requests succeed.
+ */
 export const fullNodes = ({ tried, baseline }: Compared): Strain[] =>
   tried.strains.filter((one, index) => {
     const usual = baseline.strains[index];
@@ -56,7 +59,7 @@ export function fullPartOf(compared: Compared, parts: readonly Part[]): Full | n
   return { name, why: earlyWords(part, strains, parts) };
 }
 
-/** The workers, unless they wait for a part that is full or refuses them. */
+/** The bottleneck behind a backlog: the consumers, unless they call a component that is saturated or rejects them. */
 function behindPartOf(
   { taker }: Backlog,
   strains: readonly Strain[],
@@ -71,7 +74,7 @@ function behindPartOf(
   return deepestOf(full) ?? workers;
 }
 
-/** Callers of a full part fill up too, so it is the deepest one that shows the clearest sign. */
+/** Saturation propagates to callers, so the bottleneck is the deepest component with the clearest symptom. */
 function pressedPartOf(
   { tried: { strains }, baseline, run }: Compared,
   parts: readonly Part[],
@@ -111,7 +114,7 @@ function earlyWords(
     return `The workers of ${name} are held longer than usual, because their calls queue at ${partAt(parts, waitedFor.node)?.name ?? ''}.`;
   const busy = used.reduce((sum, one) => sum + one.busy, 0) / used.length;
   const most = Math.max(...used.map((one) => one.busy));
-  // A primary and its replicas have different work.
+  // A primary and its replicas do different work, so their mean utilisation means nothing.
   if ((hasPrimary ? most : busy) >= BUSY) return null;
   if (most >= BUSY) return `The members of ${name} do not share the load evenly.`;
   const first = used.filter(({ busyAtFirst }) => busyAtFirst > 0);

@@ -1,4 +1,7 @@
-/** Finds what went wrong in a run, and lets a moment of it go on in many ways. */
+/**
+ * The simulation jobs behind the point of no return: finds the incident in a run (an outage or a violated invariant),
+ * and continues the run from one moment with many different seeds. Each continuation is a "future".
+ */
 import { STATUSES, isGood } from '../../kernel/message';
 import { createStreams } from '../../kernel/random';
 import type { Simulation } from '../../kernel/simulation';
@@ -9,11 +12,11 @@ import { runTo, valueOf, type Ground } from './ground';
 import type { Futures, JobOf, Sliced, Trouble } from './jobs';
 import { rescuesOf } from './rescues';
 
-/** Rescues are tried this far back at most. */
+/** Mitigations are tried at most this long before the incident. */
 const LOOKS_BACK_US = 60 * US_PER_S;
 /** An outage is followed for at least this long after the last input. An invariant must hold this much longer. */
 const AFTER_US = 5 * US_PER_S;
-/** After the last rescue a system has this time to recover. Then its requests are judged for a while. */
+/** After the last mitigation a system has this long to recover. Then its requests are measured for `JUDGED_US`. */
 const RECOVERS_US = 10 * US_PER_S;
 const JUDGED_US = 5 * US_PER_S;
 
@@ -21,7 +24,7 @@ function failedIn(sim: Simulation): number {
   return STATUSES.reduce((sum, status) => sum + (isGood(status) ? 0 : valueOf(sim, `requests.${status}`)), 0);
 }
 
-/** The requests that end between two times. */
+/** Runs to `toUs`, and returns the successes and the error rate of the requests that ended since `fromUs`. */
 function* served(
   sim: Simulation,
   fromUs: number,
@@ -35,7 +38,7 @@ function* served(
   return { answered, failing: failed / Math.max(1, answered + failed) };
 }
 
-/** The start of the first input that still matters at a time, on a tenth of a second. */
+/** Where the analysis starts: at the first input that still matters at `toUs`, rounded down to a tenth of a second. */
 function startOf({ plan }: Ground, toUs: number): number {
   const earliestUs = Math.max(0, toUs - LOOKS_BACK_US);
   const first = clipsOf(plan.inputs).find(
@@ -88,7 +91,8 @@ function* findOutage(ground: Ground, nowUs: number): Sliced<Trouble | string> {
     return 'No request is answered even without a fault, so there is nothing to save.';
   if (bad.failing <= usual.failing && bad.answered >= 0.9 * usual.answered)
     return 'No more requests fail than without a fault, so there is nothing to save.';
-  // A small outage is not over just because it is small. Where requests fail anyway, their share varies.
+  // The tolerance shrinks with the outage, or a small outage would count as over from the start. It grows with the
+  // baseline error rate, which varies between runs.
   const spare = Math.min(0.1, Math.max(0, (bad.failing - usual.failing) / 4, usual.failing));
   return {
     fromUs,

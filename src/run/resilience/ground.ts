@@ -1,4 +1,4 @@
-/** The model of a plan, and runs of it that begin in the middle. */
+/** Builds the model of a plan once, and creates simulations of it that start at time 0 or from a cached snapshot. */
 import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
@@ -28,7 +28,7 @@ export class Ground {
     this.model = buildModel(catalogue, plan.scenario, plan.knobs, plan.seed, plan.invariants, plan.inputs);
   }
 
-  /** The ground of a changed system. The last one is kept, since its runs come one after the other. */
+  /** The factory for a modified scenario. The last one is cached, since its runs come one after the other. */
   changedTo(scenario: Scenario): Ground {
     const text = JSON.stringify(scenario);
     if (this.changed?.text !== text)
@@ -39,7 +39,7 @@ export class Ground {
     return this.changed.ground;
   }
 
-  /** A run at its start. It closes no windows, so its counters count from there. */
+  /** A simulation at time 0. It closes no metric windows, so its counters are totals since the start. */
   start(checksInvariants: boolean, seed = this.plan.seed): Simulation {
     const without = ['windows', 'hash', ...(checksInvariants ? [] : (['invariants'] as const))] as const;
     const sim = new Simulation(this.model, { seed, without });
@@ -47,7 +47,10 @@ export class Ground {
     return sim;
   }
 
-  /** A run just before a time. The way there is computed once. @param early in place of the plan's inputs */
+  /**
+   * A simulation just before the time `us`. The warm-up is computed once and then restored from a snapshot.
+   * @param early the inputs of the warm-up, in place of the plan's
+   */
   *before(
     us: number,
     checksInvariants: boolean,
@@ -65,7 +68,7 @@ export class Ground {
   }
 }
 
-/** The present value of a counter or gauge; 0 where there is none. */
+/** The current value of a counter or gauge; 0 if there is none of that name. */
 export function valueOf({ model, world }: Simulation, metric: string): number {
   const place = model.catalog.places.get(metric);
   if (!place || place.type === 'histogram') return 0;

@@ -1,68 +1,72 @@
-/** The runs that a report or a search for rescues asks for, and their results. All are data, for any thread. */
+/**
+ * The simulation jobs that a resilience report or a search for the point of no return submits, and their results. All
+ * are plain data, so that any thread can run them.
+ */
 import type { Input } from '../../kernel/input';
 import type { Scenario } from '../../scenario/types';
 import type { RunSpec } from '../session';
 
-/** The system that all jobs are about. */
+/** The system under test. */
 export interface BreakingPlan extends Omit<RunSpec, 'log'> {
-  /** What has happened to it. A report has none. */
+  /** The inputs of the run under analysis. Empty for a report. */
   inputs: readonly Input[];
 }
 
 export interface Effort {
-  /** About how many events all runs may have together. */
+  /** The approximate budget of simulator events for all runs together. */
   budgetEvents?: number;
   /** Called after each job, with the share of the work that is done. */
   onProgress?: (done: number, doing: string) => void;
 }
 
-/** A card of the drawing, a member with a job of its own, or a zone. */
+/** A component that can fail: a card of the diagram, a group member with a role of its own, or a zone. */
 export interface Part {
   name: string;
   isZone: boolean;
-  /** All its nodes, also a router and a helper. */
+  /** All its nodes, including a router or helper. */
   nodes: string[];
   members: number;
   /** What its members are called: `servers`, `copies`. */
   unit: string;
-  /** Its primary and its other copies do different work, so each is hit. */
+  /** Its primary and its replicas do different work, so faults are injected into both. */
   hasPrimary: boolean;
   hasStandby?: boolean;
-  /** The parts that it calls, and those behind them. */
+  /** The components that it calls, directly or indirectly. */
   calls: string[];
   canSlow: boolean;
-  /** The sorts of requests that never reach it, while others do. */
+  /** The classes of requests, such as `reads`, that never reach it while others do. */
   notNeededBy: string[];
-  /** The most calls between the clients and it; 0 when clients do not wait for its answers. */
+  /** The most hops between the clients and it; 0 when clients do not wait for its responses. */
   depth: number;
 }
 
-/** What one calm run tells of a system. */
+/** What one run without faults reveals about a system. */
 export interface Survey {
   /** The busiest first. */
   parts: Part[];
   hasClients: boolean;
-  /** The run got to its end, or far enough for answers to come. */
+  /** The run got past its warm-up within the limit on events. */
   isWhole: boolean;
+  /** The number of requests that were sent. */
   asked: number;
-  /** Of the good answers; null without any. */
+  /** The p99 latency of successful requests; null if there were none. */
   p99Us: number | null;
   eventsPerSec: number;
-  /** The time that the autoscalers need to start all their servers; null when none can add one. */
+  /** The time that the autoscalers need to start all their instances; null when none can add one. */
   scalingUs: number | null;
-  /** The time for which caches that start empty may fill before the load rises. */
+  /** The time that cold caches get to warm up before the load rises. */
   fillingUs: number;
-  /** Where more servers do harm, in a sentence each. */
+  /** Where adding instances makes things worse, in a sentence each. */
   growth: string[];
 }
 
 export type Fault = ({ action: 'crash' | 'kill' } | { action: 'slow'; factor: number }) & {
   part: string;
-  /** It hits a member that does not lead. */
+  /** The fault hits a member that is not the leader. */
   sparesLeader?: true;
 };
 
-/** One run. Its fault begins at `fromUs`, and the requests count that are sent from then until `toUs`. */
+/** One run to make. Its fault begins at `fromUs`, and the requests sent from then until `toUs` are counted. */
 export interface Trial {
   seed: number;
   fault: Fault | { action: 'spike'; factor: number } | null;
@@ -70,108 +74,114 @@ export interface Trial {
   toUs: number;
   limitUs: number;
   mostEvents: number;
-  /** The autoscalers start all their servers at the beginning. */
+  /** The autoscalers start all their instances at time 0. */
   isScaled?: true;
-  /** It runs in place of the scenario and the knobs of the plan, without invariants. */
+  /** A modified scenario, which runs in place of the plan's scenario and knobs, without invariants. */
   changed?: Scenario;
 }
 
+/** Counts of requests. `asked` is the number that were sent. */
 export interface Tally {
   asked: number;
-  /** Without a good answer within the limit. */
+  /** Those that failed or exceeded the latency limit. */
   harmed: number;
 }
 
-/** How hard a node was pressed. */
+/** The load on one node during a run. */
 export interface Strain {
   node: string;
-  /** The share of the time in which requests waited in its queue, and of the requests that it turned away. */
+  /** The share of the time in which its queue was non-empty, and the share of requests that it rejected or dropped. */
   queued: number;
   refused: number;
   /** The share of the time since its queue was last empty. */
   queuedAtEnd: number;
-  /** The mean time of a request there. */
+  /** The mean time that a request spent at the node, queueing included. */
   stayUs: number;
-  /** The mean share of its workers, cores or disks that were in use; 0 for a kind without them. */
+  /** Utilisation: the mean share of its workers, cores or disks in use; 0 for a kind without them. */
   busy: number;
-  /** The same for the first seconds. */
+  /** The utilisation in the first seconds. */
   busyAtFirst: number;
 }
 
-/** The messages of a queue or topic that its workers did not get to. */
+/** Consumer lag: the share of the messages of a queue or topic that its consumers did not get to. */
 export interface Backlog {
-  /** The node that is slowest to take them. */
+  /** The slowest consumer. */
   taker: string;
   share: number;
-  /** The taker fails at messages, so it may get less done than under a lower load. */
+  /** The consumer fails or rejects messages, so its throughput may be lower than under a lower load. */
   isFailing: boolean;
-  /** A topic sends the taker at most so many at a time, which is no more than it has workers. */
+  /** The topic's limit on messages in flight to the consumer, if that is no more than the consumer has workers. */
   window: { topic: string; size: number } | null;
 }
 
 export interface Tried extends Tally {
   inputs: Input[];
-  /** The member that was hit led its group. */
+  /** The member that the fault hit was the leader of its group. */
   hitLeader: boolean;
   fromUs: number;
   /** Earlier than planned when the run had too many events, and later when a backlog had to be watched. */
   toUs: number;
-  /** When the first harmed request was sent; null without one. */
+  /** When the first failed or slow request was sent; null if there was none. */
   firstImpactUs: number | null;
+  /** The counts for each class of requests, such as `reads`. */
   sorts: Map<string, Tally>;
-  /** The mean time of the good answers. */
+  /** The mean latency of successful requests. */
   meanUs: number;
-  /** The work of the run, with its warm-up. */
+  /** The simulator events of the run, including its warm-up. */
   events: number;
   strains: Strain[];
-  /** The one that grows fastest; null when all workers keep up. */
+  /** The fastest-growing backlog; null when all consumers keep up. */
   backlog: Backlog | null;
-  /** Harm that requests do not show, by the words after its number, and the titles of broken invariants. */
+  /** Impact metrics that the requests do not show, keyed by their label, such as `messages wait`. */
   others: Map<string, number>;
+  /** The titles of the violated invariants. */
   broken: string[];
 }
 
-/** Something that might have saved a run: it ends faults, or it is an input of its own. */
+/** An action that might have prevented or ended an incident: it ends faults early, or it adds an input. */
 export interface Rescue {
   /** The subject of a sentence, in lower case: `healing the links`. */
   title: string;
-  /** The inputs that it ends, each with the time in which it is in force. */
+  /** The inputs that it ends, each with the interval in which it is active. */
   ends: { id: string; fromUs: number; toUs: number }[];
-  /** It ends all faults, which is worth telling only when no smaller act helps. */
+  /** It ends all faults, which is worth reporting only when no smaller mitigation does as well. */
   isAll?: true;
   adds?: Pick<Input, 'action' | 'target' | 'args'> & { afterUs: number; lastsUs?: number };
 }
 
-/** What went wrong in a run. All its futures are judged at `endUs`. */
+/** An outage or a violated invariant in a run. All its futures are judged at `endUs`. */
 export interface Trouble {
-  /** The moments at which rescues are tried lie between these. */
+  /** Mitigations are tried at moments between these times. */
   fromUs: number;
   toUs: number;
   endUs: number;
-  /** A good end: the invariant holds, or requests are answered again in the last seconds. */
+  /**
+   * What counts as a good end: the invariant with the id `promise` holds, or in the last seconds the error rate is at
+   * most `mostFailing` and at least `leastAnswered` requests succeed.
+   */
   goal: { promise: string; title: string } | { mostFailing: number; leastAnswered: number };
   rescues: Rescue[];
   eventsPerSec: number;
 }
 
-/** How the futures of one moment end. */
+/** The outcomes of continuing a run from one moment with different seeds. */
 export interface Futures {
   atUs: number;
-  /** The share of those with other random numbers that end well, and the mean of their failed requests. */
+  /** The share of the futures that end well, and their mean number of failed requests. */
   well: number;
   failed: number;
-  /** The future with the run's own random numbers ends well. It is the one that a branch plays. */
+  /** The future with the run's own seed ends well. That is the one which a branch of the run replays. */
   isOwnWell: boolean;
 }
 
 interface Jobs {
   survey: { ask: Pick<Trial, 'fromUs' | 'toUs' | 'changed'>; result: Survey };
   trial: { ask: Trial; result: Tried };
-  /** Whether a changed system makes a model. */
+  /** Whether a modified scenario builds into a valid model. */
   runs: { ask: { changed: Scenario }; result: boolean };
-  /** The scenario with the values of the knobs. */
+  /** The scenario with the current values of the knobs applied. */
   turned: { ask: object; result: Scenario };
-  /** A sentence when nothing went wrong. */
+  /** Finds the incident. The result is an explanatory sentence when there is none. */
   trouble: { ask: { nowUs: number; promise: string | null }; result: Trouble | string };
   futures: {
     ask: { trouble: Trouble; atUs: number; inputs: readonly Input[]; count: number };
@@ -182,14 +192,15 @@ interface Jobs {
 export type JobOf<K extends keyof Jobs> = Jobs[K]['ask'];
 export type Job = { [K in keyof Jobs]: { does: K } & JobOf<K> }[keyof Jobs];
 export type JobResult = Jobs[keyof Jobs]['result'];
+/** Runs a job on some thread, and resolves with its result. */
 export type Ask = <J extends Job>(job: J) => Promise<Jobs[J['does']]['result']>;
 
-/** Work that pauses often, so that its thread can read messages. */
+/** A computation that yields often, so that its thread can handle messages in between. */
 export type Sliced<T> = Generator<undefined, T, undefined>;
 
 type Thread = (job: Job) => Promise<JobResult>;
 
-/** Gives each job to the next free thread. */
+/** Dispatches each job to the next free thread. After one job has thrown, all that start later fail with its error. */
 export function sharedAmong(threads: readonly Thread[]): Ask {
   const free = [...threads];
   const waiting: ((thread: Thread) => void)[] = [];

@@ -1,4 +1,4 @@
-/** Follows each request of the clients from its start to its end. */
+/** Records the start, end and outcome of every client request of a run, for exact counts and latencies. */
 import { isGood, type Message } from '../../kernel/message';
 import type { Simulation } from '../../kernel/simulation';
 import { RunStopped } from '../../kernel/stopped';
@@ -11,14 +11,14 @@ export interface Request {
   /** The type of its first message. */
   type: string;
   sentUs: number;
-  /** Infinity while it is open. */
+  /** Infinity while the request is pending. */
   endedUs: number;
   isGood: boolean;
 }
 
 export class Ledger {
   readonly requests: Request[] = [];
-  /** Sees each entry of the trace, by its place in the ring. */
+  /** Called for each trace entry, with its index in the recorder's ring buffer. */
   onEntry: ((recorder: Recorder, at: number) => void) | null = null;
   mostEvents: number;
   private hasStopped = false;
@@ -42,7 +42,7 @@ export class Ledger {
     };
   }
 
-  /** An end names its request only by source and start. */
+  /** The kernel identifies a finished request only by its source and send time, so it is found by binary search. */
   private end(source: number, sentUs: number, good: boolean): void {
     const { requests } = this;
     let low = 0;
@@ -64,13 +64,13 @@ export class Ledger {
     return request >= this.first ? this.requests[request - this.first] : undefined;
   }
 
-  /** The name of requests like this one: `reads`, `writes of buyers`. */
+  /** The class of a request: `reads`, `writes of buyers`. */
   sortOf({ source, type }: Request): string {
     const what = type === 'read' ? 'reads' : type === 'write' ? 'writes' : 'requests';
     return this.hasOneSource ? what : `${what} of ${this.sim.model.nodes[source].group}`;
   }
 
-  /** @returns false when the run has too many events to get there */
+  /** @returns false when the run exceeds its limit on events, or is stopped, before that time */
   *runTo(us: number): Sliced<boolean> {
     const { sim } = this;
     try {
@@ -87,7 +87,7 @@ export class Ledger {
     return false;
   }
 
-  /** Takes the entries of the last slice of the run. */
+  /** Consumes the trace entries of the last slice of the run. */
   read(): void {
     const { recorder } = this;
     for (let i = recorder.first; i < recorder.written; i++) {

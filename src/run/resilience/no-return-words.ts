@@ -1,10 +1,10 @@
-/** The sentences about a point of no return. */
+/** Formats the result of a search for the point of no return as sentences. */
 import { US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
 import type { Futures } from './jobs';
 import { onGrid, saves, SAVES, type Curve, type NoReturn } from './no-return';
 
-/** Luck played no part when at most this share of the futures ends well by itself. */
+/** Randomness played no part when at most this share of the futures ends well without a mitigation. */
 const FLAT = 0.1;
 
 export const momentWords = (us: number): string => `${Number((us / US_PER_S).toFixed(1))} s`;
@@ -14,12 +14,12 @@ export const sentenceCase = (text: string): string => text.charAt(0).toUpperCase
 const failures = (count: number): string =>
   counted(Math.round(Number(count.toPrecision(2))), 'failed request');
 
-/** An outage that an act ends even at the last moment has no point of no return. */
+/** Whether a mitigation ends the outage even at the last moment, so that there is no point of no return. */
 export function isNeverLate({ trouble }: NoReturn, { saving }: Curve): boolean {
   return !('promise' in trouble.goal) && saving?.last.atUs === onGrid(trouble.toUs);
 }
 
-/** When an act helps: `until 13.8 s`, `from 9 s on`. Its first moment is told when it is not the first of all. */
+/** When a mitigation works: `until 13.8 s`, `from 9 s on`. The start is left out if it works from the beginning. */
 export function whenWords(found: NoReturn, curve: Curve): string {
   if (!curve.saving) return curve.points.some(saves) ? 'not needed' : 'not enough';
   const { first, last } = curve.saving;
@@ -33,7 +33,7 @@ export function whenWords(found: NoReturn, curve: Curve): string {
   return `${isFromStart ? '' : `from ${from} `}until ${until}${gaps}`;
 }
 
-/** The acts, and then what luck and waiting do. */
+/** The conclusion: which mitigations work (`says`), then the cost of waiting and the role of randomness (`adds`). */
 export function noReturnWords(found: NoReturn): { says: string; adds: string } {
   const { luck, curves } = found;
   if (luck.every(saves) && !('promise' in found.trouble.goal)) return passingWords(found);
@@ -62,7 +62,7 @@ export function noReturnWords(found: NoReturn): { says: string; adds: string } {
 }
 
 function luckWords({ luck, futures }: NoReturn): string {
-  // The highest of many estimates would be too high.
+  // Takes the first estimate above the threshold, because the maximum of many noisy estimates is biased upwards.
   const first = luck.find(({ well }) => well > FLAT);
   if (!first)
     return 'It was bound to happen: without a repair, it also goes wrong with other random traffic.';
@@ -73,7 +73,8 @@ function luckWords({ luck, futures }: NoReturn): string {
 
 function waitingWords(curve: Curve | undefined): string[] {
   if (!curve?.saving) return [];
-  // The median of all slopes, between the moments that save most: futures that never recover would hide the cost.
+  // The median of all pairwise slopes, among the moments with the best outcomes: futures that never recover would hide
+  // the cost of waiting.
   const best = Math.max(...curve.points.map(({ well }) => well));
   const good = curve.points.filter(({ well }) => well >= best - FLAT / 2);
   const slopes = good.flatMap((a, i) =>
@@ -83,7 +84,7 @@ function waitingWords(curve: Curve | undefined): string[] {
   return perSec >= 0.5 ? [`Each second of waiting costs about ${failures(perSec)}.`] : [];
 }
 
-/** An outage that ends by itself can only be made smaller. */
+/** Describes an outage that ends by itself, which a mitigation can only reduce. */
 function passingWords({ luck, curves }: NoReturn): { says: string; adds: string } {
   const { failed } = luck[luck.length - 1];
   const best = curves

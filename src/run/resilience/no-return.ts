@@ -1,4 +1,7 @@
-/** The point of no return: decides at which moments each rescue is tried. It simulates nothing itself. */
+/**
+ * Finds the point of no return: the last moment at which each mitigation would still have prevented or ended an
+ * incident. This file chooses the moments to try, and submits the simulations as jobs.
+ */
 import { US_PER_S } from '../../kernel/time';
 import type { Ask, BreakingPlan, Effort, Futures, JobOf, Rescue, Trouble } from './jobs';
 import { rescued } from './rescues';
@@ -7,31 +10,32 @@ const MOMENTS = 12;
 const FUTURES = { most: 20, least: 4 };
 const MOST_RESCUES = 5;
 const BUDGET_EVENTS = 4_000_000;
-/** Moments are multiples of this. */
+/** All moments are multiples of this. */
 const GRID_US = US_PER_S / 10;
-/** The gap at an edge is scanned in so many steps, again and again. */
+/** The interval around a boundary is divided into this many steps, repeatedly, down to `GRID_US`. */
 const EDGE_STEPS = 4;
 
-/** An act saves a run when this share of its futures ends well. */
+/** A mitigation works when at least this share of its futures ends well. */
 export const SAVES = 0.75;
 
 export const saves = ({ well }: Futures): boolean => well >= SAVES;
 
+/** How well one mitigation works, depending on when it is applied. */
 export interface Curve {
   rescue: Rescue;
-  /** In the order of time, at the moments at which it can be done. */
+  /** In order of time, at the moments at which the mitigation can be applied. */
   points: Futures[];
-  /** The first and the last moment at which it saves the run; null when it does no better than nothing. */
+  /** The first and the last moment at which it works; null when it is no better than doing nothing. */
   saving: { first: Futures; last: Futures } | null;
 }
 
 export interface NoReturn {
   trouble: Trouble;
   futures: number;
-  /** The futures in which nobody acts. */
+  /** The control group: the futures without any mitigation. */
   luck: Futures[];
   curves: Curve[];
-  /** The titles of rescues that were left out to save time. */
+  /** The titles of mitigations that were left out to save time. */
   untried: string[];
 }
 
@@ -46,7 +50,7 @@ export async function findNoReturn(
   if (typeof trouble === 'string') return trouble;
   const { fromUs, toUs, endUs, eventsPerSec } = trouble;
   const rescues = trouble.rescues.slice(0, MOST_RESCUES);
-  // An act may help only just after a fault.
+  // A mitigation may work only just after a fault, so those moments are tried too.
   const early = inputs.map(({ atUs }) => onGrid(atUs) + GRID_US).filter((us) => us > fromUs && us <= toUs);
   const moments = [...new Set([...steps(fromUs, toUs, MOMENTS - 1), ...early.slice(-MOST_RESCUES)])];
   const jobs = (moments.length + EDGE_STEPS) * (rescues.length + 1);
@@ -93,7 +97,7 @@ function steps(fromUs: number, toUs: number, count: number): number[] {
   return Array.from({ length: count + 1 }, (_, i) => onGrid(fromUs + ((toUs - fromUs) * i) / count));
 }
 
-/** Tries the moments, and then more of them at the first and the last good one. Bisection would miss stretches. */
+/** Tries the moments, then refines around the first and the last good one. Bisection would miss good intervals. */
 async function scan(
   moments: readonly number[],
   tryAt: (atUs: number) => Promise<Futures | null>,

@@ -1,4 +1,4 @@
-/** A report as plain text, for the command line and the clipboard. */
+/** Formats a resilience report as plain text, for the command line and the clipboard. */
 import type { Report } from './findings';
 import {
   baselineWords,

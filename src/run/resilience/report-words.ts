@@ -1,4 +1,4 @@
-/** The sentences of a report, for the page and the command line. */
+/** Formats the sentences and figures of a resilience report, for the page and the command line. */
 import { cardsOf, hasHelpers } from '../../builder/cards';
 import { US_PER_S } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
@@ -16,7 +16,7 @@ export const NO_REPORT = {
     'This system has too much traffic for so many runs, so lower its rates and its workers by the same factor.',
 };
 
-/** Twice the calm p99, in two digits. */
+/** The default latency limit: twice the baseline p99, rounded to two significant digits. */
 export const defaultLimitMs = (p99Ms: number): number =>
   Math.max(LEAST_DEFAULT_MS, Number((2 * p99Ms).toPrecision(2)));
 
@@ -24,7 +24,7 @@ function span(range: Range, show: (value: number) => string): string {
   return [...new Set(range.map(show))].join('–');
 }
 
-/** It is 100 only for all. */
+/** Rounds to a whole percentage, but never up to 100. */
 export const wholePercent = (share: number): number =>
   share < 1 ? Math.min(99, Math.round(100 * share)) : 100;
 
@@ -48,7 +48,7 @@ export function faultTitle(part: Part, fault: Fault, isLeader: boolean, factors?
   return `${who} ${fault.action === 'crash' ? 'crashes silently' : 'refuses connections'}`;
 }
 
-/** The warning for a system that fails by itself; else null. */
+/** A warning for a system whose requests fail or are slow even without a fault; else null. */
 export function baselineWords({ calm: baseline }: Report): string | null {
   if (baseline.harmed[1] < TOO_MUCH / 2) return null;
   return `Even without a failure, ${percents(baseline.harmed)} of requests are harmed. The numbers include them.`;
@@ -59,13 +59,13 @@ export function impactWords({ limitMs, failures: [{ run }] }: Report): string {
   return `Harmed: failed, or slower than ${limitMs} ms, in the ${sec} s after the failure. After a silent crash, the workers of each caller wait for their timeout.`;
 }
 
-/** What a failure does besides its number; may be empty. */
+/** Describes the blast radius and the side effect of a failure; may be empty. */
 export function failureNote({ spreads, also }: Failure): string {
   const spread = spreads && `Harms ${percents(spreads.harmed)} of ${spreads.to}, which do not need it`;
   return [spread, also].flatMap((one) => (one === null ? [] : `${one}.`)).join(' ');
 }
 
-/** The rows about more load: one, or two with an autoscaler. */
+/** The rows about capacity: one, or two with an autoscaler. */
 export function loadRows(report: Report): { title: string; note: string; run: Sample }[] {
   const { load, slowRise } = report;
   if (!load) return [];
@@ -95,7 +95,7 @@ function loadRow(load: Load, { seeds }: Report, when: string) {
   };
 }
 
-/** A run shows more boxes for some cards than the report breaks. */
+/** Notes for cards that expand into helper nodes in a run, since the report injects no faults into those. */
 export function sparedWords(scenario: Scenario): string[] {
   return cardsOf(scenario)
     .filter(hasHelpers)
@@ -110,7 +110,7 @@ export function rateWords({ asked, fromUs, toUs }: Sample): string {
   return `${amounts([perSec, perSec])} requests a second`;
 }
 
-/** How the number of a row comes from its run. */
+/** Explains how the figure of a row follows from its run. */
 export function sampleWords(
   { fromUs, toUs, asked, harmed: impacted, unsent, share }: Sample,
   limitMs: number,

@@ -1,4 +1,7 @@
-/** *Break it for me*: decides which runs to make. It simulates nothing itself. */
+/**
+ * Produces a resilience report (*Break it for me*): measures a baseline, injects faults into each component, and
+ * raises the load until the system saturates. This file chooses the runs, and submits them as jobs.
+ */
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
 import { compare, rangeOf, shareOf, type Run } from './comparing';
@@ -11,17 +14,17 @@ import { perSecOf, raiseLoad } from './tipping';
 import { verdictOf } from './verdict';
 
 export interface ReportOptions extends Effort {
-  /** A later answer is an impact. Twice the calm p99 when left out. */
+  /** The latency limit: a slower response counts as impact. By default twice the baseline p99. */
   limitMs?: number;
 }
 
 export const LIMIT_MS = { least: 1, most: 60_000 };
 
-/** For the progress: the usual runs of a seed's search for the load, and the work of each. */
+/** For the progress estimate: the typical number of runs in one seed's load test, and the relative cost of each. */
 const LOAD_RUNS = 7;
 const LOAD_WORK = 3;
 
-/** What follows from the survey: the limit, the size of the work, and the baseline run of each seed. */
+/** What is derived from the survey: the latency limit, the size of the work, and the baseline trial of each seed. */
 export interface Prepared {
   survey: Survey;
   p99Ms: number;
@@ -30,7 +33,7 @@ export interface Prepared {
   trials: Trial[];
 }
 
-/** @returns the reason when there can be no report */
+/** @returns the setup, or the reason why there can be no report */
 export async function prepareRuns(
   plan: BreakingPlan,
   ask: Ask,

@@ -1,12 +1,12 @@
-/** What might have saved a run, and the inputs of the run in which it is done. */
+/** Lists the mitigations that might have prevented or ended an incident, and applies one to the inputs of a run. */
 import { actionSpec, parseParamTarget, takesDown, type Input } from '../../kernel/input';
 import type { Simulation } from '../../kernel/simulation';
 import { clipsOf, type Clip } from '../history/log';
 import type { Rescue } from './jobs';
 
-/** A running node forgets its queue only in a crash. */
+/** The length of a quick restart. It is a short crash, because only a crash clears the queue of a node. */
 const RESTART_US = 90_000;
-/** A node with fewer open requests has no backlog to lose. */
+/** A node with fewer pending requests has no backlog worth clearing. */
 const BACKLOG = 10;
 
 function titleOf({ action, target }: Input): string {
@@ -18,7 +18,7 @@ function titleOf({ action, target }: Input): string {
     : 'healing the links';
 }
 
-/** The ends of faults: of all together, and then of each, the newest first. */
+/** Mitigations that end faults early: all faults together, and then each one, the newest first. */
 function endings(clips: readonly Clip[]): Rescue[] {
   const byTitle = new Map<string, Rescue['ends']>();
   for (const { input, endsAtUs, lasts } of clips) {
@@ -32,7 +32,7 @@ function endings(clips: readonly Clip[]): Rescue[] {
     : each;
 }
 
-/** Takes back a turned knob or the removal of a node. */
+/** A mitigation that reverts the change of a knob or the removal of a node. */
 function reversal({ model }: Simulation, inputs: readonly Input[], input: Input): Rescue[] {
   const { action, target, atUs: afterUs } = input;
   if (action === 'leave')
@@ -55,7 +55,7 @@ function reversal({ model }: Simulation, inputs: readonly Input[], input: Input)
   ];
 }
 
-/** Restarts of the nodes that have died by themselves, and of the two with the longest backlogs. */
+/** Restarts of the nodes that went down by themselves, and of the two with the longest backlogs. */
 function restarts({ world }: Simulation): Rescue[] {
   const dead = world.nodes.filter(({ present, up, crashes }) => present && !up && crashes === 0);
   const full = world.nodes.filter(({ up, openRequests }) => up && openRequests >= BACKLOG);
@@ -76,7 +76,7 @@ function restarts({ world }: Simulation): Rescue[] {
   ];
 }
 
-/** @param sim the run in its trouble */
+/** @param sim the simulation during the incident */
 export function rescuesOf(sim: Simulation, inputs: readonly Input[], fromUs: number, toUs: number): Rescue[] {
   const clips = clipsOf(inputs).filter(
     ({ input, endsAtUs }) => input.atUs < toUs && (endsAtUs ?? Infinity) >= fromUs,
@@ -89,7 +89,7 @@ export function rescuesOf(sim: Simulation, inputs: readonly Input[], fromUs: num
   ];
 }
 
-/** The inputs with a rescue at a time. Later inputs still happen. Null when there is nothing to do then. */
+/** The inputs with a mitigation applied at a time. Later inputs still happen. Null when it does not apply then. */
 export function rescued(
   inputs: readonly Input[],
   { ends, adds }: Rescue,

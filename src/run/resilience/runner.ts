@@ -1,4 +1,4 @@
-/** Does the jobs of one plan, in any thread. */
+/** Executes the jobs of one plan. It runs in a worker thread or in the main thread. */
 import { applyKnobs, ScenarioProblem } from '../../scenario/build';
 import type { Catalogue } from '../../scenario/catalogue';
 import type { Scenario } from '../../scenario/types';
@@ -41,7 +41,10 @@ export function beginJob(ground: Ground, job: Job): Sliced<JobResult> {
   }
 }
 
-/** Does each job without a pause. @throws ScenarioProblem when the plan is invalid */
+/**
+ * Returns a function that runs each job to its end without yielding.
+ * @throws ScenarioProblem when the plan is invalid
+ */
 export function runnerOf(catalogue: Catalogue, plan: BreakingPlan): (job: Job) => JobResult {
   const ground = new Ground(catalogue, plan);
   return (job) => {

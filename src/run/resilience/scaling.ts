@@ -1,10 +1,10 @@
-/** What autoscalers come to when the load rises slowly: all their servers run before they are needed. */
+/** Models a slow ramp in load for autoscalers: all their instances are started before they are needed. */
 import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import type { ParamSpec } from '../../kernel/params';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 
-/** A balancer needs some probes before it uses a new server. */
+/** A load balancer needs a few health checks before it uses a new instance. */
 const PROBES_SEC = 5;
 const MOST_NODES = 100;
 
@@ -23,11 +23,13 @@ function scalersOf({ nodes, groups }: Model) {
     .filter(({ grows }) => grows);
 }
 
+/** The time until all instances are in service; null when no autoscaler can add one. */
 export function scalingUs(model: Model): number | null {
   const waits = scalersOf(model).map(({ waitMs }) => Math.ceil((waitMs * US_PER_MS) / US_PER_S));
   return waits.length === 0 ? null : (Math.max(...waits) + PROBES_SEC) * US_PER_S;
 }
 
+/** Inputs at time 0 that pin each autoscaler to its maximum size. */
 export function scalingInputs(model: Model): Input[] {
   return scalersOf(model).flatMap(({ id, most }) =>
     Object.entries({ min: most, extra: 0 }).map(([param, value]): Input => {

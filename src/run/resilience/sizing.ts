@@ -1,4 +1,4 @@
-/** Bounds the work of a report. It counts events and reads no clock, so every machine makes the same runs. */
+/** Fits a report into its budget. It counts events and reads no clock, so every machine makes the same runs. */
 import { US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
 import type { Part, Survey } from './jobs';
@@ -6,14 +6,14 @@ import type { Part, Survey } from './jobs';
 export const WARM_SEC = 10;
 export const FAULT_SEC = 30;
 const LEAST_SEC = 3;
-/** The events that all runs with faults should have together. */
+/** The budget of simulator events for all runs with faults together. */
 export const BUDGET_EVENTS = 1_500_000;
-/** A part has three faults with three seeds, and two runs for its least slowness. A light report has two seeds. */
+/** Runs per component: three faults with three seeds, and two for its slowdown threshold. Light: two seeds only. */
 const RUNS_OF_PART = { whole: 11, light: 6 };
 
 /**
- * A fault at a round time would be in step with probes and leases, and always meet them at the same point. Three seeds
- * in a row get moments that are spread over timers of one and of two seconds.
+ * Offsets for the start of a fault. At a round time it would be in phase with health checks and leases, and always
+ * meet them at the same point. Three consecutive seeds get offsets spread over periods of one and two seconds.
  */
 const LATER_US = [300_000, 1_000_000, 1_700_000];
 export const laterUs = (seed: number): number => LATER_US[seed % LATER_US.length];
@@ -24,12 +24,13 @@ export interface Size {
   seeksSlowness: boolean;
   fromUs: number;
   toUs: number;
-  /** The most events of one run. */
+  /** The limit on the events of one run. */
   mostEvents: number;
+  /** What was left out to save time, in a sentence each. */
   cuts: string[];
 }
 
-/** Shortens the runs first. Then it drops a seed and the least slowness, and at last the quietest parts. */
+/** Shortens the runs first. Then it drops a seed and the slowdown search, and finally the least busy components. */
 export function sizeOf(
   { parts, eventsPerSec }: Survey,
   warmSec: number,
@@ -41,7 +42,7 @@ export function sizeOf(
   const fitsSec = Math.floor(affordedSec / (RUNS_OF_PART.whole * parts.length) - limitSec);
   const sec = Math.max(LEAST_SEC, Math.min(FAULT_SEC, fitsSec));
   const isLight = fitsSec < LEAST_SEC;
-  // A missing part is worse than a longer wait.
+  // Leaving out a component is worse than a longer wait, so the budget may be exceeded threefold here.
   const most = Math.floor((3 * affordedSec) / (RUNS_OF_PART.light * (sec + limitSec)));
   const fromSec = Math.max(1, Math.min(warmSec, Math.floor(affordedSec / 20)));
   const left = parts.slice(most).map(({ name }) => name);

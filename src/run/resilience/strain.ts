@@ -1,20 +1,20 @@
-/** Watches how hard each node is pressed during a run, and whether the workers behind queues and topics keep up. */
+/** Samples the load on each node during a run, and whether the consumers of queues and topics keep up. */
 import { namesIn } from '../../kernel/params';
 import type { Simulation } from '../../kernel/simulation';
 import type { SimNode } from '../../kernel/world';
 import { valueOf } from './ground';
 import type { Backlog, Strain } from './jobs';
 
-/** Queues are read at this interval. */
+/** The sampling interval. */
 export const STEP_US = 100_000;
 export const QUEUE = 'queueLength';
 const FIRST_READS = 30;
-/** With so many messages, chance changes the share that is left over by about 3 %. */
+/** With this many messages, random variation in the unprocessed share is about 3 %. */
 const ENOUGH = 2_000;
 const NEARLY_FULL = 0.8;
-/** Workers fall behind when they leave this share of the messages, and messages wait nearly all the time. */
+/** Consumers lag when they leave this share of the messages unprocessed, and messages wait nearly all the time. */
 const BEHIND = { share: 0.02, waits: 0.8 };
-/** The messages that wait or had no room to wait, and those that a worker has failed at. */
+/** The metrics of messages that wait or were dropped for lack of space, and of those that a consumer failed on. */
 const [LEFT, FAILED] = [
   ['waiting', 'lost'],
   ['postponed', 'dead'],
@@ -41,7 +41,7 @@ class NodeGauge {
       this.before[name] = this.count(name);
   }
 
-  /** The requests since the gauge was made. */
+  /** The growth of a request counter of the node since monitoring began. */
   count(name: string): number {
     return valueOf(this.sim, `${this.node.id}.requests.${name}`) - (this.before[name] ?? 0);
   }
@@ -49,7 +49,7 @@ class NodeGauge {
   read(reads: number): void {
     const { sim, gauges } = this;
     this.open += this.node.openRequests;
-    // A disk does the first write of its queue, and the others wait.
+    // A disk serves the first write of its queue, so only the others are waiting.
     const writes = valueOf(sim, gauges[3]);
     if (writes > 0) this.disk++;
     if (valueOf(sim, gauges[0]) > 0 || writes > 1) this.queued++;
@@ -76,13 +76,13 @@ class NodeGauge {
   }
 }
 
-/** A queue or topic, and the services that take its messages. */
+/** Monitors a queue or topic, and the services that consume its messages. */
 class FeedGauge {
   waits = 0;
   private readonly sim: Simulation;
   private readonly node: SimNode;
   private readonly takers: NodeGauge[];
-  /** The reads at which failed messages waited for their next try, and no others waited. */
+  /** The number of samples in which only failed messages were waiting, for their next attempt. */
   retries = 0;
   private readonly before: { left: number; failed: number };
 
@@ -106,7 +106,7 @@ class FeedGauge {
     return this.takers.reduce((a, b) => (b.open > a.open ? b : a));
   }
 
-  /** All takers of a queue share its messages. A topic sends to each in a window of its own. */
+  /** The messages processed. Consumers share a queue, but each group gets all of a topic, so the slowest counts. */
   done(): number {
     const groupOf = ({ node }: NodeGauge): string => this.sim.model.nodes[node.index].group;
     const isQueue = !('window' in this.node.params);
@@ -153,7 +153,7 @@ export class Gauges {
     for (const one of this.feeds) one.read();
   }
 
-  /** A part is nearly full or messages wait often, and too few were done to tell whether that lasts. */
+  /** Whether a node is nearly saturated or messages often wait, with too few requests yet to tell if that lasts. */
   isUnsure(): boolean {
     const isRare = (one: NodeGauge): boolean =>
       (one.queued > this.reads / 2 || one.strain(this.reads).busy > NEARLY_FULL) &&
@@ -169,7 +169,7 @@ export class Gauges {
   }
 
   backlog(): Backlog | null {
-    // Messages that fail while no part is full would fail under any load.
+    // Messages that fail while no node is saturated would fail under any load, so they do not count as backlog.
     const isFull = this.strains().some(
       ({ queued, refused }) => queued > BEHIND.waits || refused > BEHIND.share,
     );

@@ -1,4 +1,4 @@
-/** One calm run: which parts there are, which requests reach them, and how much work a run is. */
+/** Profiles a system in one run without faults: its components, which requests reach them, and the cost of a run. */
 import { cardOf, hasStandby, hasHelpers } from '../../builder/cards';
 import { growthWords } from '../../builder/growth';
 import { drawnLinks, isCall, reached } from '../../builder/links';
@@ -15,15 +15,15 @@ import { scalingUs } from './scaling';
 
 const MOST_EVENTS = 250_000;
 const FILLING = { sec: 90, events: 60_000 };
-/** Fewer requests of a sort do not show that it never reaches a part. */
+/** A class with fewer requests is too small to show that it never reaches a component. */
 const LEAST_OF_SORT = 20;
 
-/** What has reached one node. */
+/** The traffic that has reached one node. `sorts` holds the classes of the requests. */
 interface Visits {
   sorts: Set<string>;
   messages: number;
   depth: number;
-  /** Its answers to requests, and those of them that came before the client had its own. */
+  /** Its responses, and those of them that arrived before the client got its own response. */
   answers: number;
   awaited: number;
 }
@@ -58,7 +58,7 @@ function watchVisits({ model }: Ground, ledger: Ledger): Visits[] {
   const visits = model.nodes.map((): Visits => {
     return { sorts: new Set(), messages: 0, depth: 0, answers: 0, awaited: 0 };
   });
-  // A message that names no request counts for the request that has caused it.
+  // Maps events to requests: a message without a request id is attributed to the request that caused it.
   const behind = new Map<number, Request>();
   ledger.onEntry = ({ kinds, subjects, events, causes, nodes, times }, at) => {
     const message = kinds[at] === ENTRY.deliver ? (subjects[at] as Message) : null;
@@ -78,13 +78,13 @@ function watchVisits({ model }: Ground, ledger: Ledger): Visits[] {
   return visits;
 }
 
-/** The group that a name stands for. A card with a router has the name of the router, and fails as its members do. */
+/** The group that a name stands for. A card with a router is named after the router, but faults hit its members. */
 function groupBehind({ scenario }: Ground['plan'], name: string): string {
   const card = cardOf(scenario, name);
   return card?.name === name ? (card.members[0].group ?? card.members[0].id) : name;
 }
 
-/** The indices of the members of a part. Clients are left out: without them nobody would be harmed. */
+/** The node indices of a component's members. Clients are left out: without them there would be nothing to measure. */
 export function membersOf({ model, plan }: Ground, name: string): number[] {
   const inZone = plan.scenario.nodes.flatMap(({ id, zone }) =>
     zone === name ? (model.nodeIndex.get(id) ?? []) : [],
@@ -94,7 +94,7 @@ export function membersOf({ model, plan }: Ground, name: string): number[] {
   );
 }
 
-/** A card is one part, unless its members have different jobs: other kinds, or other parts that they call. */
+/** A card is one component, unless its members have different roles: different kinds, or different callees. */
 function partNameOf({ model: { nodes, groups }, plan }: Ground, { id, group }: ModelNode): string {
   const card = cardOf(plan.scenario, id);
   if (card && hasHelpers(card)) return card.name;

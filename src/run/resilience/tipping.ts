@@ -1,4 +1,4 @@
-/** Raises the load until the system tips over. */
+/** The load test: varies the load until the system saturates, to find its capacity. */
 import { US_PER_S } from '../../kernel/time';
 import { alsoOf, rangeOf, shareOf, TOO_MUCH, type Compared, type Run } from './comparing';
 import type { Load, Report } from './findings';
@@ -9,26 +9,33 @@ const FACTOR = { least: 1 / 32, most: 128 };
 const HALVINGS = 4;
 const NEAR = 1.25;
 const LEAST_RISE = 1.1;
-/** A run that was ended sooner does not show that a load holds. */
+/** A run that ended sooner than this does not show that a load is sustainable. */
 const LEAST_US = 2 * US_PER_S;
-/** Slow calls fill workers and queues slowly. So a load is held for this many times the calm p99, up to a limit. */
+/**
+ * Slow calls fill workers and queues slowly, so a load is held for this multiple of the baseline p99, up to a limit.
+ */
 const HOLD = { p99s: 30, mostSec: 600 };
 
 type Loaded = Compared & { factor: number; heldPerSec?: number };
 type Spike = (factor: number) => Promise<Compared>;
 
-/** The highest load of a seed that held, and the lowest that did not. */
+/**
+ * Brackets the capacity for one seed: the highest load that was sustained, and the lowest that saturated the system.
+ */
 interface Edge {
   held: Loaded | null;
   tipped: Loaded | null;
-  /** A higher load was too much work. */
+  /** The search stopped because a higher load would take too many events. */
   isCut: boolean;
 }
 
-/** The system is overloaded as it is. */
+/** Whether the system is overloaded at its normal load. */
 export const isOver = (baseline: Tried): boolean => shareOf(baseline) > TOO_MUCH && isPressed(baseline);
 
-/** The runs of one seed under other loads. @param waitUs the time that autoscalers get before */
+/**
+ * Returns a function that runs one seed at a multiple of the normal load.
+ * @param waitUs the time that autoscalers get before the load changes
+ */
 function spikeOf({ p99Us, fillingUs }: Survey, baseline: Tried, nth: number, run: Run, waitUs = 0): Spike {
   const holdUs = Math.min(HOLD.mostSec, Math.floor((HOLD.p99s * (p99Us ?? 0)) / US_PER_S)) * US_PER_S;
   const fromUs = baseline.fromUs + Math.max(waitUs, !waitUs && isOver(baseline) ? 0 : fillingUs);
@@ -58,7 +65,7 @@ export async function raiseLoad(
   return { load: loadOf(sudden, parts), slowRise: loadOf(slow, parts), isCut };
 }
 
-/** Null for a run that was ended too soon to tell. */
+/** `held`: sustained. `tipped`: saturated. `behind`: consumers lag. Null for a run that ended too soon to tell. */
 function outcomeOf(loaded: Compared): 'held' | 'tipped' | 'behind' | null {
   if (loaded.added > TOO_MUCH || loaded.tried.backlog?.isFailing) return 'tipped';
   if (loaded.tried.backlog) return 'behind';
@@ -66,17 +73,17 @@ function outcomeOf(loaded: Compared): 'held' | 'tipped' | 'behind' | null {
   return loaded.run.toUs - loaded.run.fromUs >= LEAST_US ? 'held' : null;
 }
 
-/** Doubles the load until it is too much, and then halves the gap. */
+/** Doubles the load until the system saturates, and then bisects. */
 async function edgeAbove(run: Spike): Promise<Edge> {
   const edge: Edge = { held: null, tipped: null, isCut: false };
   for (let factor = 2, left = HALVINGS; factor <= FACTOR.most;) {
     const loaded = { ...(await run(factor)), factor };
     const [{ held }, outcome] = [edge, outcomeOf(loaded)];
     if (outcome === null) return { ...edge, isCut: true };
-    // Workers that are behind do all that they can, so one such run tells their limit.
+    // Lagging consumers work at full speed, so one such run gives their capacity.
     if (outcome === 'behind') return { ...edge, tipped: loaded };
     edge[outcome] = loaded;
-    // Users who wait for their answers cannot send more.
+    // Closed-loop clients wait for their responses, so the load cannot rise further.
     if (!edge.tipped && held && perSecOf(loaded.tried) < LEAST_RISE * perSecOf(held.tried)) break;
     if (edge.tipped && left-- === 0) break;
     factor = edge.tipped ? ((edge.held?.factor ?? 1) + edge.tipped.factor) / 2 : 2 * factor;
@@ -85,9 +92,10 @@ async function edgeAbove(run: Spike): Promise<Edge> {
 }
 
 /**
- * The tipping load of the first seed, between a load that holds and one that is `NEAR` times as high. That takes two
- * runs when it is about as expected, and ever wider steps when it is not. Null when it is not found.
- * @param expected as a factor on the usual load
+ * A cheap estimate of the first seed's capacity, between a sustained load and one that is `BRACKET_RATIO` times as
+ * high. That takes two runs when the capacity is about as expected, and growing steps when it is not. Null when it is
+ * not found.
+ * @param expected the expected capacity, as a multiple of the normal load
  */
 export async function loadNear(
   survey: Survey,
@@ -98,7 +106,7 @@ export async function loadNear(
   const [spike, isLess] = [spikeOf(survey, baseline, 0, run), isOver(baseline)];
   const edge: Edge = { held: null, tipped: null, isCut: false };
   if (!isLess && shareOf(baseline) >= 1 - TOO_MUCH) return null;
-  // The baseline run is one end already.
+  // The baseline run already gives one end of the bracket.
   let [low, high] = isLess ? [0, 1] : [1, Infinity];
   let factor = Math.min(high, Math.max(low * NEAR, expected * Math.sqrt(NEAR)));
   for (let stride = NEAR; high > 1.001 * NEAR * low || !edge.tipped; stride *= stride) {
@@ -119,7 +127,7 @@ export async function loadNear(
   return { ...load, perSec: [perSec, perSec], times: rangeOf([perSec / perSecOf(baseline)]) };
 }
 
-/** For a system that is overloaded as it is. Null when requests fail under any load. */
+/** Halves the load of an overloaded system, and then bisects. Null when requests fail under any load. */
 async function edgeBelow(run: Spike): Promise<Edge | null> {
   const edge: Edge = { held: null, tipped: null, isCut: false };
   for (let factor = 1, left = HALVINGS; factor >= FACTOR.least;) {
@@ -136,7 +144,7 @@ export function perSecOf({ asked, fromUs, toUs }: Tried): number {
   return (asked * US_PER_S) / (toUs - fromUs);
 }
 
-/** The share that a part refuses because of the load. One of several equal members may refuse more by chance. */
+/** The share that a component rejects because of the load. Equal members are averaged, since one may be unlucky. */
 function refusedBy({ nodes, hasPrimary }: Part, { tried, baseline }: Compared): number {
   const shares = tried.strains.flatMap(({ node, refused, stayUs }, index) =>
     nodes.includes(node) && (refused > 0 || stayUs > 0) ? refused - baseline.strains[index].refused : [],
@@ -144,7 +152,7 @@ function refusedBy({ nodes, hasPrimary }: Part, { tried, baseline }: Compared): 
   return hasPrimary ? Math.max(0, ...shares) : shares.reduce((sum, one) => sum + one / shares.length, 0);
 }
 
-/** The load of a run, without the part that was too much: what piled up, or the first requests that were refused. */
+/** The capacity that a run shows: its load minus the excess, which piled up or was the first to be rejected. */
 function limitIn(loaded: Loaded, parts: readonly Part[]): number {
   const { tried, added, heldPerSec = 0 } = loaded;
   const refused = Math.max(0, ...parts.map((part) => refusedBy(part, loaded)));
@@ -179,7 +187,7 @@ function loadOf(edges: readonly Edge[], parts: readonly Part[]): Load | null {
     why: full.find(({ why }) => why !== null)?.why ?? null,
     heldSec: Math.floor(Math.min(...heldUs) / US_PER_S),
     isClosedLoop: runs.every((one) => perSecOf(one.tried) < 0.6 * one.factor * perSecOf(one.baseline)),
-    // Other harms are counted from the start, and this run may be longer than the calm one.
+    // Impact metrics are totals since time 0, and this run may be longer than the baseline.
     also: alsoOf(runs[0], runs[0].factor * Math.max(1, runs[0].tried.toUs / runs[0].baseline.toUs)),
     run: runs[0].run,
   };

@@ -1,4 +1,4 @@
-/** One run with one fault, and the impact that it does. */
+/** Runs one trial: a simulation with one fault or load change, and the measurement of its impact. */
 import { sampleGauges } from '../../kernel/gauges';
 import type { Input } from '../../kernel/input';
 import type { Simulation } from '../../kernel/simulation';
@@ -11,7 +11,7 @@ import { scalingInputs } from './scaling';
 import { Gauges, QUEUE, STEP_US } from './strain';
 import { membersOf } from './survey';
 
-/** A run goes on until it can tell whether a part is full: at most so long, and with so many times the events. */
+/** A load test is extended until it shows whether a node is saturated: up to this time, and this multiple of events. */
 const WATCH = { us: 600 * US_PER_S, events: 3 };
 
 export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
@@ -19,7 +19,7 @@ export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
   const isLoad = fault?.action === 'spike';
   const isLess = isLoad && fault.factor < 1;
   const early = isLess ? lessLoad(ground, fault.factor) : trial.isScaled ? scalingInputs(ground.model) : [];
-  // Under load, some invariants take longer to check than the run itself.
+  // Load tests skip the invariants, since some take longer to check under load than the run itself.
   const sim = yield* ground.before(fromUs, !isLoad, seed, early);
   const hit = isLess ? [] : targetsOf(ground, sim, trial);
   const hitLeader = hit.length === 1 && leads(sim, hit[0]);
@@ -62,7 +62,7 @@ export function* runTrial(ground: Ground, trial: Trial): Sliced<Tried> {
   };
 }
 
-/** A lower load is there from the start, so that it meets no queues that the usual one has filled. */
+/** A reduced load applies from time 0, so that it meets no queues that the normal load has filled. */
 function lessLoad({ model }: Ground, factor: number): Input[] {
   return model.nodes
     .filter(({ kind, present }) => kind.isSource && present)
@@ -83,11 +83,11 @@ function leads(sim: Simulation, node: SimNode): boolean {
   if (!node.up || !kind.narration?.leads) return false;
   if (node.mode !== '') return node.mode === kind.narration.leads.mode;
   const { nodes, nowUs } = sim.world;
-  // A node has no mode before its first change, so the first primary shows only on its card.
+  // A node's `mode` is empty before its first transition, so the initial primary shows only in its summary.
   return kind.summary(node.state, node.params, node.policies, nodes, nowUs).leads === true;
 }
 
-/** All clients, a whole zone, or one member of a group: its leader, else its busiest. */
+/** The nodes that a fault hits: all clients, a whole zone, or one member of a group (its leader, else its busiest). */
 function targetsOf(ground: Ground, sim: Simulation, { fault }: Trial): SimNode[] {
   const there = sim.world.nodes.filter(({ present }) => present);
   if (!fault) return [];
@@ -126,13 +126,13 @@ function tally(ledger: Ledger, toUs: number, limitUs: number) {
   return { ...all, sorts, firstImpactUs, meanUs: good.us / Math.max(1, good.count) };
 }
 
-/** The harms that the kinds declare, summed over the nodes. */
+/** The impact metrics that the node kinds declare, summed over the nodes and keyed by their label. */
 function otherImpacts(sim: Simulation): Map<string, number> {
   const words = new Map<string, string>();
   for (const node of sim.world.nodes) {
     sampleGauges(sim, node, sim.world.nowUs);
     for (const { metric, many } of sim.kindOf(node).narration?.impact ?? []) {
-      // The harmed requests tell of queues already, and a retry that helps is no harm.
+      // Queueing already shows in the failed or slow requests, and a retry that succeeds is no impact.
       if (metric === QUEUE || metric === 'retries') continue;
       const own = `${node.id}.${metric}`;
       words.set(sim.model.catalog.places.has(own) ? own : metric, many);

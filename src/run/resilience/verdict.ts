@@ -1,4 +1,4 @@
-/** The first sentences of a report: the weakest parts. */
+/** Writes the conclusion of a resilience report: the weakest components, and the single points of failure. */
 import { rangeOf, TOO_MUCH } from './comparing';
 import type { Failure, Load, Report } from './findings';
 import type { Part } from './jobs';
@@ -13,14 +13,14 @@ export const listed = (names: readonly string[], last: string): string =>
 const share = (impacted: Failure['harmed']): string =>
   impacted[0] === 1 ? 'all' : `${percents(impacted)} of`;
 
-/** Workers fall behind under the usual load. */
+/** Whether consumers already lag under the normal load. */
 export const isBehind = (load: Load | null): load is Load & { fallsBehind: true } =>
   load !== null && load.fallsBehind && load.times[1] < 1;
 
 export function verdictOf(found: Found, parts: readonly Part[]): Verdict {
   const { failures, load, calm: baseline } = found;
   const [first] = failures;
-  // The worst row of each part whose loss stops everything.
+  // The worst row of each single point of failure.
   const fatal = failures
     .filter(
       ({ fault, harms: impacts, harmed: impacted }) =>

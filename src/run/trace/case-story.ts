@@ -1,4 +1,7 @@
-/** The few entries that explain a failure which an invariant has traced to earlier events. */
+/**
+ * Selects the few trace entries that explain a counterexample: a violation for which the invariant has named the
+ * earlier events that led to it.
+ */
 import type { TraceEntry } from '../../kernel/trace';
 import { foundIn, isKeyEvent } from '../history/found';
 import type { PastTrace } from '../history/past';
@@ -7,11 +10,11 @@ import { blamedEntry } from './reasons';
 interface Caption {
   entry: TraceEntry;
   part: 'next';
-  /** What the invariant knows better than the entry. */
+  /** The invariant's own text or node, which overrides that of the entry. */
   said?: { text?: string; node?: string | null };
 }
 
-/** What took part, in its order up to the failure. Empty for an event without a part in it. */
+/** The contributing entries in order of time, up to the violation. Empty if `event` is not one of its key events. */
 export function caseStory(past: PastTrace, event: number): Caption[] {
   const found = foundIn(past.traced);
   if (!found || found.notes.length === 0 || !isKeyEvent(found, event)) return [];
@@ -23,7 +26,7 @@ export function caseStory(past: PastTrace, event: number): Caption[] {
   const fates = found.blamed.flatMap((one) =>
     typeof one === 'number' ? [] : (blamedEntry(past, one) ?? []),
   );
-  // The notes tell the faults, in plainer words than their entries.
+  // The notes already describe the faults, in plainer words than their trace entries.
   const ending = found.isOfPast || last[0].kind === 'input' ? [] : [last[0]];
   return [
     ...found.notes.flatMap((note) => next(blamedEntry(past, note.event), { text: note.says })),

@@ -1,15 +1,12 @@
 /**
- * The critical path of a request: at every moment the request waits for exactly one thing. The path is followed back
- * from the end. An answer waits for the part that arrived last, and that part waits for the work done for it.
+ * Computes the critical path of a request: the one thing that it waits for at each moment. The path is followed back
+ * from the end. A response waits for the call that ended last, and that call for the work done for it.
  */
 import type { Hop } from './hop';
 
-/**
- * Marks in each hop the times during which the whole request waited for it. Nothing is marked while the request is
- * open.
- */
+/** Records in each hop the periods in which the whole request waited for it. Does nothing while it is pending. */
 export function markCritical(hops: readonly Hop[]): void {
-  // Work that a queue hands out later has no parent either, but the client does not wait for it.
+  // Work that a queue delivers later has no parent either, but the client does not wait for it.
   const roots = hops.filter(({ parent, from }) => parent < 0 && from === hops[0].from);
   const last = lastBefore(roots, Infinity);
   if (last === null || last.end === 'open') return;
@@ -53,7 +50,7 @@ function followBack(
   return own;
 }
 
-/** Marks a hop that the request waited for until its end: both network ways, and the callee's own work. */
+/** Marks a hop that the request waited for until its end: both network transits, and the callee's own work. */
 function markHop(hops: readonly Hop[], hop: Hop, endedUs: number): void {
   const { arrivedUs, answeredUs, critical } = hop;
   if (arrivedUs === null || answeredUs === null) {
@@ -68,7 +65,7 @@ function markHop(hops: readonly Hop[], hop: Hop, endedUs: number): void {
 
 /**
  * Marks the earlier attempts of a call, each until the next one was sent. The request waited for them, because an
- * attempt is repeated or copied only when the one before it is late or has failed.
+ * attempt is retried or hedged only when the one before it is late or has failed.
  * @returns the time at which the first attempt was sent
  */
 function markLate(calls: readonly Hop[], hop: Hop): number {

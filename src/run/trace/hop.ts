@@ -1,14 +1,15 @@
+/** The nodes of a request's call tree, like the spans of a distributed trace. Types only. */
 import type { Status } from '../../kernel/message';
 
-/** Times are in microseconds of the run. */
+/** An interval, in microseconds of simulated time. */
 export interface Stretch {
   fromUs: number;
   toUs: number;
 }
 
 /**
- * The end of an attempt. `unneeded`: other attempts were faster, and the callee was not told. `lost`: the request or
- * its answer was lost, and no node knows it yet.
+ * How an attempt ended. `unneeded`: another attempt was faster or the caller has responded, and the callee was not
+ * notified. `lost`: the request or its response was lost, and no node knows it yet. `open`: it is pending.
  */
 export type HopEnd = Status | 'unneeded' | 'lost' | 'open';
 
@@ -22,14 +23,14 @@ export interface Hop {
   type: string;
   /** Number of the call at its caller. All attempts of a call have the same number. */
   call: number;
-  /** 1 for the first attempt; retries and second copies continue the count. */
+  /** 1 for the first attempt; retries and hedged requests continue the count. */
   attempt: number;
   sentUs: number;
   /** Null for an event that has not happened. */
   arrivedUs: number | null;
   answeredUs: number | null;
   endedUs: number | null;
-  /** The time at which the caller gives the attempt up; 0 for never. */
+  /** The time at which the attempt times out at the caller; 0 for never. */
   deadlineUs: number;
   end: HopEnd;
   /** The callee's own record of its work on the request: `waiting`, `serving`. */

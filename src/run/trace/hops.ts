@@ -1,6 +1,6 @@
 /**
- * The calls made for one request, as a tree. Each has the times of its sending, arrival and answer, and the work done
- * for it.
+ * Reconstructs the call tree of one request from the trace. Each hop has the times of its sending, arrival and
+ * response, and the spans of work done for it.
  */
 import { CANCEL, isGood, type Message } from '../../kernel/message';
 import { ENTRY, type Recorder } from '../../kernel/trace';
@@ -76,8 +76,8 @@ class Reader {
   }
 
   /**
-   * The hop for which a call was made. This is the hop of an earlier attempt, or a request that the caller has
-   * received and not answered.
+   * The index of the hop for which a call was made: the parent of an earlier attempt, or else a request that the
+   * caller has received and not yet responded to.
    */
   private parentOf({ from, call }: Message, atUs: number): number {
     const same = this.hops.find((one) => one.from === from && one.call === call);
@@ -97,7 +97,7 @@ function keyOf(caller: string, { call, attempt }: Message): string {
   return `${caller} ${call} ${attempt}`;
 }
 
-/** Sets the end of calls without an answer. They reached their limit, or another copy was faster. */
+/** Sets the end of calls without a response: they timed out, or are no longer needed. */
 function conclude(hops: readonly Hop[], nowUs: number): void {
   for (const hop of hops) {
     if (hop.endedUs !== null) continue;
@@ -119,7 +119,7 @@ function isDone({ end }: Hop): boolean {
   return end !== 'open' && end !== 'lost' && end !== 'unneeded' && isGood(end);
 }
 
-/** The tree as a list: each hop stands before the hops made for it, and the attempts of a call are together. */
+/** The tree in depth-first order: each hop precedes its children, and the attempts of a call are adjacent. */
 function inOrder(hops: readonly Hop[]): Hop[] {
   const ordered: Hop[] = [];
   const firstOf = ({ from, call }: Hop): number =>

@@ -1,7 +1,6 @@
 /**
- * Journeys of requests, read from the trace. The list has the requests that ended recently, with their durations. The
- * journey of one request has every message and piece of work done for it, and marks those that determined its
- * duration.
+ * Distributed traces of requests, read from the run's event trace. Lists the requests that ended recently with their
+ * latencies, and gives the "journey" of one: every call and span of work done for it, with its critical path.
  */
 import type { Message, Status } from '../../kernel/message';
 import { isGood } from '../../kernel/message';
@@ -12,7 +11,7 @@ import { hopsOf } from './hops';
 import type { Traced } from '../history/past';
 import type { Session } from '../session';
 
-/** The request whose journey is asked for. */
+/** Selects the request whose journey is wanted. */
 export type JourneyAsk = (
   | { which: 'newest' | 'slowest' }
   | { which: 'request'; request: number }
@@ -34,10 +33,10 @@ export interface EndedRequest {
 export interface Journey {
   request: number;
   startedUs: number;
-  /** Null while the request is open. */
+  /** Null while the request is pending. */
   endedUs: number | null;
   good: boolean;
-  /** Every call made for the request. Each call stands below the one for which it was made. */
+  /** Every call made for the request, each after the one for which it was made. */
   hops: Hop[];
 }
 
@@ -55,7 +54,7 @@ const RECENT = 100;
 /** The data collected about a request while the trace is read. */
 interface Seen extends EndedRequest {
   source: string;
-  /** The time at which the last attempt is given up; 0 for never. */
+  /** The time at which the last attempt times out; 0 for never. */
   deadlineUs: number;
 }
 
@@ -73,7 +72,7 @@ export function showJourneys({ recorder, playheadUs, model }: Session, ask: Jour
   return { atUs, recent, journey: wanted === undefined ? null : journeyOf(recorder, wanted, playheadUs) };
 }
 
-/** The requests of clients that were asked between two times and ended without a good answer, oldest first. */
+/** The numbers of the client requests that were sent in an interval and failed, oldest first. */
 export function lostRequests({ recorder, sim, model }: Traced, fromUs: number, toUs: number): number[] {
   if (recorder === null) return [];
   const lost = [...requestsIn(recorder, clientsOf(model), sim.world.nowUs).values()].filter(

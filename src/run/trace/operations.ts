@@ -1,6 +1,6 @@
 /**
- * The operations of all clients side by side: their callers, times and results. A check tells whether one order of
- * the operations explains all results.
+ * The history of client operations for the view, with their callers, times and results, and a check whether that
+ * history is linearizable.
  */
 import { diskOf, kindName } from '../../kernel/kinds';
 import { logItem } from '../../kernel/plain';
@@ -26,29 +26,24 @@ export interface OperationView {
   node: string;
   kind: 'read' | 'write' | 'cas' | 'delete';
   key: number;
-  /** The value written, or all that a read found, which may be none; null while it is unknown, and for a delete. */
+  /** The value written, or the values that a read found, which may be none; null while unknown, and for a delete. */
   values: readonly number[] | null;
   outcome: ClientOutcome | 'open';
   invokedUs: number;
   /** The time at which the client stopped waiting; null while it waits. */
   endedUs: number | null;
   request: number;
-  /**
-   * The time at which the operation takes effect in the order found. `place` is its position in the order of its key,
-   * from 1. Null when it has none.
-   */
+  /** The linearization point in the order that was found, and the position in its key's order, from 1. Or null. */
   effectUs: number | null;
   place: number | null;
-  /** The operation belongs to the smallest part that no order explains. */
+  /** The operation belongs to the minimal sub-history that is not linearizable. */
   failing: boolean;
-  /** The operation that contradicts all others. */
+  /** The operation that cannot be linearized with the others. */
   misfit: boolean;
 }
 
 export interface HistoryView {
-  /**
-   * The operations of the requested interval, and those that break the rule at any time, in the order of their calls.
-   */
+  /** The operations of the requested interval, and the failing ones of any time, in the order of their invocation. */
   operations: OperationView[];
   /** All sessions with recent operations, each with its node. */
   sessions: { id: string; node: string }[];
@@ -67,7 +62,7 @@ export interface HistoryQuery {
   key: number | null;
 }
 
-/** A part of a history that no order explains. Later operations cannot change that. */
+/** A sub-history that is not linearizable. Later operations cannot change that. */
 export interface Flaw {
   readonly part: readonly Recorded[];
   readonly misfit: Recorded;
@@ -86,7 +81,7 @@ interface Owned {
   history: ClientHistory;
 }
 
-/** @param flaw the flaw that was found before, if any; then no new search is needed */
+/** @param flaw the violation that an earlier call found, if any; while it still applies, no new search is needed */
 export function showHistory(
   { sim, playheadUs }: Session,
   query: HistoryQuery,
@@ -136,7 +131,7 @@ interface Judged {
   verdict: HistoryView['verdict'];
   says: string;
   flaw: Flaw | null;
-  /** For each record, the time at which it takes effect and its position in the order of its key. */
+  /** For each record, its linearization point and its position in the order of its key. */
   effects: Map<OperationRecord | OpenOperation, { us: number; place: number }>;
   failing: ReadonlySet<OperationRecord | OpenOperation>;
   misfit: OperationRecord | OpenOperation | null;
@@ -177,10 +172,7 @@ function flawOf(
   };
 }
 
-/**
- * Tells whether all operations of a flaw are still in the history. The user may have gone back in time or changed the
- * past.
- */
+/** Whether all operations of a violation are still in the history. The user may have rewound or edited the past. */
 function isStill({ part, misfit }: Flaw, recorded: readonly Recorded[]): boolean {
   const there = new Set(recorded.map(({ record }) => record));
   return [...part, misfit].every(({ record }) => there.has(record));
@@ -197,7 +189,7 @@ function judgedBy(flaw: Flaw): Judged {
   };
 }
 
-/** Each operation takes effect as early as its own call and the operations before it allow. */
+/** Places each linearization point as early as the operation's invocation and the operations before it allow. */
 function effectsOf(order: readonly Recorded[]): Judged['effects'] {
   const effects: Judged['effects'] = new Map();
   const places = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * Reasons, in addition to causes: why a message was lost, why no answer came, why a call was refused. The cause of an
- * event is the event that scheduled it. Its reason explains why it ended in this way.
+ * Finds why a message was lost, a call timed out or was rejected, or an invariant was violated. The *cause* of an
+ * event is the event that scheduled it. Its *reason* is another entry that explains its outcome, such as a fault.
  */
 import type { Blamed } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
@@ -11,7 +11,7 @@ import type { TraceEntry } from '../../kernel/trace';
 import { clipsOf } from '../history/log';
 import { entryInRing, replayTime, type PastTrace } from '../history/past';
 
-/** Entries that explain the end of another entry: usually none or one. */
+/** The entries that explain the outcome of another entry: usually none or one. */
 export function reasonsOf(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   if (entry.kind === 'invariant') return reasonsOfBreak(past, entry);
   if (entry.kind === 'drop') return reasonsOfLoss(past, entry);
@@ -29,13 +29,13 @@ function list(entry: TraceEntry | null | undefined): TraceEntry[] {
   return entry ? [entry] : [];
 }
 
-/** The other events that took part in breaking an invariant. */
+/** The other events that contributed to the violation of an invariant. */
 function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { model, sim } = past.traced;
   const { id } = entry.subject as { id: string };
   const index = model.invariants.findIndex((invariant) => invariant.id === id);
   const blamed = model.invariants[index]?.blames?.(sim.world.invariants[index].memo) ?? [];
-  // An invariant about sending means the message that an event has sent: its receiver took part too.
+  // For an invariant that watches sends, take the message that the event sent, so that its receiver is included.
   const entryOf = (event: number): TraceEntry | undefined => {
     const entries = past.entriesOf(event);
     return (
@@ -69,7 +69,7 @@ function firstEntryAt({ traced }: PastTrace, atUs: number): TraceEntry | undefin
   return first;
 }
 
-/** The fault that lost a message: the stop of its receiver, or a fault on the link. */
+/** The fault that lost a message: its receiver going down, or a fault on the link. */
 function reasonsOfLoss(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { message, why } = entry.subject as LostMessage;
   if (why === 'down') return list(endOfNode(past, message.to, entry));
@@ -98,7 +98,7 @@ function isOpen(fromUs: number, toUs: number | null, atUs: number): boolean {
   return fromUs <= atUs && (toUs === null || toUs >= atUs);
 }
 
-/** The input that was in force on a link; the last one when there were several. */
+/** The entry of the fault that was active on a link at a time; the last one if there were several. */
 function faultOnLink(
   past: PastTrace,
   { from, to }: Pick<Message, 'from' | 'to'>,
@@ -126,7 +126,7 @@ export function touchesLink(action: string, target: string, from: string, to: st
   return (link.from === from && link.to === to) || (link.both && link.from === to && link.to === from);
 }
 
-/** The last change of state of the policy that refused a call. */
+/** The last state transition of the policy that rejected a call, such as the opening of a circuit breaker. */
 function reasonsOfRefusal(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { key, policy } = entry.subject as CallTimer;
   const { marks, model } = past.traced;
@@ -140,7 +140,7 @@ function reasonsOfRefusal(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   return list(past.entriesOf(mark.event)?.findLast(isIt));
 }
 
-/** Explains a missing answer: the request or its answer was lost, or the last entry about it shows where it was. */
+/** Explains a timeout: the request or its response was lost, or the last entry about it shows where it was stuck. */
 function reasonsOfSilence(past: PastTrace, gaveUp: TraceEntry): TraceEntry[] {
   const sent = requestGivenUp(past, gaveUp);
   if (sent === null) return [];
@@ -154,7 +154,7 @@ function reasonsOfSilence(past: PastTrace, gaveUp: TraceEntry): TraceEntry[] {
   ];
 }
 
-/** The request that got no answer. The attempt and its time limit begin in the same event. */
+/** The request that timed out. An attempt is sent in the same event that starts its timer. */
 function requestGivenUp(past: PastTrace, { cause, node, subject }: TraceEntry): Message | null {
   const { slot, attempt } = subject as CallTimer;
   const from = past.traced.model.nodes[node].id;
@@ -172,7 +172,7 @@ function isAsk({ role }: Message): boolean {
   return role === 'request' || role === 'control';
 }
 
-/** The fate of a request until its sender gave it up: the last loss, and the last entry about it. */
+/** What happened to a request until it timed out: the last loss, and the last entry about it. */
 function fateOf(
   past: PastTrace,
   sent: Message,
@@ -206,7 +206,7 @@ function messageOf({ kind, subject }: TraceEntry): Message | null {
   return kind === 'deliver' || kind === 'send' ? (subject as Message) : null;
 }
 
-/** A fault of the node where the request was last seen. The fault was in force between that time and the timeout. */
+/** A fault of the node where the request was last seen, active at some time between then and the timeout. */
 function faultOnNode(
   past: PastTrace,
   model: Model,

@@ -1,4 +1,4 @@
-/** The trace as rows of a log. */
+/** Formats and filters the entries of the trace as rows for the event log. */
 import type { StateChange, Tone } from '../../kernel/contract';
 import type { LossReason, LostMessage, Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
@@ -31,8 +31,8 @@ export interface TraceQuery {
 }
 
 /**
- * The kind of the entry, with two exceptions. `refusal`: all guards of a machine refused, so its mode did not change.
- * `detail`: a note that repeats for each message or key.
+ * The kind of the entry, with two exceptions. `refusal`: no guard of a state machine allowed a transition, so its
+ * state did not change. `detail`: a note that repeats for each message or key.
  */
 type RowKind = EntryKind | 'refusal' | 'detail';
 

@@ -49,7 +49,7 @@ export class ShivizWriter {
 
   take(entry: TraceEntry): void {
     const { kind, event, subject } = entry;
-    // A loss and a broken invariant do not happen at a host.
+    // A lost message and a violated invariant do not happen at a host.
     if (kind === 'drop' || kind === 'invariant') return;
     const row = rowOf(this.model, entry);
     if (row === null || row.kind === 'refusal') return;
@@ -71,7 +71,7 @@ export class ShivizWriter {
     return action.clock;
   }
 
-  /** Writes an event of a host that learns another clock. @returns the new clock of the host */
+  /** Writes an event of a host, merging in the vector clock `known`. @returns the new clock of the host */
   private write(
     host: string,
     text: string,

@@ -1,7 +1,7 @@
 /**
- * Explains why something happened: the chain of causes from an event back to a root. A root has no cause in the run:
- * an input, an arrival of the workload, or the start. In addition to its cause, a step may have a reason: the fault
- * that lost a message, or the fate of a request that timed out.
+ * Explains why something happened, as a causal chain from an event back to a root. A root has no cause in the run: it
+ * is an input, an arrival of the workload, or the start. Besides its cause, a step may have a reason, such as the
+ * fault that lost a message, which starts a nested chain (see `reasons.ts`).
  */
 import { seeksCase } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
@@ -16,22 +16,21 @@ import { reasonsOf } from './reasons';
 import { rowOf, type EntryRow } from './rows';
 
 /**
- * Identifies an entry of an event: by the number of later entries in the event, or as the sending or end of a
- * message.
+ * Identifies an entry within an event: by the number of entries after it, or as the sending or the end of a message.
  */
 export type EntryName = { later: number } | { link: number; number: number; sent: boolean };
 
 /** The subject of the question. */
 export type WhyAsk =
-  /** An event. `entry` selects the entry; otherwise the change of state of `node` is meant. */
+  /** An event. `entry` selects one of its entries; otherwise the state transition of `node` is meant. */
   | { about: 'event'; event: number; entry?: EntryName; node?: string }
   /** A message in flight. */
   | { about: 'message'; link: number; number: number }
   /** The end of a logical request, or its state so far. */
   | { about: 'request'; request: number }
-  /** A request without a good answer among those that clients asked between two times. */
+  /** A failed request among those that clients sent in an interval. */
   | { about: 'lost'; fromUs: number; toUs: number }
-  /** The last change of a node's mode or life. */
+  /** The last state transition of a node, or the last time that it went down or came up. */
   | { about: 'node'; node: string };
 
 /** The kinds of roots at which a chain ends. */
@@ -39,7 +38,7 @@ export type Root = 'input' | 'arrival' | 'start';
 
 /** One step of a chain. */
 export interface WhyStep extends EntryRow {
-  /** The subject of the question, the cause of the previous step, the reason for its end, or what came next. */
+  /** The role of the step: the subject, the previous step's cause, the reason for its outcome, or what came next. */
   part: 'itself' | 'cause' | 'reason' | 'next';
   /** 0 for the chain itself. The chain of a reason has one more than the step that it explains. */
   depth: number;
@@ -49,7 +48,10 @@ export interface WhyStep extends EntryRow {
 }
 
 export interface Why {
-  /** The steps from the subject of the question back to its roots. A reason follows the step that it explains. A case is told forwards. */
+  /**
+   * The steps from the subject of the question back to its roots. A reason follows the step that it explains. The
+   * steps of a counterexample to an invariant are in forward order instead.
+   */
   steps: WhyStep[];
   /** The reason why the chain is incomplete, or null. */
   cut: string | null;
@@ -57,9 +59,9 @@ export interface Why {
 
 /** The limit of steps in a chain. */
 const MOST_STEPS = 120;
-/** A case has several chains, and none may use up the steps of the others. */
+/** The limit for each chain of a counterexample, so that none uses up the steps of the others. */
 const MOST_IN_CASE = 12;
-/** The greatest depth of reasons for reasons. */
+/** The limit on the nesting of reasons. */
 const MOST_DEPTH = 4;
 const TOO_OLD = 'What came before lies too far back to be replayed.';
 const TOO_LONG = 'What came before is left out: the chain is very long.';
@@ -73,7 +75,7 @@ export function explainWhy(traced: Traced, ask: WhyAsk): Why | null {
     parts && ask.about === 'event' && !ask.entry && !ask.node ? parts.caseStory(past, ask.event) : [];
   const steps = story.flatMap(({ entry, part, said }) => {
     const row = rowOf(traced.model, entry);
-    // More lit links would outshine the one that has lost a message.
+    // Only lost messages are highlighted, so that their links stand out.
     const flight = entry.kind === 'drop' ? flightOf(entry) : null;
     return row ? { ...row, ...said, part, depth: 0, root: null, flight } : [];
   });
@@ -83,10 +85,10 @@ export function explainWhy(traced: Traced, ask: WhyAsk): Why | null {
   return new Explanation(past).of(entry);
 }
 
-/** So many of the lost requests are looked at until one leads back to an input. */
+/** How many failed requests are examined for one that leads back to an input. */
 const MOST_LOST = 12;
 
-/** One of the lost requests, if possible one whose chain leads to something that the user did. */
+/** Explains one of the failed requests, if possible one whose chain leads to a user action. */
 function explainLoss(past: PastTrace, { fromUs, toUs }: WhyAsk & { about: 'lost' }): Why | null {
   let first: Why | null = null;
   for (const request of lostRequests(past.traced, fromUs, toUs).slice(0, MOST_LOST)) {
@@ -98,7 +100,7 @@ function explainLoss(past: PastTrace, { fromUs, toUs }: WhyAsk & { about: 'lost'
   return first;
 }
 
-/** A step while the chain is made. */
+/** A step of a chain before it is formatted. */
 interface Draft {
   entry: TraceEntry;
   part: WhyStep['part'];
@@ -121,10 +123,7 @@ class Explanation {
     return { steps: this.steps, cut: this.cut };
   }
 
-  /**
-   * Adds a chain. Its causes are followed to the root first, so that chains of reasons end at this chain and not the
-   * reverse.
-   */
+  /** Adds a chain. Its causes are followed to the root first, so that chains of reasons end at it, not the reverse. */
   private tell(entry: TraceEntry, part: WhyStep['part'], depth: number): void {
     const { model } = this.past.traced;
     for (const draft of this.follow(entry, part)) {

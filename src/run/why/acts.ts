@@ -1,4 +1,4 @@
-/** The acts of the user: which of them touch a node or a link, and what they are called in a caption. */
+/** The user's actions as *Why?* needs them: which of them affect a node or link, and how a caption describes them. */
 import { parseLinkTarget, parseMessageTarget, parseParamTarget, type Input } from '../../kernel/input';
 import type { LostMessage } from '../../kernel/message';
 import type { Model, ModelNode } from '../../kernel/model';
@@ -9,27 +9,28 @@ import { numberWord } from '../narration/quantities';
 
 const HEALS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
 
-/** All that the user did until a time, except healing; the oldest first. */
+/** The user's actions up to a time, each with its duration, except those that heal a fault. The oldest first. */
 export function actsUntil({ branch, marks }: Traced, untilUs: number): Clip[] {
   return clipsOf(branch.inputs, marks).filter(
     ({ input }) => input.atUs <= untilUs && !HEALS.includes(input.action),
   );
 }
 
-/** Tells whether an act was in force at some time between two others. */
+/** Whether an action was in effect at any time in an interval. */
 export function overlaps({ input, endsAtUs }: Clip, fromUs: number, toUs: number): boolean {
   return input.atUs <= toUs && (endsAtUs ?? Infinity) >= fromUs;
 }
 
-/** Tells whether an act is aimed at a node, at its group, or at one of their knobs. */
+/** Whether an action targets a node, its group, or a knob of either. */
 export function hits(model: Model, { action, target }: Input, id: string): boolean {
   const name = action === 'set' ? (parseParamTarget(target)?.node ?? '') : target;
   return name === id || model.groups.get(name)?.some((index) => model.nodes[index].id === id) === true;
 }
 
+/** For each reason why a message can be lost, the actions that cause it. */
 const LOSES = { cut: ['cut', 'isolate', 'partition'], loss: ['loss'], down: ['crash', 'kill', 'leave'] };
 
-/** The act that lost a message. */
+/** The action that caused the loss of a message. */
 export function actOfLoss(acts: readonly Clip[], lost: LostMessage & { atUs: number }): Clip | undefined {
   const { message, why, atUs } = lost;
   const { from, to, number } = message;
@@ -64,8 +65,8 @@ const VERBS: Readonly<Partial<Record<string, string>>> = {
 };
 
 /**
- * What the user did, after *you*: `crashed {s2}`.
- * @param named the caption has named the link already, or this node
+ * What the user did, as a phrase that follows "you": `crashed {s2}`.
+ * @param alreadyNamed a node id, or `link`, that the caption has named already, so that the phrase can be shorter
  */
 export function actWords(model: Model, input: Input, named = ''): string {
   const { action, target, args } = input;
@@ -87,7 +88,7 @@ export function actWords(model: Model, input: Input, named = ''): string {
   return (VERBS[action] ?? 'changed %').replace('%', it);
 }
 
-/** A group stands for its first member. */
+/** The node with a name. For the name of a group, its first member. */
 export const nodeOf = ({ groups, nodes }: Model, name: string): ModelNode =>
   nodes[groups.get(name)?.[0] ?? 0];
 

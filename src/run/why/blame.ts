@@ -1,4 +1,4 @@
-/** The caption that names the cause, and ends at what the user did. */
+/** Writes the caption that names the root cause of a request's outcome, and links it to an action of the user. */
 import { parseLinkTarget } from '../../kernel/input';
 import type { Clip } from '../history/log';
 import { countWords, numberWord } from '../narration/quantities';
@@ -28,7 +28,7 @@ export function blameCaption(told: Case): Blamed | null {
   return crowded(told) ?? afterAct(told);
 }
 
-/** A cause that lasts is told halfway through the wait, and not before it has begun. */
+/** Where and when to show a lasting cause: halfway through the request's wait, but while the action is in effect. */
 function midway({ trouble: { hop, arrival, node }, one, endUs }: Case, act?: Clip | null) {
   const fromUs = arrival?.atUs ?? one.start.atUs;
   const halfUs = Math.round((fromUs + Math.min(endUs, hop?.answeredUs ?? hop?.endedUs ?? endUs)) / 2);
@@ -84,7 +84,7 @@ function blamed(told: Case, blame: Blame): Caption {
   );
 }
 
-/** The others in the node are the cause. */
+/** Blames the other requests in the node: blocked workers, a cache stampede, or a grown queue. */
 function crowded(told: Case): Blamed | null {
   const { crowd, trouble, acts, model, scan, endUs } = told;
   const { arrival, node } = trouble;
@@ -140,7 +140,10 @@ function crowded(told: Case): Blamed | null {
   );
 }
 
-/** No way leads from an act to the request. The act is named only when such harm was not there before it. */
+/**
+ * The fallback when no causal path leads from an action to the request. It names the action only if no request had
+ * this outcome before it.
+ */
 function afterAct(told: Case): Blamed | null {
   const { acts, model, trouble, one } = told;
   const earlier = acts.filter(({ input }) => input.atUs <= told.endUs);

@@ -1,4 +1,4 @@
-/** Tells one request: what it wanted, where it waited or turned, the cause, and how it ended. */
+/** Writes the captions for one request: how it started, where it waited or went wrong, the cause, and how it ended. */
 import type { Model } from '../../kernel/model';
 import { withArticle, spell } from '../../scenario/wording';
 import type { Hop } from '../trace/hop';
@@ -20,7 +20,7 @@ export function captionsOf(told: Case): { captions: Caption[]; act: Blamed['act'
   return { captions: inOrder(captions), act: cause?.act ?? null };
 }
 
-/** The cache that a read has passed, or has asked in vain, just before it went on to another node. */
+/** The cache that a read missed just before it went on to another node; null if there was none. */
 export function missedCache(model: Model, { hops, hop }: Trouble): string | null {
   const isCache = (id: string): boolean => nodeOf(model, id).kind.glyph === 'cache';
   if (hop?.type !== 'read' || isCache(hop.to)) return null;
@@ -42,7 +42,7 @@ function nounOf(model: Model, { from, to, type }: Hop): string {
 function wanted({ model, one, trouble: { hops } }: Case): Caption {
   const first = hops.at(0);
   const { node } = one.start;
-  // The picture may show a phone in place of the client.
+  // The diagram may draw the client as a phone, so the caption says that it is the client.
   const who = senderWords(node).replace(/^\{/, nodeOf(model, node).kind.isSource ? 'The client {' : '{');
   const sends = first && `${who} sends ${nounOf(model, first)} to {${first.to}}.`;
   return caption(one.start, 'asks', sends, `${who} begins a request.`);
@@ -129,7 +129,7 @@ function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Ca
     );
   }
   const tries = hops.filter(({ parent, type }) => parent < 0 && type === hops[0].type);
-  // Calls that follow a good one are further steps, and no retries.
+  // Calls that follow a successful one are further steps, not retries.
   const isRetried = tries.length > 1 && !tries.slice(0, -1).some(wentWell);
   const after = `${isRetried ? `${tries.length} tries and ` : ''}${tookWords(endUs - start.atUs)}`;
   if (!end)

@@ -1,3 +1,4 @@
+/** The input from which the captions of a *Why?* replay are written. Types only. */
 import type { Model } from '../../kernel/model';
 import type { Clip } from '../history/log';
 import type { Crowd } from './crowd';
@@ -5,7 +6,7 @@ import type { Followed, Scan } from './scan';
 import type { Fate } from './story';
 import type { Trouble } from './trouble';
 
-/** All that is known of the request. */
+/** All that is known about the request that is being explained. */
 export interface Case {
   model: Model;
   scan: Scan;
@@ -15,10 +16,10 @@ export interface Case {
   endUs: number;
   trouble: Trouble;
   crowd: Crowd | null;
-  /** The cache that had no copy for it. */
+  /** The cache that the request missed. */
   missed: string | null;
-  /** The median time of an answer before the user's acts; null when that is unknown. */
+  /** The median latency before the user's actions; null when it is unknown. */
   usualUs: number | null;
-  /** Tells whether requests were seen before a time, and none of them had this fate. */
+  /** Whether some requests ended before a time, and none of them had this outcome. */
   isNewSince: (us: number) => boolean;
 }

@@ -1,22 +1,22 @@
-/** The cause of a failed request as data, and its words. */
+/** The cause of a failed request as data, and the templates that turn it into a clause. */
 import { linked } from '../../nodes/serving/phrases';
 import type { Arrival } from './scan';
 
 export interface Cause {
   reason: keyof typeof CLAUSES;
-  /** `{me}`: the group or single node at which it lies. */
+  /** Fills `{me}` in the template: the group or single node where the cause lies. */
   part: string;
-  /** `{it}`: a callee, the caller whose timeout has ended the request, the ends of a link, or a circle. */
+  /** Fills `{it}`: a callee, the caller whose timeout ended the request, the ends of a link, or a call cycle. */
   others?: readonly string[];
-  /** `{what}`: a kind, mode, parameter or amount. */
+  /** Fills `{what}`: a kind, state, parameter or amount. */
   what?: string;
-  /** `{limit}`: a timeout or the window of a rate limit, with its unit. */
+  /** Fills `{limit}`: a timeout or the window of a rate limit, with its unit. */
   limit?: string;
-  /** The request came to a node that had no free worker. */
+  /** Set when the request arrived at a node that had no free worker. */
   crowded?: Arrival;
 }
 
-/** Policies have their ids as reasons. A second wording is short enough for a caption. */
+/** The template for each reason. A policy's reason is its id. After `|` comes a shorter wording for captions. */
 const CLAUSES = {
   'circuit-breaker':
     'the circuit breaker of {me} is open, because calls to {it} fail or are slow|its breaker is open',
@@ -56,7 +56,7 @@ const CLAUSES = {
 
 export const isReason = (id: string): id is Cause['reason'] => Object.hasOwn(CLAUSES, id);
 
-/** A clause, with names in braces. */
+/** The cause as a clause, with node names in braces. */
 export function causeWords(
   { reason, part, others = [], what = '', limit = '' }: Cause,
   isShort = false,

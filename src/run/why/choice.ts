@@ -1,4 +1,4 @@
-/** Judges the fate of requests, and chooses the one that is told. */
+/** Classifies the outcomes of the scanned requests, and selects the one that *Why?* explains. */
 import { US_PER_MS } from '../../kernel/time';
 import { victimOf } from '../../scenario/signals';
 import type { Clip } from '../history/log';
@@ -7,9 +7,9 @@ import type { Fate, ReplayAsk } from './story';
 import { troubleOf } from './trouble';
 import { isStale } from './wrongs';
 
-/** A request is slow when it takes this many times the median, and longer than nearly all did before the acts. */
+/** A request is slow when it exceeds all of: a multiple of the baseline median, a baseline percentile, and a floor. */
 const SLOW = { medians: 3, share: 0.95, leastUs: 20 * US_PER_MS };
-/** So many of the latest requests of each fate are looked at, until one leads to an act. */
+/** How many of the latest requests of each outcome are examined for one that leads to a user action. */
 const LOOKED_AT = 30;
 
 interface Usual {
@@ -22,20 +22,20 @@ export class Choice {
   private readonly acts: readonly Clip[];
   private readonly all: Followed[];
   private readonly usual = new Map<string, Usual | null>();
-  /** The first act in the stretch that was read, or its start. */
+  /** The time of the first action in the scanned interval, or else the start of the interval. */
   private readonly actUs: number;
   private readonly hasBaseline: boolean;
 
   constructor(scan: Scan, acts: readonly Clip[]) {
     this.scan = scan;
     this.acts = acts;
-    // Records that travel in the batch of another have no way of their own.
+    // Records that travel in the batch of another request have no trace of their own, so they are left out.
     this.all = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
     this.actUs = acts.find(({ input }) => input.atUs >= scan.fromUs)?.input.atUs ?? scan.fromUs;
     this.hasBaseline = this.actUs === scan.fromUs || this.all.some(({ end }) => end && end.atUs < this.actUs);
   }
 
-  /** How long the source of a request waited for its answers before the acts, or else all along. */
+  /** The latency of a request's source before the first action, or over the whole scan if nothing ended before it. */
   usualOf({ start: { node } }: Followed): Usual | null {
     if (!this.usual.has(node)) {
       const good = this.all.filter(({ start, end }) => start.node === node && end?.status === 'completed');
@@ -50,10 +50,10 @@ export class Choice {
     return this.usual.get(node) ?? null;
   }
 
-  /** @returns null while it is too early to say, and when the end of the request was not seen */
+  /** @returns null when it is too early to tell, or when the end of the request was not observed */
   fateOf(one: Followed): Fate | null {
     if (one.wrong) return 'wrong';
-    // Where nothing was answered before the act, no time is usual: a lost message shows the impact.
+    // Without a success before the action there is no baseline latency, so a lost message marks a request as late.
     const isLate =
       this.tookUs(one) > (this.usualOf(one)?.slowUs ?? Infinity) ||
       (!this.hasBaseline && one.entries.some(({ kind }) => kind === 'drop'));
@@ -70,6 +70,7 @@ export class Choice {
     return before.length > 0 && before.every((one) => this.fateOf(one) !== fate);
   }
 
+  /** The request that best answers a query; undefined when none fits. */
   of({ about, isAnswered, not = [], impact }: ReplayAsk): Followed | undefined {
     if (about?.about === 'request') {
       const asked = this.all.find(({ number }) => number === about.request);
@@ -87,13 +88,16 @@ export class Choice {
     if (about?.about === 'event' && this.scan.broken.some(({ event }) => event === about.event))
       return left.find(({ wrong }) => wrong?.event === about.event) ?? this.ranked(left)[0].at(0);
     const ranks = this.ranked(fitting);
-    // The words that were clicked count failed requests.
+    // The user clicked on a count of failed requests, so a failed one is preferred.
     if (about?.about === 'lost' && ranks[1].length > 0) return this.best([ranks[1]]);
     const victim = victimOf(impact?.metric);
     return this.best([ranks[1].filter(({ start }) => start.node === victim)]) ?? this.best(ranks);
   }
 
-  /** The harmed requests since the acts, the worst harm first. */
+  /**
+   * The affected requests since the first action, in classes of falling severity: corrupted data, failed, stale,
+   * slow, pending.
+   */
   private ranked(some: readonly Followed[]): Followed[][] {
     const since = some.filter((one) => (one.wrong?.atUs ?? one.end?.atUs ?? Infinity) >= this.actUs);
     const having = (fate: Fate): Followed[] => since.filter((one) => this.fateOf(one) === fate);
@@ -109,7 +113,9 @@ export class Choice {
     ];
   }
 
-  /** One that leads to an act. Else one whose impact is new: a few requests are slow in any run. */
+  /**
+   * Prefers a request that leads to a user action, then one whose outcome is new, since any run has a few slow ones.
+   */
   private best(ranks: readonly Followed[][]): Followed | undefined {
     const isNew = (one: Followed): boolean => {
       const fate = this.fateOf(one);
@@ -130,7 +136,7 @@ export class Choice {
     return (end?.atUs ?? this.scan.untilUs) - start.atUs;
   }
 
-  /** A source that goes down forgets what it has asked. */
+  /** Whether the source went down after it sent the request, and so forgot it. */
   private hasSourceEnded({ start }: Followed): boolean {
     return this.scan.traced.marks.some(
       ({ node, life, atUs }) =>

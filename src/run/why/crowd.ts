@@ -1,18 +1,18 @@
-/** Who else is in a node when a request arrives there. */
+/** Measures the contention that a request meets at a node: the other requests in its queue and on its workers. */
 import type { Message } from '../../kernel/message';
 import type { Station } from '../../nodes/serving/station';
 import type { Traced } from '../history/past';
 import { worldAfter, type Arrival } from './scan';
 
 export interface Crowd {
-  /** The queue has no free place. */
+  /** All workers are busy, and the queue is at its capacity. */
   isFull: boolean;
-  /** Of those who wait: how many are retries, and how many have a caller that has given up. */
+  /** Of the queued requests: how many are retries, and how many have a caller that has timed out. */
   retries: number;
   abandoned: number;
-  /** The others in the node, waiting or served, who ask for the same key. */
+  /** The other requests in the node, queued or in service, of the same type and for the same key. */
   sameKey: number;
-  /** The node for whose answers more than half of the workers wait. */
+  /** The callee for whose responses more than half of the workers are waiting. */
   heldBy: { node: string; workers: number; of: number } | null;
 }
 

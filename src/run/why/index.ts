@@ -1,4 +1,4 @@
-/** *Why?* as a story: chooses one request of the last seconds, and tells it in three or four captions. */
+/** The *Why?* replay: selects one request of the last seconds, and explains its outcome in three or four captions. */
 import { findingIn } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Clip } from '../history/log';
@@ -15,7 +15,7 @@ import { lastUs, troubleOf } from './trouble';
 import { ofReport, withoutBraces } from './wording';
 import { WRONGS } from './wrongs';
 
-/** The stretch that is read again: so long at most, with about so many events, and from so long before the acts. */
+/** Limits of the interval that is scanned: its length, its approximate events, and its lead before the first action. */
 const LONGEST_US = 30 * US_PER_S;
 const EVENTS = 120_000;
 const BASELINE_US = 3 * US_PER_S;
@@ -35,7 +35,7 @@ export function replayOf(traced: Traced, ask: ReplayAsk): Replay | null {
 
 function replayOfUser(traced: Traced, ask: ReplayAsk): Replay | null {
   const { untilUs, about, not = [], isAnswered = false } = ask;
-  // The case of an invariant is no single request: its chains of causes tell it.
+  // A counterexample to an invariant is not about one request. Its causal chains explain it (see `trace/why.ts`).
   if (about?.about === 'event' && findingIn(traced.sim)) return null;
   const { events, nowUs } = traced.sim.world;
   const earliestUs = Math.max(

@@ -1,4 +1,4 @@
-/** Reads the last seconds of a run again, in a separate run, and sorts what happened by request. */
+/** Replays the last seconds of a run in a separate simulation, and groups the trace entries by request. */
 import type { CallTimer } from '../../kernel/events';
 import { STATUSES, type LostMessage, type Message, type Status } from '../../kernel/message';
 import { requestOffset } from '../../kernel/metrics';
@@ -16,7 +16,7 @@ export interface Moment {
   node: string;
 }
 
-/** A message of a request has reached a node. */
+/** The arrival of one of a request's messages at a node. */
 export interface Arrival extends Moment {
   message: Message;
   /** The length of the node's queue just before. */
@@ -24,17 +24,19 @@ export interface Arrival extends Moment {
   isQueued: boolean;
 }
 
+/** Everything that the scan has observed about one client request. */
 export interface Followed {
   number: number;
   start: Moment;
   end: (Moment & { status: Status }) | null;
-  /** The sendings, arrivals and losses of its messages, and the work done for it. */
+  /** The sends, deliveries and losses of its messages, and the spans of work done for it. */
   entries: TraceEntry[];
   arrivals: Arrival[];
-  /** Calls that a policy did not let out. */
+  /** Calls that a client-side policy, such as a circuit breaker, rejected before they were sent. */
   refusals: (Moment & { policy: string; to: string })[];
-  /** A retry was due, and the budget had no token for it. */
+  /** When a retry was due, but the retry budget had no token for it. */
   unpaid: Moment | null;
+  /** The consistency anomaly that it met, such as a stale read or a lost write. */
   wrong: (Moment & { name: WrongName }) | null;
 }
 
@@ -42,17 +44,18 @@ export interface Scan {
   traced: Traced;
   fromUs: number;
   untilUs: number;
-  /** In the order in which they began. */
+  /** By request number, in the order in which they began. */
   requests: Map<number, Followed>;
   losses: (LostMessage & { atUs: number; event: number })[];
-  /** Counters of impact that have grown, by their short names. */
+  /** Each increase of an impact counter, with the name of the metric without its node. */
   counts: (Moment & { metric: string; by: number })[];
+  /** The violations of invariants. */
   broken: TraceEntry[];
-  /** Gauges of what waits, at the start and at the end. */
+  /** The impact gauges, such as queue lengths, at the start and at the end of the scan. */
   piled: { node: string; impact: Impact; before: number; now: number }[];
 }
 
-/** Entries of one event beyond this number are not read. */
+/** The size of the trace buffer. It holds the entries of one event, and any beyond this number are not read. */
 const ENTRIES = 1_024;
 const MOST_EVENTS = 250_000;
 
@@ -104,7 +107,7 @@ export function worldAfter(traced: Traced, event: number): World {
   return sim.world;
 }
 
-/** The call whose timer fires next. Its record is reused as soon as it ends. */
+/** The call whose timer fires next. It is read before the event, because its record is reused as soon as it ends. */
 function nextCall(sim: Simulation): { request: number; to: string } | null {
   const next = sim.peek();
   if (next?.kind !== 'call') return null;
@@ -125,7 +128,10 @@ function unpaidAt({ policies }: SimNode): number {
   return sum;
 }
 
-/** Ends of requests and harm are in no entry of the trace: they show as counters that grow during an event. */
+/**
+ * Fills a `Scan` event by event. The trace has no entries for the end of a request or for impact, so these are
+ * detected as counters that grow during an event.
+ */
 class Reader {
   private readonly scan: Scan;
   private readonly sim: Simulation;
@@ -133,7 +139,7 @@ class Reader {
   private readonly queues: (number | undefined)[];
   private readonly queued: number[];
   private readonly unpaid: number[];
-  /** The counters of impact that each node can raise. */
+  /** For each node, the impact counters that it can increase. */
   private readonly harms: { metric: string; index: number }[][];
   private begun: number;
 
@@ -209,7 +215,7 @@ class Reader {
       const by = this.grown(place);
       if (by <= 0) continue;
       this.scan.counts.push({ ...at, metric, by });
-      // Only the source of a read can judge its answer.
+      // Only the source of a read can judge whether the response is stale.
       if (!isWrong(metric) || (isStale(metric) && own?.start.node !== id)) continue;
       const victim = metric === 'lostWrites' ? this.lostWrite(index, at) : own;
       if (victim) victim.wrong ??= { ...at, name: metric };
@@ -217,8 +223,9 @@ class Reader {
   }
 
   /**
-   * Writes are lost from the end of a log, so the newest that the old primary has confirmed is among them. That is
-   * counted when it confirms one too late, and when another node takes over.
+   * Finds a request whose write was lost. Writes are lost from the end of a log, so the newest one that the old
+   * primary acknowledged is among them. A loss is counted when that node acknowledges too late, or when another takes
+   * over.
    */
   private lostWrite(index: number, { event, node }: Moment): Followed | undefined {
     const { model, world } = this.sim;

@@ -1,4 +1,7 @@
-/** Where no request shows the impact: the act of the user and what followed, in the order of time. It claims no cause. */
+/**
+ * The fallback of *Why?* when no request shows the impact: captions for the user's action and what followed it, in
+ * order of time. They claim no causation.
+ */
 import { parseLinkTarget, parseParamTarget } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import type { Clip } from '../history/log';
@@ -10,7 +13,7 @@ import type { Scan } from './scan';
 import type { Caption, ReplayAsk } from './story';
 import { caption, fits, inOrder } from './wording';
 
-/** @returns null when nothing that can be told has followed */
+/** @returns null when nothing worth a caption has followed */
 export function sequenceOf(scan: Scan, act: Clip, impact: ReplayAsk['impact']): Caption[] | null {
   const { model } = scan.traced;
   const { atUs, target } = act.input;
@@ -33,7 +36,7 @@ export function sequenceOf(scan: Scan, act: Clip, impact: ReplayAsk['impact']): 
   const last = brokenOf(scan, atUs) ?? impactOf(scan, atUs) ?? counted;
   const untilUs = last?.atUs ?? scan.untilUs;
   const news = newsOf(scan, atUs, untilUs);
-  // The answers of the system say more than a lost message.
+  // The system's reactions are more informative than a lost message, so they get the limited places first.
   const followed = [...news, ...lossOf(scan, act, untilUs)].slice(0, last ? 2 : 3);
   followed.sort((a, b) => a.atUs - b.atUs);
   const all = [first, ...followed, ...(last ? [last] : [])];
@@ -47,7 +50,7 @@ function lossOf({ losses }: Scan, { input }: Clip, untilUs: number): Caption[] {
   return [caption({ ...loss, node: from }, 'lost', `A message from {${from}} no longer reaches {${to}}.`)];
 }
 
-/** Notes and changes of state of a sort that did not occur just before the act, each sort once. */
+/** Captions for notes and state transitions of a type that did not occur just before the action, each type once. */
 function newsOf({ traced: { marks, model }, fromUs }: Scan, sinceUs: number, untilUs: number): Caption[] {
   const sortOf = ({ text }: Mark): string => text.replace(/\d+/g, '#');
   const seen = new Set(marks.filter(({ atUs }) => atUs >= fromUs && atUs < sinceUs).map(sortOf));
@@ -96,7 +99,7 @@ function brokenOf({ broken }: Scan, sinceUs: number): Caption | null {
   );
 }
 
-/** The impact that a kind has declared: counted since the act and not before it, or else piled up at the end. */
+/** An impact metric that a kind declares: a counter that grew only after the action, or else a gauge that has grown. */
 function impactOf({ counts, traced: { model }, untilUs, piled }: Scan, sinceUs: number): Caption | null {
   for (const { id, kind } of model.nodes) {
     for (const { metric, one, many } of kind.narration?.impact ?? []) {

@@ -1,62 +1,66 @@
-/** What *Why?* plays again, as data: a few captions, and the way of one request. Types only. */
+/** The query and the result of a *Why?* replay: a few captions, and the path of one request. Types only. */
 import type { WhyAsk } from '../trace/why';
 
 export interface ReplayAsk {
-  /** What was clicked; null for the latest harm. */
+  /** What the user clicked on; null for the latest impact. */
   about: WhyAsk | null;
-  /** The moment that was left. Nothing after it is told. */
+  /** The time at which the user left the live run. The replay shows nothing after it. */
   untilUs: number;
-  /** A request that went well is wanted. */
+  /** Asks for a request that succeeded. */
   isAnswered?: boolean;
-  /** A report has caused the faults of the run, and not the user. */
+  /** The faults of the run were injected by a resilience report, not by the user. */
   isOfReport?: boolean;
-  /** Requests that were shown already. */
+  /** The numbers of requests to skip, because they have been shown already. */
   not?: readonly number[];
-  /** What the chart counts in a lesson step, and its total. */
+  /** The impact metric that the chart of a lesson step counts, with its label and total. */
   impact?: { metric: string; says: string; total: number };
 }
 
 export interface Caption {
-  /** At most 14 words. Ids of nodes stand in braces. */
+  /** At most 14 words. Node ids are in braces. */
   says: string;
   /** A word or two for the time axis. */
   label: string;
-  /** The node beside which it stands; empty for none. */
+  /** The node beside which the caption is shown; empty for none. */
   node: string;
   atUs: number;
-  /** It is true after this event. Without one, it is true at its time. */
+  /** The event after which the caption is true. Without one, it is true at `atUs`. */
   event?: number;
 }
 
-/** A message of the request on its wire. */
+/** One message of the request, travelling over one link. */
 export interface Leg {
   link: number;
   from: string;
   to: string;
   fromUs: number;
   toUs: number;
-  /** It is lost on the wire, and reaches no node. */
+  /** It is lost in transit, and reaches no node. */
   isLost: boolean;
 }
 
+/** A labelled interval on the time axis. */
 export interface Bar {
   fromUs: number;
   toUs: number;
   says: string;
 }
 
-/** What happened to a request. `open`: it has waited unusually long, and still does. */
+/**
+ * The outcome of a request. `wrong`: it met a consistency anomaly. `open`: it is still pending after an unusually
+ * long time. `answered`: it succeeded in the usual time.
+ */
 export type Fate = 'failed' | 'wrong' | 'slow' | 'open' | 'answered';
 
 export interface Replay {
-  /** Null when no request shows the impact. The captions then tell what followed the user's act. */
+  /** Null when no request shows the impact. The captions then describe what followed the user's action. */
   request: { number: number; fate: Fate } | null;
   question: string;
-  /** In the order of time. */
+  /** In order of time. */
   captions: Caption[];
   legs: Leg[];
-  /** The tries of the request. */
+  /** The attempts of the request. */
   tries: Bar[];
-  /** The act of the user that the captions name, and how long it lasted. */
+  /** The user action that the captions name, and how long it lasted. */
   act: Bar | null;
 }

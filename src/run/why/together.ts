@@ -1,4 +1,7 @@
-/** Harm that needed several faults: the run is replayed without each of them, and then the impact is gone. */
+/**
+ * Detects impact that needs several faults together. The run is replayed without each fault in turn, and a fault
+ * counts as necessary if the impact then disappears.
+ */
 import type { Model } from '../../kernel/model';
 import { RunStopped } from '../../kernel/stopped';
 import { US_PER_S } from '../../kernel/time';
@@ -10,15 +13,15 @@ import type { Case } from './case';
 import { scanRun, type Followed, type Scan } from './scan';
 import { caption } from './wording';
 
-/** Each fault costs a replay, so only the newest are tried, and only within so many events. */
+/** Each fault costs a replay, so only the newest are tested, and only within a limit on events. */
 const MOST_FAULTS = 3;
 const MOST_EVENTS = 120_000;
-/** Requests that began so long before the one that is told are counted with it. */
+/** Requests within this time of the one being explained are counted with it. */
 const AROUND_US = 2 * US_PER_S;
-/** Two runs differ by chance. So at least this many requests are harmed, and this many times fewer without a needed fault. */
+/** Guards against noise: at least this many requests must be affected, and this many times fewer without the fault. */
 const CLEARLY = 4;
 
-/** The cause, when it took several faults; else null. */
+/** The caption for the cause, when several faults were necessary; else null. */
 export function togetherCaption(told: Case, cause: Blamed | null): Blamed | null {
   const needed = neededFaults(told);
   const last = needed.at(-1);
@@ -73,14 +76,14 @@ function neededFaults(told: Case): Clip[] {
       const other = scanRun(without, fromUs, untilUs);
       return other.untilUs === untilUs && CLEARLY * impactedIn(other) <= impacted;
     } catch (error) {
-      // Without the fault the run ends earlier, so there is nothing to compare.
+      // Without the fault the run stops earlier, so there is nothing to compare.
       if (error instanceof RunStopped) return false;
       throw error;
     }
   });
 }
 
-/** The time at which another request met the same harm as the one that is told; −1 when it did not. */
+/** The time at which another request had the same bad outcome as the one being explained; −1 if it did not. */
 function alikeAtUs({ one, fate, endUs }: Case, { start, end, wrong }: Followed, untilUs: number): number {
   if (one.wrong) return wrong?.name === one.wrong.name ? wrong.atUs : -1;
   const lastUs = Math.min(untilUs, end?.atUs ?? untilUs);

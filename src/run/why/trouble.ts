@@ -1,4 +1,4 @@
-/** Finds the call at which a request got into trouble, and the act of the user that is behind it. */
+/** Diagnoses a request: finds the call at which it failed or was delayed, and the user action that caused that. */
 import { isGood, type Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
@@ -12,32 +12,32 @@ import { isStale } from './wrongs';
 
 type Loss = Scan['losses'][number];
 
-/** An act, and the way in which it has reached the request. */
+/** A user action, and how it affected the request. `lost`: it lost a message of the request. `link`: it slowed one. */
 export type Blame = { act: Clip } & (
   | { how: 'lost' | 'link' }
-  /** The act is aimed at this node. */
+  /** The action targets this node. */
   | { how: 'node'; node: string }
-  /** Other messages of the node, to or from these nodes, were lost. */
+  /** The action lost other messages between the node and these nodes, as in a partition. */
   | { how: 'apart'; others: string[]; loss: Loss }
 );
 
 export interface Trouble {
   hops: Hop[];
-  /** The deepest call that went wrong or took the time; null when the request never left its source. */
+  /** The deepest call that failed or took the time; null when the request never left its source. */
   hop: Hop | null;
   /** The node that had the request then. */
   node: string;
   arrival: Arrival | undefined;
-  /** The loss of that call or of its answer. */
+  /** The loss of that call's request or response. */
   loss: Loss | undefined;
   refusal: Followed['refusals'][number] | undefined;
   blame: Blame | undefined;
 }
 
-/** Lost messages of a node count for so long before a request reaches it. */
+/** How long before a request reaches a node the node's lost messages still count as a cause. */
 const LATELY_US = US_PER_S;
 
-/** The last moment of the story of a request. */
+/** The last moment that the explanation of a request covers. */
 export function lastUs({ end, wrong }: Followed, { untilUs }: Scan): number {
   return wrong ? Math.max(wrong.atUs, end?.atUs ?? 0) : (end?.atUs ?? untilUs);
 }
@@ -46,6 +46,7 @@ export function wentWell({ end }: Hop): boolean {
   return end !== 'open' && end !== 'lost' && end !== 'unneeded' && isGood(end);
 }
 
+/** Whether a message is the request or the response of a hop. */
 export function isOf(hop: Hop, { from, to, role, call, attempt }: Message): boolean {
   return hop.from === (role === 'reply' ? to : from) && hop.call === call && hop.attempt === attempt;
 }
@@ -53,7 +54,7 @@ export function isOf(hop: Hop, { from, to, role, call, attempt }: Message): bool
 export const arrivalOf = ({ arrivals }: Followed, hop: Hop): Arrival | undefined =>
   arrivals.find(({ message }) => isOf(hop, message));
 
-/** Of several tries, the first that an act explains; else the longest. */
+/** Of several attempts, diagnoses the first that a user action explains; else the longest. */
 export function troubleOf(scan: Scan, acts: readonly Clip[], one: Followed): Trouble {
   const untilUs = lastUs(one, scan);
   const recorder = createRecorder(one.entries.length + 1);
@@ -76,7 +77,7 @@ export function troubleOf(scan: Scan, acts: readonly Clip[], one: Followed): Tro
           children.find((child) => took(child) > took(hop) / 2));
     return next && !(isLost && !isOld) ? deepest(next) : hop;
   };
-  // A call that began just before its caller's time was over is not what took the time.
+  // A call that began just before its caller timed out is not what took the time.
   const matters = (child: Hop, hop: Hop): boolean =>
     child.end !== 'open' && child.end !== 'cancelled' ? true : took(child) > took(hop) / 2;
   const ends = looked.length > 0 ? looked.map(deepest) : [null];
@@ -131,12 +132,16 @@ function blameOf(
   );
   if (slowed) return { how: 'link', act: slowed };
   const isOld = isStale(one.wrong?.name);
-  // A node that works through its queue is not held up by what else it loses.
+  // If the request was queued, the node's lost messages are not what delayed it.
   if (!isOld && !isLostWrite && one.arrivals.some((each) => each.node === node && each.isQueued)) return;
   return apart(scan, acts, node, isOld, isOld ? scan.fromUs : fromUs - LATELY_US, toUs, refusal?.to);
 }
 
-/** @param incoming only messages to the node count, and else only those from it */
+/**
+ * Blames the action that made a node lose messages in an interval.
+ * @param incoming whether messages to the node count, or messages from it
+ * @param only if given, only messages exchanged with this peer count
+ */
 function apart(
   { losses, traced: { model } }: Scan,
   acts: readonly Clip[],

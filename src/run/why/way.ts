@@ -1,10 +1,10 @@
-/** The way of a request, for its trail on the picture and its row on the time axis. */
+/** The path of a request, for its trail on the diagram and its row on the time axis. */
 import type { LostMessage } from '../../kernel/message';
 import { messageOf, type Followed } from './scan';
 import type { Bar, Leg } from './story';
 import type { Trouble } from './trouble';
 
-/** Its messages that arrived or were lost until a time, in the order of their sending. */
+/** The request's messages that were delivered or lost up to a time, in the order in which they were sent. */
 export function legsOf({ entries }: Followed, untilUs: number): Leg[] {
   const legs = entries.flatMap((entry): Leg[] => {
     const message = entry.kind === 'deliver' || entry.kind === 'drop' ? messageOf(entry) : null;

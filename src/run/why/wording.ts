@@ -1,4 +1,4 @@
-/** Small helpers for the words of captions. */
+/** Helpers that build and format the captions of a *Why?* replay. */
 import { US_PER_MS } from '../../kernel/time';
 import { timeWords } from '../narration/quantities';
 import type { Moment } from './scan';
@@ -10,7 +10,7 @@ export function fits(says: string): boolean {
   return says.split(' ').length <= MOST_WORDS;
 }
 
-/** A caption with the first of its wordings that is short enough. The last one always is. */
+/** A caption with the first of its wordings that is short enough, or else with the last. */
 export function caption(
   { atUs, event, node }: Omit<Moment, 'event'> & { event?: number },
   label: string,
@@ -21,7 +21,7 @@ export function caption(
   return { says, label, node, atUs, event };
 }
 
-/** A caption that would come before the one above it comes with that one. */
+/** Makes the times non-decreasing: a caption that would precede the one before it gets that one's time. */
 export function inOrder(captions: readonly Caption[]): Caption[] {
   const ordered: Caption[] = [];
   for (const one of captions) {
@@ -59,9 +59,9 @@ const OF_REPORT: Readonly<Record<string, string>> = {
   your: 'the',
 };
 
-/** The same replay with the report in the place of the user. */
+/** Rewords a replay so that it attributes the faults to the resilience report, not to the user. */
 export function ofReport({ question, captions, act, ...rest }: Replay): Replay {
-  // A node may be called `you` too.
+  // Text in braces and quotes is skipped, because a node may be called `you` too.
   const told = (words: string): string =>
     words.replace(/\{.*?\}|“.*?”|\b(?:your act|your|[yY]ou)\b/g, (one) => OF_REPORT[one] ?? one);
   return {

@@ -1,4 +1,4 @@
-/** Harm to a request that its status does not show, by the counter in which kinds count it. */
+/** Consistency anomalies that the status of a request does not show, such as stale reads and lost writes. */
 
 const STALE = {
   question: 'Why did this read get an old value?',
@@ -6,7 +6,7 @@ const STALE = {
   ends: '{me} gets the old value, although a newer one was confirmed.',
 };
 
-/** `{me}` is the node that has counted it. */
+/** The wording for each anomaly, keyed by the counter in which kinds count it. `{me}` is the node that counted it. */
 export const WRONGS = {
   lostWrites: {
     question: 'Why was this write lost, although it was confirmed?',
@@ -39,7 +39,7 @@ export function isWrong(metric: string): metric is WrongName {
   return Object.hasOwn(WRONGS, metric);
 }
 
-/** The request got an old value. All other wrongs change data for good. */
+/** Whether the anomaly is a stale read, as opposed to lost or incorrect data. */
 export function isStale(name: WrongName | undefined): boolean {
   return name !== undefined && WRONGS[name].label === STALE.label;
 }

@@ -1,4 +1,7 @@
-/** Reads each number of a line, and works it out again from the metrics. Totals of errors and latencies come from the signals. */
+/**
+ * A test oracle: parses each number in a narration, and recomputes it from the metrics. Totals of errors and
+ * latencies come from the signals.
+ */
 import { askedBetween } from '../../../kernel/asked';
 import { US_PER_S } from '../../../kernel/time';
 import { formatLatency, formatRatio } from '../../../scenario/signal-format';
@@ -12,7 +15,7 @@ import type { Session } from '../../session';
 export interface Heard {
   session: Session;
   text: string;
-  /** Where the line begins to count requests. */
+  /** The time from which the narration counts requests. */
   fromSec: number;
   /** The same run without the newest fault. */
   without: () => Session;
@@ -27,7 +30,7 @@ const numberOf = (word: string): number =>
 const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
 const nowOf = ({ session }: Heard): number => session.playheadUs / US_PER_S;
 
-/** Words such as *one in three* are round: they may be off by a fifth. */
+/** Phrases such as *one in three* are rounded, so they may be off by a fifth. */
 function isShare(words: string, share: number): boolean {
   if (/nearly all/i.test(words)) return share > 0.9;
   const [some, all] = words.split(' in ').map(numberOf);
@@ -42,7 +45,7 @@ const isTime = (words: string, ms: number): boolean =>
 const namedIn = (text: string): string[] | undefined =>
   /requests? from ((?:[\w-]+(?:, | and )?)+)/.exec(text)?.[1].split(/, | and /);
 
-/** Where a chart of the failed requests of some clients ends, if it counts from a time. */
+/** The final value of a chart of some clients' failed requests, if it counts from a time. */
 export function chartedErrors(
   session: Session,
   victims: readonly string[] | undefined,
@@ -52,7 +55,7 @@ export function chartedErrors(
   return totalsSince(session, counters, sinceUs).at(-1)?.total ?? 0;
 }
 
-/** That count for the clients that the line is about, from the input that it is about. */
+/** That count for the clients that the narration names, from the input that it is about. */
 function errorsIn({ session, text, fromSec }: Heard, run = session): number {
   const times = session.branch.inputs
     .map(({ atUs }) => atUs)
@@ -65,7 +68,7 @@ function addedErrors(heard: Heard): number {
   return errorsIn(heard) - errorsIn(heard, heard.without());
 }
 
-/** The requests of the clients that the line is about, by the time at which they were asked. */
+/** The requests of the clients that the narration names, by the time at which they were sent. */
 export function askedIn(
   { session, text }: Pick<Heard, 'session' | 'text'>,
   fromSec: number,
@@ -208,7 +211,7 @@ const CLAIMS: readonly Claim[] = [
       session.model.nodes.some(({ params }) => params.replicas === numberOf(all)) &&
       numberOf(some) === Math.floor(numberOf(all) / 2) + 1,
   ],
-  // The line quotes a note of the log, with what its node knew then.
+  // The narration quotes a note of the log, with what its node knew then.
   [
     String.raw`(?:sees that|reports: “) ?([^”]+?)(?=”|\.(?: |$))`,
     ({ session }, note) => session.marks.some(({ text }) => text.toLowerCase().includes(note.toLowerCase())),
@@ -223,7 +226,7 @@ const CLAIMS: readonly Claim[] = [
   ],
 ];
 
-/** What the kinds count as harm: a gauge now, or a counter of all nodes of the kind since a fault began. */
+/** Claims about the kinds' impact metrics: a gauge now, or a counter over all nodes of the kind since a fault began. */
 function impactClaims({ session }: Heard): Claim[] {
   const { nodes, catalog } = session.model;
   const impacts = nodes.flatMap((node) =>
@@ -252,10 +255,10 @@ function impactClaims({ session }: Heard): Claim[] {
   ]);
 }
 
-/** The pieces of a line whose numbers are wrong, or that this file cannot read. */
+/** The phrases of a narration whose numbers are wrong, or that this file cannot parse. */
 export function wrongFigures(heard: Heard): string[] {
   const wrong: string[] = [];
-  // A status of HTTP is a name.
+  // An HTTP status code is a name, not a quantity.
   let rest = heard.text.replace(/(answers|passes on the) [45]\d\d/, '');
   for (const [pattern, holds] of [...CLAIMS, ...impactClaims(heard)])
     for (const [piece, ...words] of rest.matchAll(new RegExp(pattern, 'gi'))) {

@@ -1,4 +1,4 @@
-/** Follows one failed request down its calls, to the place at which it failed or at which its time went. */
+/** Finds the cause of one failed request: follows its calls down to the node where it failed or spent its time. */
 import type { ModelNode } from '../../../kernel/model';
 import { US_PER_MS } from '../../../kernel/time';
 import type { ServiceTables } from '../../../nodes/serving/operations';
@@ -9,12 +9,12 @@ import type { Hop } from '../../trace/hop';
 import type { Evidence } from './evidence';
 import { misfitOf, refusalOf } from './refusal';
 
-/** The caller has stopped waiting. An answer can also pass on that another caller has. */
+/** Whether the caller itself stopped waiting. The status is not enough: a response can relay another's timeout. */
 function isGivenUp({ end, deadlineUs, endedUs, answeredUs }: Hop): boolean {
   return answeredUs === null || end === 'lost' || (deadlineUs > 0 && (endedUs ?? Infinity) >= deadlineUs);
 }
 
-/** A call whose timeout makes its caller answer at once stands in the trace as not needed. */
+/** A call whose timeout makes its caller respond at once is recorded as `unneeded`, but it did matter. */
 function isNeeded({ end, endedUs, deadlineUs }: Hop): boolean {
   return end !== 'unneeded' || endedUs === deadlineUs;
 }
@@ -55,14 +55,14 @@ export function causeOf(evidence: Evidence, one: Followed): Cause {
 
 const msWords = (ms: number): string => `${Number(ms.toPrecision(3)).toLocaleString('en')} ms`;
 
-/** The mean time of a node's own work, as far as its parameters tell it. */
+/** The mean service time of a node in ms, as far as its parameters give it. */
 function workOf({ params, tables = {} }: ModelNode, { type }: Hop): number {
   const { operations }: ServiceTables = tables;
   if (operations) return 0;
   return Number(type === 'write' && 'writeTimeMs' in params ? params.writeTimeMs : params.serviceTimeMs) || 0;
 }
 
-/** The calls from the source on. An error leads to the call that ended last, and a timeout to the one that took the time. */
+/** The chain of calls from the source. An error leads to the last call, and a timeout to the one that took the time. */
 function wayOf(hops: readonly Hop[], endUs: number): Hop[] {
   const endOf = (hop: Hop): number => hop.endedUs ?? endUs;
   const way: Hop[] = [];
@@ -80,7 +80,10 @@ function wayOf(hops: readonly Hop[], endUs: number): Hop[] {
   return way;
 }
 
-/** Once a circle holds all workers, later requests do not get round it any more. */
+/**
+ * Detects a call cycle. Once a cycle blocks all workers, later requests no longer go round it, so the wiring is
+ * checked as well as the trace.
+ */
 function circleOf(evidence: Evidence, hops: readonly Hop[], node: ModelNode): Cause | null {
   const deepest = hops.toSorted((a, b) => a.depth - b.depth).at(-1);
   const back: string[] = [];

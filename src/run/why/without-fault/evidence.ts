@@ -1,4 +1,4 @@
-/** What is known about the nodes of a run while its failed requests are followed. */
+/** Queries on the wiring, counters and states of a run's nodes, for diagnosing its failed requests. */
 import type { ModelNode } from '../../../kernel/model';
 import { isCall, wiresOf, type Wire } from '../../../scenario/wiring';
 import { machinesOf } from '../../cards/summaries';
@@ -23,7 +23,7 @@ export class Evidence {
     return this.wires.filter(({ from }) => from === node);
   }
 
-  /** Tells whether a counter of a node has grown in the stretch that was read. */
+  /** Whether a counter of a node has grown in the scanned interval. */
   hasCounted({ id }: ModelNode, counter: string): boolean {
     const { traced, fromUs, untilUs } = this.scan;
     const name = `${id}.${counter}`;
@@ -33,14 +33,14 @@ export class Evidence {
     );
   }
 
-  /** The mode of a node now; null when it does not run. */
+  /** The current state of a node's first state machine; null when the node is not running. */
   modeOf({ id }: ModelNode): string | null {
     const { sim } = this.scan.traced;
     const node = sim.world.nodes[sim.indexOf(id)];
     return node.up && node.present ? (machinesOf(sim, node).at(0)?.mode ?? '') : null;
   }
 
-  /** The nodes on the shortest way of calls from a node back to it; null when there is none. */
+  /** The nodes on the shortest call cycle through a node; null when there is none. */
   circleThrough(start: ModelNode): ModelNode[] | null {
     const ways = new Map([[start, [start]]]);
     for (const [node, way] of ways) {

@@ -1,4 +1,7 @@
-/** Explains requests that fail although nothing was broken: reads the last seconds again, and finds the usual cause. */
+/**
+ * Explains requests that fail although no fault was injected, as in a misconfigured or overloaded system. Replays the
+ * last seconds, and reports the most common cause.
+ */
 import { withCardNames } from '../../../builder/card-names';
 import { isGood, type Status } from '../../../kernel/message';
 import { US_PER_S } from '../../../kernel/time';
@@ -13,14 +16,14 @@ import type { NarrationPart } from '../../narration/narration';
 import { causeOf } from './cause';
 import { Evidence } from './evidence';
 
-/** What is read again. The second stretch is for requests that take longer to fail than the first one lasts. */
+/** The intervals to scan. The second is for requests that take longer to fail than the first one lasts. */
 const STRETCHES = [
   { us: 10 * US_PER_S, events: 30_000 },
   { us: 120 * US_PER_S, events: 240_000 },
 ];
-/** Failures that are older are over. */
+/** Failures older than this no longer count as ongoing. */
 export const LATELY_US = 5 * US_PER_S;
-/** So many failed requests are followed. */
+/** The most failed requests that are diagnosed. */
 const SAMPLE = 40;
 
 const VERBS: Partial<Record<Status, string>> = { rejected: 'are refused', timedOut: 'time out' };
@@ -33,8 +36,8 @@ const hasFailed = ({ end }: Followed): boolean =>
   end !== null && !isGood(end.status) && end.status !== 'cancelled';
 
 /**
- * `All writes are refused: pg has no primary.` Null when no request has failed lately.
- * @param drawing its cards are named in place of the groups inside them
+ * A sentence such as `All writes are refused: pg has no primary.` Null when no request has failed recently.
+ * @param drawing the builder's diagram, whose cards are named in place of the groups inside them
  */
 export function whyFailing(traced: Traced, nowUs: number, drawing?: Scenario): NarrationPart[] | null {
   if (!hasFailedLately(traced, nowUs)) return null;
@@ -44,7 +47,7 @@ export function whyFailing(traced: Traced, nowUs: number, drawing?: Scenario): N
     const failed = [...scan.requests.values()].filter(hasFailed);
     if (failed.length === 0) continue;
     const sentence = `${whatFails(scan, failed)}: ${usualCause(scan, failed)}.`;
-    // Only a node can be pointed at.
+    // Only a node can be a link, so other names lose their braces.
     const plain = (drawing ? withCardNames(drawing, sentence) : sentence).replace(
       /\{(.*?)\}/g,
       (all, name: string) => (traced.model.nodeIndex.has(name) ? all : name),
@@ -54,7 +57,7 @@ export function whyFailing(traced: Traced, nowUs: number, drawing?: Scenario): N
   return null;
 }
 
-/** The cause alone, for the requests that some sources send in a stretch. Undefined when none of them fails. */
+/** Only the cause, for the requests that some sources send in an interval. Undefined when none of them fails. */
 export function whyFailed(
   traced: Traced,
   sources: readonly string[],
@@ -82,7 +85,7 @@ function usualCause(scan: Scan, failed: readonly Followed[]): string {
   return second ? `${says}. Also, ${second.says}` : says;
 }
 
-/** The only value of a list, however often it is there. */
+/** The value that all elements share; undefined if they differ. */
 function only<T>(values: readonly T[]): T | undefined {
   return new Set(values).size === 1 ? values[0] : undefined;
 }
@@ -93,10 +96,10 @@ function typeOf({ entries }: Followed): string | undefined {
 
 /** `All writes are refused`, `40 % of the requests of robot time out`. */
 function whatFails({ requests, untilUs }: Scan, failed: readonly Followed[]): string {
-  // Among the newest requests, only the quick ones have ended.
+  // Of the newest requests only the fast ones have ended, so they are left out to avoid bias.
   const longestUs = failed.reduce((us, { start, end }) => Math.max(us, (end?.atUs ?? 0) - start.atUs), 0);
   let all = [...requests.values()].filter(({ start, end }) => end && start.atUs <= untilUs - longestUs);
-  /** What sets the failed requests apart, if chance would have let some of the others fail too. */
+  /** Narrows `all` to an attribute that the failed requests share, unless they could share it by coincidence. */
   const narrowed = (by: (one: Followed) => string | undefined): string | undefined => {
     const value = only(failed.map(by));
     const alike = all.filter((one) => by(one) === value);

@@ -1,4 +1,4 @@
-/** Why a node has ended a request badly by itself. */
+/** Finds why a node itself rejected or failed a request, as opposed to passing on the failure of a callee. */
 import type { ModelNode } from '../../../kernel/model';
 import type { ServiceTables } from '../../../nodes/serving/operations';
 import { neededRefs } from '../../../scenario/lacks';
@@ -11,7 +11,7 @@ import type { Evidence } from './evidence';
 
 type Reason = Omit<Cause, 'part'>;
 
-/** Counters that name a reason. */
+/** Counters whose growth identifies a reason. */
 const COUNTED = {
   failedHandshakes: 'noCertificate',
   withoutConnection: 'noConnection',
@@ -21,7 +21,7 @@ const COUNTED = {
   droppedLate: 'droppedLate',
 } as const;
 
-/** The node can do nothing with such a request, whatever its load. */
+/** A misconfiguration: the node cannot serve such a request, whatever its load. */
 export function misfitOf(evidence: Evidence, node: ModelNode, hop: Hop | undefined): Cause | null {
   const { group: part, kind } = node;
   if (hop?.arrivedUs === null || evidence.hasCounted(node, 'requests.completed')) return null;
@@ -48,7 +48,7 @@ export function refusalOf(evidence: Evidence, node: ModelNode, one: Followed, ho
   return unserved ?? (isFull ? { reason: 'fullQueue', crowded } : ownReason(evidence, node, isRefused));
 }
 
-/** The node, or those that it passes requests to, have no leader or do not run. */
+/** The reason when the node, or the group that it forwards requests to, has no leader or is not running. */
 function withoutServer(evidence: Evidence, node: ModelNode, hop?: Hop): Reason | undefined {
   const wires = evidence.wiresFrom(node);
   for (const { name, to } of hop?.type === 'read' ? [] : wires) {
