@@ -63,7 +63,7 @@ const EXAMPLE = [
 
 export const SKILL = `---
 name: faultline
-description: Simulates a distributed system under crashes, slow parts and more load. Use it to find the weakest part of a system from its code, compose file or README, and to get a link that shows the failure.
+description: Simulates a distributed system under crashes, slowdowns and more load. Use it to find the weakest component of a system from its code, compose file or README, and to get a link that shows the failure.
 ---
 # Faultline
 
@@ -78,8 +78,8 @@ In a checkout of Faultline, the command \`faultline\` is \`node src/tools/sim.mj
 ${EXAMPLE.join(',\n')}]}
 \`\`\`
 
-2. **Run** it calmly. Mend each mistake and warning, and each request that fails without a fault. Exit code 2 means wrong input.
-3. **Report**: it breaks each part, raises the load, and tries mends. A request is *harmed* when it fails or takes over twice the calm p99. A dead worker harms none, so read its note on waiting messages.
+2. **Run** it without faults. Fix each error, warning and failed request. Exit code 2 means wrong input.
+3. **Report**: it fails each component, finds the capacity and bottleneck, and tests fixes. \`harmed\` counts requests that fail or take over twice the baseline p99. A dead worker fails none, so read its backlog.
 4. **Link**: give the user the link of the worst failure. With \`--json\` it is \`failures[0].link\`; where that is null, \`recording\` names a file to drop on the page.
 
 \`\`\`sh
@@ -91,9 +91,9 @@ faultline run system.json --help
 
 The last command lists all settings and faults. Links need the playground: \`npm start\` in the checkout, or \`faultline\` alone in the package. \`--base\` names a hosted one.
 
-## Parts
+## Components
 
-Copy the params of a part, since the defaults of a kind differ. Then change what you know, and add its references to \`params\`.
+Copy the params of a row, since the defaults of a kind differ. Then change what you know, and add its references to \`params\`.
 
 part|kind|params|further params|references
 -|-|-|-|-
@@ -104,13 +104,13 @@ ${PALETTE.map(rowOf).join('\n')}
 - One server in several roles is several nodes with the same \`"zone":"host1"\` beside \`params\`: the report also fails them together.
 - Beside \`params\`, \`"callSettings":{"ads":{"optional":true,"share":0.3,"timeoutMs":200,"sideBySide":true}}\` changes the call to ads. With \`"routing":{"ads":{"share":0.4}}\` a balancer sends 40 % to ads, and the rest to its \`servers\`.
 - \`count\` makes a group: api1, api2. Ids have letters, digits and dashes. At most ${LIMITS.nodes} nodes.
-- \`workers\` are requests at one time: threads, processes or connections. A worker is held while it waits for a call. \`serviceTimeMs\` is only the part's own work. For Node.js or Go, set 100 workers or more, and \`cores\`.
-- Draw the ways of requests, not \`depends_on\`. Leave out monitoring, migrations and build tools. Calls must form no circle. A worker needs a service that sends \`events\`, and clients whose \`writeRatio\` is above 0.
+- \`workers\` is the concurrency: threads, processes or connections. A worker is held while it waits for a call. \`serviceTimeMs\` is only its own work. For Node.js or Go, set 100 workers or more, and \`cores\`.
+- Draw request paths, not \`depends_on\`. Leave out monitoring, migrations and build tools. Calls must form no cycle. A worker needs a service that sends \`events\`, and clients whose \`writeRatio\` is above 0.
 - List in \`guessed\` each param that no source gave you, and \`count\`. The report halves and doubles those that matter most, and names the rest.
 
 ## What it cannot tell
 
 - How fast the real system is. Its loads follow from your numbers: call them guesses, and say what the report wants measured first.
-- Bugs, locks, query plans, memory, full disks, TCP, DNS, or parts that share a machine. Nothing restarts a crashed part.
-- A report tries no two failures together, and no faults of the network. \`--input\` does.
+- Bugs, locks, query plans, memory, full disks, TCP, DNS, or shared machines. Nothing restarts a crashed node.
+- A report tries no combined failures and no network faults. \`--input\` does.
 `;
