@@ -50,6 +50,9 @@ function coveredActions(): string[] {
 /** Clicks into the middle of each node that is drawn. The last one stays selected. */
 async function expectActionsOfEachNode(page: Page): Promise<void> {
   const nodes = page.getByRole('main').locator('.react-flow__node, [data-node]');
+  // After a change between phone and desktop the diagram is mounted again.
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  await expect(nodes.first()).toBeVisible();
   // The ring shows single clients only under the pointer.
   const ids = await nodes.evaluateAll((all) =>
     all
