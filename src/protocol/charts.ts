@@ -1,4 +1,4 @@
-/** The requests for the row of charts, and for the guided steps that it shows. Types only. */
+/** The requests for the row of charts under the diagram, and for the lesson steps that it compares. Types only. */
 import type { LessonStepAsk, StagedLessonStep } from '../run/lesson/stage';
 import type { RowAsk, RowData } from '../run/metrics/row';
 import type { Signals } from '../run/metrics/signals';
@@ -11,7 +11,7 @@ export type { LessonData } from '../run/metrics/lesson';
 export type { RowAsk, RowData, SignalData } from '../run/metrics/row';
 export type { ErrorReason, Signals } from '../run/metrics/signals';
 
-/** The period that charts show, and the part of it that each point of a rate or share covers. */
+/** The time range of a chart, and the width of the bucket behind each point of a rate or ratio. */
 export interface ChartStretch {
   fromUs: number;
   toUs: number;
@@ -20,14 +20,14 @@ export interface ChartStretch {
 
 export interface RowRequests {
   row: { ask: RowAsk; answer: RowData };
-  /** The row of a copy of the run that gets an input now, or none. Ask again until `atUs` is the end of the range. */
+  /** The charts of a copy of the run that gets an input now, or none. Repeat until `atUs` is the end of the range. */
   forecast: { ask: { act: Act | null; row: RowAsk }; answer: RowData };
-  /** Tells cards and narration what the charts count. */
+  /** Sets what the charts measure, so that cards and narration show the same numbers. */
   chartContext: { ask: { context: ChartContext }; answer: null };
-  /** The signals of the run so far: as one window after the warm-up, or in all of its whole windows. */
+  /** Throughput, latency and errors so far: as one window after the warm-up, or for each complete window. */
   signals: { ask: { scope: SignalScope; per: 'run' | 'window' }; answer: Signals[] };
-  /** Plays both runs of a lesson step to their end, unseen. */
+  /** Simulates a lesson step and its comparison run to their end, off screen. */
   lessonStep: { ask: LessonStepAsk; answer: StagedLessonStep };
-  /** The row of the run with which a step or a fix is compared. */
+  /** The charts of the run with which a lesson step or a fix is compared. */
   ghost: { ask: (LessonStepAsk | { spec: RunSpec; toUs: number }) & { row: RowAsk }; answer: RowData };
 }

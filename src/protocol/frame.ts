@@ -1,4 +1,4 @@
-/** A frame: what the page draws of a run at one moment. */
+/** The format of a frame: the snapshot of a run that the worker sends for the page to draw. */
 import type { InvariantStanding } from '../kernel/invariant';
 import type { SummaryView } from '../run/cards/summaries';
 import type { DetailsView } from '../run/cards/details';
@@ -21,9 +21,9 @@ export type RunId = number;
 /** The way to draw messages: one by one, in bundles, or as a flow. */
 export type Detail = 'single' | 'bundle' | 'flow';
 
-/** Number of values per message in `Frame.messages`: link, number, sent, arrives, look, count. */
+/** Number of values per message in `Frame.messages`: link, number, time sent, time of arrival, style, count. */
 export const MESSAGE_STRIDE = 6;
-/** Looks of a message. */
+/** The styles in which messages are drawn. `refusal` is a rejection, and `note` a one-way message. */
 export const LOOK = { request: 0, reply: 1, refusal: 2, failure: 3, note: 4, control: 5 } as const;
 
 /** A short event since the last frame, which is drawn once. */
@@ -42,6 +42,7 @@ export interface Frame {
   /** Grows with every jump. The page drops frames of an older generation. */
   generation: number;
   position: Position;
+  /** The latest time that has been simulated on this branch. */
   headUs: number;
   /** Real speed in simulated seconds per real second, smoothed; 0 while paused. */
   realSpeed: number;
@@ -49,7 +50,7 @@ export interface Frame {
   messages: Float64Array;
   /**
    * For each link: messages in flight, all sent messages, all lost messages, whether it is cut, the added delay (µs),
-   * the ratios of lost, duplicated and reordered messages, and all requests and news among the sent messages.
+   * the ratios of lost, duplicated and reordered messages, and the sent messages without replies, acks and polls.
    */
   links: Float64Array;
   /**
@@ -58,24 +59,22 @@ export interface Frame {
    */
   dials: Float64Array;
   flashes: Flash[];
-  /** Summaries that changed. */
+  /** The node summaries that have changed. */
   summaries: SummaryView[];
   /** The time of the next event; Infinity when there is none. */
   nextUs: number;
   invariants: InvariantStanding[];
-  /** Marks of the branch from number `marksFrom` on. */
+  /** Timeline marks of the branch, from index `marksFrom` on. */
   marks: Mark[];
   marksFrom: number;
+  /** The inputs as intervals on the timeline. Like `log`, null when unchanged. */
   clips: Clip[] | null;
   log: InputLog | null;
-  /** Sentences of inputs without an effect. */
+  /** A sentence for each input that was rejected. */
   refusals: string[];
   /** The time and the reason why the run cannot continue, in a sentence; null when it can. */
   stopped: string | null;
-  /**
-   * The line about the newest action, when that is not what the last frame said; null before the first action, when the
-   * lab's invitation stands there.
-   */
+  /** The narration of the user's latest action. Left out when unchanged, and null before the first action. */
   narration?: Narration | null;
 }
 
@@ -88,7 +87,7 @@ export const DIAL_STRIDE = 3;
 /** The part of a frame from which links and messages are drawn. */
 export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
 
-/** What a picture of a film needs besides its frame: the line, and the details whose widgets must be loaded. */
+/** What a still of a video needs besides its frame: the narration, and the details whose widgets must be loaded. */
 export interface Still {
   narration: Narration | null;
   details?: DetailsView;

@@ -1,6 +1,6 @@
 /**
- * The messages between page and worker. Types only. Every request has a number and gets exactly one reply; every
- * message names its run and, where it matters, the branch.
+ * The messages between page and worker. Every request has a number and gets exactly one response; every message names
+ * its run and, where it matters, the branch. Pages import the types of lower layers from here too.
  */
 import type { TrialPlan } from '../challenges/seed';
 import type { Admitted, Tried } from '../challenges/types';
@@ -42,13 +42,13 @@ export const PROTOCOL_VERSION = 1;
 
 /** The result of one run of a sweep. */
 export interface SweptRun {
-  /** The figures of the charts, in their order. */
+  /** The summary values of the charts, in their order. */
   figures: number[];
-  /** Of the whole run, if the plan has a scope. */
+  /** Throughput, latency and errors of the whole run, if the plan has a scope. */
   signals?: Signals;
   /** The lines of the charts for each requested interval; with a scope, those of the signals too. */
   lines: ChartData[][];
-  /** Sentences of inputs without an effect. */
+  /** A sentence for each input that was rejected. */
   refusals: string[];
 }
 
@@ -63,27 +63,28 @@ interface GuidePlan {
   guide: Guide;
 }
 
-/** Work in the background, which makes runs of its own. A plan is what many jobs share. */
+/** Background jobs, which simulate their own runs. `plan` is the configuration that many jobs share. */
 export interface Jobs {
   /** Tries seeds in order, for a short time or up to the first hit. */
   search: { plan: SearchPlan; job: Seeds; result: Searched<Hit> };
+  /** Minimises the faults of a hit. */
   shrink: { plan: SearchPlan; job: Hit; result: Hit };
-  /** Makes the run with this index. */
+  /** Simulates the run with this index of a parameter sweep. */
   sweep: {
     plan: SweepPlan & { charts: readonly ChartSpec[]; lines: readonly ChartStretch[] };
     job: number;
     result: SweptRun;
   };
-  /** The runs of a report, or of a search for rescues. */
+  /** The runs of a resilience report, or of a search for actions that would have saved a run. */
   report: { plan: BreakingPlan; job: Job; result: JobResult };
-  /** One run of a check of own code. */
+  /** One test run of a learner's solution to an exercise. */
   check: { plan: CheckPlan; job: CheckJob; result: CheckAnswer };
-  /** Checks a design for a challenge, and runs its trials with one seed. */
+  /** `admit` checks that a design obeys a challenge's rules, and `trySeed` tests it with one seed. */
   admit: { plan: TrialPlan; job: null; result: Admitted };
   trySeed: { plan: TrialPlan; job: number; result: Tried[] };
-  /** The right answers to the questions of a guide. */
+  /** The correct answers to the questions of a guide. */
   rights: { plan: GuidePlan; job: null; result: Rights };
-  /** Judges the goal of a stop with these knobs. */
+  /** Grades an attempt, with these knobs, at the goal of a guide's stop (slide). */
   tryGoal: { plan: GuidePlan & { index: number }; job: RunSpec['knobs']; result: Judged };
   /** For each stop, the questions that have exactly one right answer at the next one. */
   questions: { plan: GuidePlan; job: null; result: AskedQuestion[][] };
@@ -97,42 +98,43 @@ export type JobAsk<K extends JobKind = JobKind> = {
 /** A request without further data. */
 type Nothing = { readonly nothing?: undefined };
 
-/** The requests of the page. Each gets one answer. */
+/** The requests of the page, by type. `ask` is the payload of the request, and `answer` that of the response. */
 export interface Requests extends RowRequests {
   /** Starts a run, or opens it at a saved position. */
   open: { ask: { lab: string; spec: RunSpec; at: Position | null }; answer: Opened };
   close: { ask: Nothing; answer: null };
   step: { ask: { grain: 'event' | 'meaningful'; back: boolean; focus: string | null }; answer: Moved };
   /**
-   * Goes to a step of the protocol: the next or the previous one of the case that is followed, or the one in which the
-   * system notices what was done at a time. `narration` is null when there is none.
+   * Goes to a step of the protocol: the next or the previous one, or the one in which the system reacts to an input at
+   * a time. `follows` names the case to follow, such as `trip 42`. `narration` is null when there is no such step.
    */
   protocolStep: {
     ask: { to: 'next' | 'previous' | { afterUs: number }; follows: string | null };
     answer: { position: Position; narration: NarratedStep | null };
   };
-  /** The words of the last step up to the playhead, and of the next one. */
+  /** Describes the last step up to the playhead, and the next one. */
   narrateStep: { ask: { size: StepSize; follows: string | null }; answer: NarratedStep };
   /** Moves to a time, or to the moment after this many events. */
   seek: { ask: { us: number; events?: number }; answer: Moved };
-  /** Runs until a time without pacing, in slices. */
+  /** Fast-forwards to a time, in slices. */
   runUntil: { ask: { us: number }; answer: Moved };
+  /** Adds an input, such as a fault or a knob change, at the playhead. */
   act: { ask: Act; answer: Acted };
-  /** Reads an input in words, as it would happen at the playhead. It does not do it. */
+  /** Parses an input that the user has typed, as it would apply at the playhead. It is not applied. */
   typedAct: { ask: { text: string }; answer: TypedAct };
-  /** Acts on a message in flight, and runs until that is done. `narration` is the step for somebody who steps. */
+  /** Acts on a message in flight, and runs until that takes effect. `step` is set while the user single-steps. */
   meddle: {
     ask: { act: Act; step: Pick<NarratedStep, 'size' | 'follows'> | null };
     answer: Acted & { position: Position; hasInput: boolean; narration: NarratedStep | null };
   };
   switchBranch: { ask: { branch: string }; answer: Moved };
-  /** Runs without pacing until a condition is true, for at most this much simulated time. */
+  /** Fast-forwards until a condition is true, for at most this much simulated time. */
   runTo: { ask: { until: Until; withinUs: number }; answer: RanTo };
   /** Ends a `runTo` at its current position. */
   stop: { ask: Nothing; answer: null };
-  /** Loads all code of the simulator now, for a time without a network. */
+  /** Loads the simulator's code in advance, for offline use. */
   prepare: { ask: Nothing; answer: null };
-  /** Advances the run of a film to a time, and sends its frame. */
+  /** For a video export: advances the run to a time, and sends its frame. */
   still: { ask: { us: number; speed: number; opened?: DetailsAsk }; answer: Still };
   /** Changes the log, except for new actions, which have their own request. The playhead stays where it is. */
   editLog: { ask: { edit: LogEdit }; answer: LogChanged };
@@ -148,19 +150,20 @@ export interface Requests extends RowRequests {
   };
   inspect: { ask: { node: string }; answer: NodeDetails };
   /**
-   * The data of each node for a view of many nodes, with the picture that the view draws. `nodes` is null for all nodes
-   * that give this picture; nodes that do not exist are left out.
+   * A snapshot of each node, with the data set (`picture`) that a view draws. `nodes` is null for all nodes that
+   * provide this data set; nodes that do not exist are left out.
    */
   glances: { ask: { nodes: readonly string[] | null; of: PictureAsk | null }; answer: Glance[] };
-  /** What the opened cards show. */
+  /** The detail views of the expanded cards. */
   details: { ask: DetailsAsk; answer: DetailsView };
-  /** The operations and results of clients, and whether one order explains them. */
+  /** The history of client operations, and whether one sequential order explains it. */
   operations: { ask: HistoryQuery; answer: HistoryView };
   message: { ask: { link: number; number: number }; answer: MessageDetails | null };
   /** Rows of the log, newest first. */
   trace: { ask: TraceQuery; answer: TraceRow[] };
   /** The chain of causes of an event or message, back to its roots; null when it does not exist. */
   why: { ask: WhyAsk; answer: Why | null };
+  /** The path of one request with captions, for an animated replay. */
   replay: { ask: ReplayAsk; answer: Replay | null };
   /** Recently ended requests, and the journey of one of them. */
   journeys: { ask: { of: JourneyAsk }; answer: JourneysView };
@@ -169,26 +172,27 @@ export interface Requests extends RowRequests {
   /** A part of the trace as a log for ShiViz. */
   shiviz: { ask: { fromUs: number; toUs: number }; answer: ShivizLog };
   summary: { ask: Nothing; answer: RunSummary };
-  /** What the parts of the scenario lack in order to work, in a sentence each. */
+  /** Warnings about what the scenario's components lack in order to work, a sentence each. */
   lacks: { ask: Nothing; answer: string[] };
   /** Why requests fail at the playhead; null when none does. */
   failing: { ask: Nothing; answer: NarrationPart[] | null };
   readFile: { ask: { name: string; bytes: Uint8Array }; answer: Awaited<ReturnType<typeof readWithKinds>> };
+  /** What a link or a recording needs to return to this position. */
   moment: { ask: Nothing; answer: MomentFacts };
   /** The scenario with other knobs, for a file. */
   scenario: { ask: { knobs: RunSpec['knobs'] }; answer: Scenario };
-  /** Checks the claim of an experiment whose runs have both ended. */
+  /** Checks the prediction of an experiment whose runs have both ended. */
   judge: {
     ask: { lab: string; experiment: string; beside: RunId | null };
     answer: { held: boolean; says: string };
   };
   /** Tells for each list of facts whether all of them hold at the playhead. */
   holds: { ask: { claims: readonly (readonly Fact[])[] }; answer: boolean[] };
-  /** Does a job. Without one it only prepares the plan, and answers null. */
+  /** Runs a background job. Without `job` it only prepares the plan, and responds with null. */
   job: { ask: JobAsk; answer: Jobs[JobKind]['result'] | null };
   /**
-   * Carries out one step of a view's task that does not belong to a run, for about this many milliseconds. The
-   * `shown.ts` of a room declares the steps. The number of the run identifies the task.
+   * Runs one step of a view's computation that belongs to no run, for about `budgetMs`. `nodes/tasks.ts` lists the
+   * tasks. The run id of the request identifies the task.
    */
   task: {
     ask: { name: string; step: string; ask: Plain; file: SentFile | null; budgetMs: number };
@@ -204,8 +208,8 @@ export type RequestMessage = {
 }[RequestType];
 
 /**
- * The messages of the page. A tick lets real time pass for a run and is answered by a frame. A follow message is
- * answered by a frame, too.
+ * The messages of the page. A tick reports that real time has passed. The worker responds to ticks and follow messages
+ * with a frame.
  */
 export type ToWorker = RequestMessage | TickMessage | FollowMessage;
 
@@ -248,9 +252,9 @@ export type FromWorker =
       path?: readonly PropertyKey[];
     }
   | Frame
-  /** A sign of life while a run is being opened, or while a step of a task takes long. */
+  /** A heartbeat during long work, so that the page does not take the worker for hung. */
   | { type: 'busy'; run: RunId }
-  /** Own code runs; this is sent repeatedly between its events. With false, the worker is free again. */
+  /** A heartbeat between the events of user code. With false, the worker is free again. */
   | { type: 'guest'; isRunning: boolean }
   /** Code is being loaded for some time; this is sent repeatedly. With false, the loading has ended. */
   | { type: 'loading'; loading: boolean }
@@ -310,7 +314,7 @@ export interface MessageDetails {
   body: Plain;
   /** In place of the body. */
   text?: string;
-  /** The journey of the message's request so far. */
+  /** The spans of the message's request so far. */
   spans: { node: string; name: string; fromUs: number; toUs: number }[];
 }
 

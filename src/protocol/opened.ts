@@ -1,4 +1,4 @@
-/** What the page is told about a run when it opens. */
+/** The static description of a run, which the worker sends in response to `open`. */
 import type { ClusterWords } from '../kernel/cluster-words';
 import type { Glyph } from '../kernel/contract';
 import type { ParamSpec } from '../kernel/params';
@@ -11,17 +11,18 @@ export interface OpenedNode {
   glyph: Glyph;
   /** The node generates traffic. */
   isSource: boolean;
-  /** Its card can be opened. */
+  /** Its card can be expanded to a detail view. */
   hasDetail?: true;
   zone?: string;
   group: string;
+  /** The node is part of the system from the start. Others may join later. */
   present: boolean;
-  /** The initial mode of the node; empty when it has none. */
+  /** The initial state of the node's first state machine; empty when it has none. */
   mode: string;
   /** The actions of the node's kind, except those that are known to be impossible now. */
   actions: OfferedAction[];
   cluster?: ClusterWords;
-  /** The pictures that it gives to views. */
+  /** The named data sets that the node provides to views. */
   pictures?: { name: string; role?: string }[];
   /** The policies that its calls may use, and the parameters that switch them on. */
   policies?: { id: string; switchedBy?: string }[];
@@ -29,7 +30,7 @@ export interface OpenedNode {
 
 export interface Opened {
   nodes: OpenedNode[];
-  /** Some of its nodes tell the steps of a protocol. */
+  /** Some nodes implement a protocol that the user can step through. */
   hasProtocol: boolean;
   links: { from: string; to: string }[];
   /** Parameter specs by node kind. */

@@ -1,4 +1,7 @@
-/** The data of the space-time view: packed messages and points on lifelines, and a table of words. */
+/**
+ * The wire format of the sequence diagram (space-time view): rows of numbers for messages and for points on the nodes'
+ * lifelines, and a string table.
+ */
 import type { Tone } from '../kernel/contract';
 
 /** The requested period. */
@@ -18,9 +21,9 @@ export interface SpaceTimeData {
   /** The position of the run: its time, and the number of its last event. */
   nowUs: number;
   events: number;
-  /** Texts. Rows contain their index. */
+  /** The string table. Rows contain indexes into it. */
   texts: string[];
-  /** Rows of `FLIGHT_STRIDE` doubles, by the time of sending. */
+  /** Messages, as rows of `FLIGHT_STRIDE` doubles, by the time of sending. */
   flights: Float64Array;
   /** Rows of `POINT_STRIDE` doubles, by time. */
   points: Float64Array;
@@ -37,7 +40,7 @@ export const FLIGHT = {
   /** Nodes, by their index in `Opened.nodes`. */
   from: 2,
   to: 3,
-  /** See `LOOK`. */
+  /** See `MESSAGE_STYLE`. */
   look: 4,
   /** See `FATE`. */
   fate: 5,
@@ -46,7 +49,7 @@ export const FLIGHT = {
   about: 7,
   /** Logical request, 0 for none. */
   request: 8,
-  /** The events with its sending and its end; −1 for unknown or future ones. */
+  /** The numbers of the events that sent and ended it; −1 for unknown or future ones. */
   sendEvent: 9,
   endEvent: 10,
   link: 11,
@@ -56,6 +59,7 @@ export const FLIGHT = {
 } as const;
 export const FLIGHT_STRIDE = 14;
 
+/** What became of a message. */
 export const FATE = { arrived: 0, lost: 1, inFlight: 2 } as const;
 
 /** The indexes of a point's fields in its row. */
@@ -75,7 +79,11 @@ export const POINT = {
 } as const;
 export const POINT_STRIDE = 7;
 
-/** `local`: a timer, the end of work, or an event of a call. */
+/**
+ * `local`: a timer, the end of work, or an event of a call. `mode`: a state transition. `life`: the node went down or
+ * came up. `broken`: an invariant violation.
+ */
 export const POINT_KIND = { local: 0, mode: 1, life: 2, log: 3, broken: 4, input: 5 } as const;
 
+/** The colour classes of points. `calm` is neutral. */
 export const TONES: readonly Tone[] = ['calm', 'good', 'warn', 'bad', 'muted', 'chosen'];

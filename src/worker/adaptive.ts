@@ -1,6 +1,6 @@
 /**
- * Adaptive pace: slow while many meaningful events happen, fast while nothing happens. It changes only the speed of the
- * display.
+ * Adaptive playback speed: slow after a meaningful event (a state transition, an input or an invariant violation), and
+ * fast while nothing happens. It does not affect the simulation's result.
  */
 import type { Happenings } from '../kernel/happenings';
 
@@ -34,7 +34,7 @@ export class AdaptivePace {
   /**
    * The current speed, in relation to the chosen pace.
    * @param elapsedMs real time since the last call
-   * @param silenceMs real time until the next event, at the chosen pace
+   * @param idleMs real time until the next event, at the chosen pace
    */
   factor(elapsedMs: number, silenceMs: number): number {
     this.heat *= 0.5 ** (elapsedMs / HALF_MS);

@@ -1,4 +1,4 @@
-/** The runs of a report or of a search for rescues. They are made in slices, so that the worker keeps answering. */
+/** The background job for a resilience report, or for a search for actions that would have saved a failed run. */
 import { Ground } from '../run/resilience/ground';
 import { beginJob } from '../run/resilience/runner';
 import { builtIn } from '../scenario/parts';

@@ -1,4 +1,6 @@
-/** Makes the runs of a check of own code. The page leads the check. */
+/**
+ * The background job that tests a learner's solution to an exercise, one run at a time. The page coordinates the runs.
+ */
 import { exerciseOf } from '../exercises/list';
 import { runnerOf } from '../exercises/runner';
 import { INVARIANTS, scenarioOf } from '../exercises/scenario';

@@ -1,5 +1,5 @@
 /// <reference lib="webworker" />
-/** Connects the host to the messages of the page. */
+/** Starts the host in a Web Worker, and connects it to `postMessage`. */
 import { beforePrograms } from '../nodes/languages';
 import type { ToWorker } from '../protocol/messages';
 import { Host } from './host';
@@ -31,7 +31,7 @@ beforePrograms(async () => {
   (await import('./programs')).hostPrograms(options);
 });
 
-/** The first request opens a run. The engine warms up while the code for it is being loaded. */
+/** The first request opens a run. The JIT warms up while the code for it is being loaded. */
 let warm = false;
 
 self.onmessage = (event: MessageEvent<ToWorker>) => {

@@ -1,4 +1,4 @@
-/** The details of opened cards, with the code that their kinds need for them. */
+/** Computes the detail view of expanded node cards, after loading the code that their kinds need for it. */
 import { lentIn, viewOfDetails, type DetailsAsk, type DetailsView } from '../run/cards/details';
 import type { Session } from '../run/session';
 import { loadDetails } from '../scenario/parts';

@@ -1,11 +1,14 @@
-/** Answers the requests for a forecast. Each one computes for a short time, so that the page draws what is there. */
+/**
+ * Simulates a copy of the run ahead, to preview an input in the charts. Each request advances the copy for a short
+ * time, so that the page can draw partial results.
+ */
 import type { Requests, RowData } from '../protocol/messages';
 import type { ReplayableRun } from '../run/metrics/exact-count';
 import { advanceForecast, beginForecast } from '../run/metrics/forecast';
 import { rowData } from '../run/metrics/row';
 import type { Session } from '../run/session';
 
-/** Shorter parts would make the page draw more often, which delays the whole forecast. */
+/** Computing time per request. Less would make the page draw more often, which delays the whole forecast. */
 const BUDGET_MS = 150;
 
 const underWay = new WeakMap<Session, { key: string; inputs: unknown; run: ReplayableRun }>();

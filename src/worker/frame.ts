@@ -1,4 +1,4 @@
-/** Frames: the visible state of a run at one moment, in a form that is cheap to send. */
+/** Packs the fast-changing parts of a frame (messages in flight, links and timers) into typed arrays for the page. */
 import type { CallTimer } from '../kernel/events';
 import { isGood, type LostMessage, type Message } from '../kernel/message';
 import { forEachInFlight } from '../kernel/network';
@@ -53,7 +53,7 @@ const LOOK_OF_NOTE = {
   beat: LOOK.control,
 } as const;
 
-/** The look of a message in the drawing. */
+/** The style in which a message is drawn: one of `MESSAGE_STYLE`. One-way messages are styled by their meaning. */
 export function lookOf(model: Model, message: Message): number {
   if (message.role === 'note') {
     const { kind } = model.nodes[model.nodeIndex.get(message.from) ?? 0];
@@ -66,8 +66,8 @@ export function lookOf(model: Model, message: Message): number {
 }
 
 /**
- * The messages in flight: each one, or bundles by link, look and position. @param speed simulated seconds per real
- * second, 0 while the run is paused
+ * Packs the messages in flight: each one, or bundles by link, style and position.
+ * @param speed simulated seconds per real second, 0 while the run is paused
  */
 export function packMessages(
   sim: Simulation,
@@ -86,7 +86,7 @@ export function packMessages(
   return { detail, messages };
 }
 
-/** Messages of one link and look in the same tenth of the way are drawn as one, with their number. */
+/** Messages of one link and style in the same tenth of the way are drawn as one, with their count. */
 function packBundles(model: Model, flights: readonly Flight[], nowUs: number): Float64Array {
   const bundles = new Map<number, { flight: Flight; count: number }>();
   for (const flight of flights) {
@@ -109,7 +109,7 @@ function packBundles(model: Model, flights: readonly Flight[], nowUs: number): F
   return packed;
 }
 
-/** The places of the ratios of link rules in a row. */
+/** The offset in a link's row of the ratio for each kind of fault. See `Frame.links`. */
 const RATIO_AT = { loss: 5, duplicate: 6, reorder: 7 } as const;
 
 /** The traffic and the faults of each link. */
@@ -136,7 +136,7 @@ export function packLinks(sim: Simulation): Float64Array {
   return packed;
 }
 
-/** The running dials of all nodes. Each shows the timer that triggers the node's next action. */
+/** For each node, the timer that triggers its next action. The page draws it as a countdown dial. */
 export function packDials(sim: Simulation): Float64Array {
   const packed: number[] = [];
   for (const node of sim.world.nodes) {
@@ -146,7 +146,7 @@ export function packDials(sim: Simulation): Float64Array {
   return Float64Array.from(packed);
 }
 
-/** Short events among the entries since number `from`: lost messages, refusals, timeouts. */
+/** Lost messages, rejections and timeouts among the trace entries from number `from` on. */
 export function collectFlashes(session: Session, from: number): Flash[] {
   const { recorder, sim } = session;
   if (!recorder) return [];
@@ -167,7 +167,7 @@ export function collectFlashes(session: Session, from: number): Flash[] {
       const { from: node, link } = subject as Message;
       flashes.push({ kind: 'refuse', link, along: 0, node });
     } else if (code === ENTRY.call && (subject as CallTimer).purpose === 'giveUp') {
-      // The timeout of a probe would look like a failed request.
+      // The timeout of a health check would look like a failed request.
       if ((subject as CallTimer).control) continue;
       const node = sim.model.nodes[recorder.nodes[at]].id;
       flashes.push({ kind: 'timeout', link: -1, along: 0, node });
@@ -176,7 +176,7 @@ export function collectFlashes(session: Session, from: number): Flash[] {
   return flashes;
 }
 
-/** The buffers of an answer that are transferred instead of copied. */
+/** The buffers of a response that are transferred instead of copied. */
 export function buffersOf(value: unknown): ArrayBufferLike[] {
   if (typeof value !== 'object' || value === null || !('flights' in value)) return [];
   const { flights, points } = value as Answer<'spaceTime'>;

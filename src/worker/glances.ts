@@ -1,4 +1,4 @@
-/** Requests about many nodes at once: for charts, and for views that show nodes side by side. */
+/** Handles requests that read many nodes at once: chart data, and node snapshots (`glances`) for views. */
 import type { Answer, RequestMessage, Requests } from '../protocol/messages';
 import { givesPicture, glanceAt } from '../run/cards/summaries';
 import { chartData } from '../run/metrics/charts';

@@ -1,4 +1,7 @@
-/** The host of runs in a worker: receives requests and ticks, answers each, and continues runs in short slices. */
+/**
+ * The worker's message handler. It owns the open runs, dispatches the page's requests, and advances runs on ticks. All
+ * work is done in short time slices, so that the worker stays responsive.
+ */
 import { RunStopped } from '../kernel/stopped';
 import { PROTOCOL_VERSION } from '../protocol/messages';
 import type {
@@ -50,7 +53,7 @@ const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([
 /** The simulated time that is searched for the next meaningful event. */
 const LOOKED_FOR_US = 600_000_000;
 
-/** Errors that tell the user why a request was refused. They leave the run as it was. */
+/** Errors that tell the user why a request was rejected. They leave the run as it was. */
 const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
 
 type AboutRun = Exclude<
@@ -67,6 +70,7 @@ export class Host {
   /** Created with the first of their requests. */
   private tasks: Tasks | null = null;
   private longTasks: LongTasks | null = null;
+  /** Runs that have received a tick and not yet sent its frame. */
   private readonly waiting = new Set<RunId>();
   private working = false;
 
@@ -315,7 +319,7 @@ export class Host {
     }
   }
 
-  /** Runs without pacing. Other requests are answered in between. */
+  /** Fast-forwards to a time. Other requests are handled in between. */
   private async runUntil(run: ShownRun, us: number): Promise<Moved> {
     const show = (): void => {
       this.sendFrame(run);
@@ -327,8 +331,9 @@ export class Host {
   }
 
   /**
-   * Runs in slices until a time. @param alive called now and then @returns false when the run was closed in the
-   * meantime
+   * Runs in slices until a time.
+   * @param onProgress called at intervals
+   * @returns false when the run was closed in the meantime
    */
   private runOn(run: ShownRun, us: number, alive: () => void): Promise<boolean> {
     const { clockMs, later } = this.options;

@@ -1,7 +1,8 @@
+/** Cooperative scheduling for long jobs. */
 import type { HostOptions } from './host-options';
 import { SLICE_MS } from './slices';
 
-/** Does all steps of a job. Other requests are answered in between. */
+/** Runs a generator to its end. After each time slice it sends a heartbeat and lets other requests be handled. */
 export async function inSlices<T>(
   steps: Generator<unknown, T>,
   { clockMs, later, post }: HostOptions,

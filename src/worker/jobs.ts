@@ -1,11 +1,14 @@
-/** The host of work in the background. It keeps the latest plan of each kind open. */
+/** Dispatches background jobs. The runner for the latest plan of each kind is cached, as many jobs share one plan. */
 import type { JobAsk, JobKind, Jobs } from '../protocol/messages';
 import type { HostOptions } from './host-options';
 import { JOB_PARTS } from './parts';
 
 type Runner<K extends JobKind> = (job: Jobs[K]['job']) => Jobs[K]['result'] | Promise<Jobs[K]['result']>;
 
-/** Makes what the jobs of a plan share. @throws ScenarioProblem when the plan is invalid */
+/**
+ * Does the setup for a plan, and returns the function that runs its jobs.
+ * @throws ScenarioProblem for an invalid plan
+ */
 export type Opener<K extends JobKind> = (
   plan: Jobs[K]['plan'],
   options: HostOptions,

@@ -1,4 +1,7 @@
-/** Judges guides in runs of their own. They are made in slices, and other requests are answered in between. */
+/**
+ * Background jobs that grade a guide: its correct answers, the questions that it can ask, and attempts at its goals.
+ * They simulate their own runs in slices, so that other requests are handled in between.
+ */
 import { GoalJudge } from '../run/grading/goal';
 import { questionsOf } from '../run/grading/questions';
 import { rightsOf } from '../run/grading/walk';

@@ -1,4 +1,4 @@
-/** Requests about the lesson steps of a lab. Loaded at the first press. */
+/** Simulates a lesson step off screen, together with the run that it is compared with (the `ghost` in the charts). */
 import type { FromWorker, RequestMessage, RowData, StagedLessonStep } from '../protocol/messages';
 import { LOOK_EVERY_US } from '../run/lesson/play';
 import { runsOf, stageLessonStep, type LessonStepAsk } from '../run/lesson/stage';
@@ -6,7 +6,7 @@ import { rowData } from '../run/metrics/row';
 import { Session } from '../run/session';
 import type { ShownRun } from './shown-run';
 
-/** A sign of life is sent at every so many looks of a play. */
+/** A heartbeat is sent once in this many progress callbacks. */
 const LOOKS = 20;
 
 export function answerLessonStep(

@@ -1,4 +1,7 @@
-/** The worker's half of the watchdog: it gives signs of life between the events of own code. */
+/**
+ * The worker's half of the watchdog for user code: it sends heartbeats between events, so that the page can detect an
+ * endless loop. The other half is `app/state/programs/watchdog.ts`.
+ */
 import type { Guard } from '../nodes/own-code/guest/watchdog';
 import type { HostOptions } from './host-options';
 

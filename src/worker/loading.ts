@@ -1,4 +1,4 @@
-/** Waits for code, and tells the page meanwhile. */
+/** Waits for lazily loaded code, and reports to the page while that takes long. */
 
 /** Code could not be loaded. The message is for the user, and the run continues. */
 export class NotLoaded extends Error {
@@ -11,10 +11,11 @@ export class NotLoaded extends Error {
 const SAID_EVERY_MS = 1_000;
 
 /**
- * Waits for code. @param say called with true every second while the code is being loaded, and then with false
+ * Waits for code.
+ * @param onLoading called with true every second while the code is being loaded, and then with false
  * @throws NotLoaded
  */
-export async function loading<T>(code: Promise<T>, say: (loading: boolean) => void): Promise<T> {
+export async function loading<T>(code: Promise<T>, say: (isLoading: boolean) => void): Promise<T> {
   let said = 0;
   const saying = setInterval(() => {
     said++;

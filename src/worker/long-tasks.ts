@@ -1,6 +1,6 @@
 /**
- * Tasks of a run that take longer than one time slice. The worker reads its messages between slices. *Run until* stops
- * as soon as another request for the run comes. A change of the input log is completed first, and later requests wait.
+ * Operations on a run that take longer than one time slice. The worker reads its messages between slices. `runTo` is
+ * interrupted by any request that moves the run. A change of the input log is completed first, and such requests wait.
  */
 import type { Divergence, LogChanged, Moved, RanTo, RequestType, RunId } from '../protocol/messages';
 import { checkpointAtTime } from '../run/history/checkpoints';
@@ -29,7 +29,7 @@ export class LongTasks {
   private readonly options: LongTaskOptions;
   /** Runs that are running until a condition. Removing a run from this map stops it. */
   private readonly journeys = new Map<RunId, symbol>();
-  /** Runs whose log is being changed, with the invariant that resolves at the end. */
+  /** Runs whose log is being changed, each with a promise that resolves when the change is done. */
   private readonly changes = new Map<RunId, Promise<unknown>>();
 
   constructor(options: LongTaskOptions) {
@@ -41,7 +41,7 @@ export class LongTasks {
     this.journeys.delete(run);
   }
 
-  /** The change that a request has to wait for, or null. */
+  /** Interrupts a `runTo` if the request moves or stops the run. Returns the change to wait for, or null. */
   before(run: RunId, type: RequestType, moves: boolean): Promise<unknown> | null {
     if (moves || type === 'stop') this.stop(run);
     return moves ? (this.changes.get(run) ?? null) : null;

@@ -1,4 +1,6 @@
-/** Requests that look into the past of a run and change nothing. */
+/**
+ * Dispatches the read-only requests about a run's trace: the event log, causal chains, request journeys and exports.
+ */
 import type { Answer, RequestMessage } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { showJourneys } from '../run/trace/journeys';

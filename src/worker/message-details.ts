@@ -32,7 +32,7 @@ export function messageDetails(session: Session, linkIndex: number, number: numb
   };
 }
 
-/** The journey of a logical request so far, as far as the trace reaches back. */
+/** The spans of a logical request so far, as far as the trace reaches back. */
 function spansOf({ recorder, model }: Session, request: number): MessageDetails['spans'] {
   const spans: MessageDetails['spans'] = [];
   if (!recorder || request === 0) return spans;

@@ -1,4 +1,4 @@
-/** The narration, for one run: sent when it has changed. Loaded at the first action. */
+/** Computes the narration of one run, and reports it only when it has changed. Loaded at the user's first action. */
 import type { Narration } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { narrate, Without } from '../run/narration/index';
@@ -6,15 +6,15 @@ import type { ChartContext } from '../scenario/signals';
 
 export class Narrator {
   private readonly without = new Without();
-  /** The line that the page has, as text. The page begins with none. */
+  /** The narration that the page has, as JSON. The page begins with none. */
   private sent = 'null';
 
-  /** The last line lacks its comparison with the run without the action. Each further line takes that run further. */
+  /** The comparison run, which omits the user's action, has not caught up yet. Each call of `update` advances it. */
   get isBehind(): boolean {
     return this.without.isBehind;
   }
 
-  /** The line, when it is not what the page has; null for none. */
+  /** The new narration; null for none, and undefined when the page has it already. */
   news(session: Session, charts: ChartContext): Narration | null | undefined {
     this.without.isBehind = false;
     const narration = narrate(session, this.without, charts);

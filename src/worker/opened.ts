@@ -1,3 +1,4 @@
+/** Builds the response to an `open` request. */
 import type { Model } from '../kernel/model';
 import type { Opened } from '../protocol/messages';
 import { offeredActions } from '../run/cards/summaries';
@@ -5,8 +6,8 @@ import { DERIVED } from '../run/metrics/metrics-of';
 import { hasDetail } from '../scenario/parts';
 
 /**
- * The data that the page receives about an open run.
- * @param began the mode in which each node began
+ * The static description of a run: its nodes, links, parameters, invariants and metrics.
+ * @param initialStates the initial state of each node's first state machine
  */
 export function openedOf(model: Model, began: readonly string[]): Opened {
   const kinds = new Set(model.nodes.map((node) => node.kind));

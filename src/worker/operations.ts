@@ -1,6 +1,4 @@
-/**
- * Requests about the operations of clients. A violation that was found cannot disappear, so it is not searched again.
- */
+/** Serves the history of client operations. A consistency violation cannot disappear once found, so it is cached. */
 import type { HistoryQuery, HistoryView } from '../protocol/messages';
 import { showHistory, type Flaw } from '../run/trace/operations';
 import type { Session } from '../run/session';

@@ -1,6 +1,6 @@
 /**
- * Code that only some runs need: reading the past, searches, long tasks and summaries, and the kinds and invariants of
- * a scenario. It is loaded when a request first needs it, so that the page starts faster.
+ * The worker's lazily loaded modules, and which of them each request needs. Loading on first use lets the page start
+ * faster. `RequestQueue` keeps requests in order while they wait for code.
  */
 import type { JobAsk, JobKind, RequestMessage } from '../protocol/messages';
 import { invariantsOf } from '../scenario/outcome';
@@ -63,7 +63,7 @@ export const JOB_PARTS: { [K in JobKind]: Part<Record<K, Opener<K>>> } = {
   shrink: PARTS.searches,
   sweep: PARTS.sweeps,
   report: PARTS.breaking,
-  // Not among the parts that a talk loads in advance: no lab needs it.
+  // Not in `MODULES`, which a presentation preloads, because no lab needs it.
   check: new Part(() => import('./checks')),
   admit: PARTS.verdicts,
   trySeed: PARTS.verdicts,
@@ -92,12 +92,12 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
 }
 
 function loadScenario({ kind, plan, job }: JobAsk): Promise<unknown> | null {
-  // Only the code of a check knows its scenario.
+  // The scenario of an exercise is known only to the job's own module, which loads its kinds.
   if (kind === 'check') return null;
   if (kind === 'search' || kind === 'shrink') return loadParts(plan.scenario, invariantsOf(plan.outcome));
   if (kind === 'admit' || kind === 'trySeed') return loadParts(plan.scenario, []);
   const { scenario, invariants } = 'guide' in plan ? plan.lab : plan;
-  // A changed system can have kinds that the first one lacks.
+  // A changed system can use node kinds that the original does not.
   const changed = kind === 'report' && job?.does === 'trial' && job.changed;
   return together(loadParts(scenario, invariants), changed ? loadParts(changed, []) : null);
 }
@@ -147,7 +147,7 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
     case 'shiviz':
       return PARTS.lookingBack.load();
     case 'holds':
-      // All that a guide needs comes at its first stop, so that it goes on without a network.
+      // A guide loads all that it needs at its first stop, so that it can continue offline.
       return together(PARTS.facts.load(), PARTS.longTasks.load(), PARTS.telling.load(), PARTS.steps.load());
     case 'summary':
     case 'judge':
@@ -163,7 +163,7 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
 export class Line {
   private last: Promise<unknown> | null = null;
 
-  /** The invariant that a request must wait for; null for none. */
+  /** The promise that a request must await before it is handled; null when it can be handled at once. */
   turn(needed: Promise<unknown> | null): Promise<unknown> | null {
     if (needed === null && this.last === null) return null;
     const turn = Promise.allSettled([needed, this.last]).then(() => needed);

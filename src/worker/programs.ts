@@ -1,4 +1,6 @@
-/** What a worker needs only for a scenario with programs. */
+/**
+ * Sets up what a worker needs only to run user code: the watchdog's heartbeats, and the explanation of its failures.
+ */
 import { guardGuests } from '../nodes/own-code/guest/watchdog';
 import { explainCases } from '../run/cases';
 import type { HostOptions } from './host-options';

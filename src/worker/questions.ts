@@ -1,4 +1,4 @@
-/** Answers the requests that only read one run. */
+/** Dispatches the read-only requests about one run. */
 import type { Answer, RequestMessage, RequestType } from '../protocol/messages';
 import { PARTS } from './parts';
 import { nodeIn, Refused } from './refused';

@@ -1,4 +1,4 @@
-/** Reads a file for the page, which has no node kinds. */
+/** Parses a file that the user has opened. This needs the node kinds, which only the worker loads. */
 import type { Answer, Requests } from '../protocol/messages';
 import { builtIn, loadParts } from '../scenario/parts';
 import { readWithKinds } from '../scenario/written/file';

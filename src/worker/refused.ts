@@ -1,4 +1,4 @@
-/** Checks of what a request names. */
+/** The error for rejected requests, and validation of request arguments. */
 import type { ShownRun } from './shown-run';
 
 /** A request that cannot be fulfilled. The message is for the user, and the run continues. */

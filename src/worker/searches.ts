@@ -1,4 +1,7 @@
-/** Searches in a worker. Each tries its seeds in short slices, so that the user can stop it at any time. */
+/**
+ * Background jobs that search seeds for a failure and shrink the failing case. They work in slices, so that the user
+ * can cancel.
+ */
 import { Searcher } from '../run/search/search';
 import { shrink as shrinking } from '../run/search/shrink';
 import { builtIn } from '../scenario/parts';

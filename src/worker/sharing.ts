@@ -1,4 +1,4 @@
-/** The parts of a run that leave the page: its current moment and its scenario. */
+/** Exports the data for sharing a run: its current position with its inputs, and its scenario. */
 import type { MomentFacts } from '../protocol/messages';
 import { applyKnobs, type KnobValues } from '../scenario/build';
 import type { Scenario } from '../scenario/types';

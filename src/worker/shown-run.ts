@@ -1,4 +1,7 @@
-/** A run on the page: ticks control its speed, and frames show it. */
+/**
+ * An open run in the worker. It wraps a `Session`, advances it as the page's ticks report real time, and builds the
+ * frames that the page draws. A frame carries only what has changed, so this class tracks what it has sent.
+ */
 import { standings } from '../kernel/invariant';
 import { RunStopped } from '../kernel/stopped';
 import { BUDGET_BYTES } from '../run/history/checkpoints';
@@ -14,20 +17,20 @@ import { PARTS } from './parts';
 import { SLICE_MS } from './slices';
 import type { Narrator } from './narrator';
 
-/** A run that is too slow is still shown, this many real milliseconds after its tick. */
+/** A run that cannot keep up still sends a frame, this many real milliseconds after its tick. */
 const LATE_MS = 50;
 /** The real speed is averaged over about this many real milliseconds. */
 const MEASURED_MS = 500;
 /** The most real time that one tick can cover. So a page that was asleep does not jump forward. */
 const LONGEST_TICK_MS = 100;
-/** Interval, in real milliseconds, of new faces for nodes whose metrics alone have changed. */
+/** The least interval, in real milliseconds, between updates of the node summaries. */
 const SUMMARIES_EVERY_MS = 80;
-/** The numbers of the line and of the clients' cards change this often: nobody reads faster. */
+/** Numbers in the narration and on the clients' cards change this often: nobody reads faster. */
 const COUNTS_EVERY_MS = 250;
-/** Words that have not come are asked for again after so many real milliseconds. */
+/** If the narration code has not loaded, it is requested again after this many real milliseconds. */
 const WORDS_AGAIN_MS = 5_000;
 const US_PER_MS = 1_000;
-/** The images of own code and the history of its clients grow with the run. */
+/** A run of user code ends at this time, because its memory snapshots and its clients' history keep growing. */
 const END_OF_PROGRAMS_US = 60_000_000;
 
 export class ShownRun {
@@ -51,11 +54,12 @@ export class ShownRun {
   private sentSummaries = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
+  /** The number of trace entries that have been scanned for flashes. */
   private scanned = 0;
   /** The last event that could not be handled, and the inputs under which it occurs. */
   private end: { inputs: Branch['inputs']; stop: RunStopped } | null = null;
   private readonly adaptive = new AdaptivePace();
-  /** Null until something has been done and the words for it have been loaded. */
+  /** Null until the user's first action, after which the narration code is loaded. */
   private narrator: Narrator | null = null;
   private wordsAskedForMs = -Infinity;
   private readonly show: () => void;
@@ -63,7 +67,7 @@ export class ShownRun {
 
   /**
    * @param open all open runs, which share the memory for checkpoints
-   * @param show called when there is something new to show although the run stands
+   * @param pushFrame sends a frame without a tick, for when a paused run has something new to show
    */
   constructor(
     id: RunId,
@@ -135,7 +139,7 @@ export class ShownRun {
     this.targetUs = us;
   }
 
-  /** Shows all of this moment, with its messages as they are drawn at a speed. */
+  /** Sends a complete frame, with messages drawn as they would be at this speed. */
   showAtSpeed(speed: number): void {
     this.standing = false;
     this.speed = speed;
@@ -149,7 +153,7 @@ export class ShownRun {
     this.show();
   }
 
-  /** The current speed, in relation to the chosen pace. */
+  /** The factor by which adaptive pacing multiplies the chosen speed. */
   private adapt(elapsedMs: number): number {
     const { sim, playheadUs } = this.session;
     this.adaptive.look(sim.happenings);
@@ -176,7 +180,7 @@ export class ShownRun {
     // A run between two events of the same time stays there.
     if (session.playheadUs >= targetUs || this.stopped !== null) return true;
     if (this.happen(() => session.advance(targetUs, SLICE_MS), true)) {
-      // No frame follows this one, so it must not keep the numbers of a frame that was sent on the way.
+      // No frame follows this one, so it must not reuse throttled numbers from an earlier frame.
       if (this.standing) this.hurry();
       return true;
     }
@@ -197,8 +201,8 @@ export class ShownRun {
   }
 
   /**
-   * Handles events. When one cannot be handled, the run stops just before it. @returns the result of `go`, or
-   * `stopped` in that case
+   * Calls a function that handles events. If an event throws `RunStopped`, the run is rewound to just before it.
+   * @returns the result of `simulate`, or `stopped` in that case
    */
   happen<T>(go: () => T, stopped: T): T {
     try {
@@ -235,7 +239,7 @@ export class ShownRun {
     return this.following && this.session.playheadUs < this.targetUs && this.stopped === null;
   }
 
-  /** The run stands, so no tick comes, and its line needs more frames to be complete. */
+  /** The run is paused, so no tick will come, but its narration needs more frames to be complete. */
   get owesWords(): boolean {
     return this.standing && this.session.playheadUs === this.targetUs && this.narrator?.isBehind === true;
   }
@@ -250,7 +254,7 @@ export class ShownRun {
     this.adaptive.forget(this.session.sim.happenings);
   }
 
-  /** Parts that are drawn only now and then are drawn in the next frame. */
+  /** Makes the next frame include the data that is normally throttled. */
   private hurry(): void {
     this.summariesAtMs = -Infinity;
     this.countsAtMs = -Infinity;
@@ -261,7 +265,7 @@ export class ShownRun {
     this.sentMarks = { branch: '', count: 0 };
   }
 
-  /** The current frame. */
+  /** Builds the current frame, and records what it contains as sent. */
   frame(): Frame {
     const { session } = this;
     const nowMs = this.clockMs();
@@ -304,7 +308,7 @@ export class ShownRun {
     };
   }
 
-  /** The line about the newest action, when that is news. The run does not wait for the words. */
+  /** The narration of the latest action; undefined when unchanged. The run does not wait for its code to load. */
   private narration(nowMs: number): Frame['narration'] {
     const { session } = this;
     if (this.narrator) return this.narrator.news(session, this.charts);

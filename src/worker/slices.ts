@@ -1,8 +1,8 @@
-/** How long the worker computes before it turns to the page. */
+/** Time slices: how long the worker computes before it yields to messages from the page. */
 
 /** Computing time between two reads of the waiting messages. A command never waits longer. */
 export const SLICE_MS = 8;
-/** The same in a worker where no request waits for a job. */
+/** The slice of background jobs, whose workers have no interactive requests to serve. */
 export const LONG_SLICE_MS = 100;
-/** Interval of frames of a run without pacing, in real milliseconds. They show the user that the run continues. */
+/** While a run fast-forwards, a frame is sent at this interval, in real milliseconds, to show progress. */
 export const SHOWN_EVERY_MS = 250;

@@ -1,6 +1,6 @@
 /**
- * Packs a part of the trace for the space-time view: messages from their sending to their end, and points on
- * lifelines.
+ * Packs a time range of the trace into typed arrays for the sequence diagram (space-time view): one row for each
+ * message, and one for each event on a node's lifeline.
  */
 import type { LossReason, LostMessage, Message } from '../kernel/message';
 import type { Model } from '../kernel/model';
@@ -30,7 +30,7 @@ const AROUND_US = 2 * US_PER_S;
 /** The most events that are replayed for one answer. */
 const MOST_EVENTS = 200_000;
 
-/** For each code of an entry, the kind of its point; −1 for none. */
+/** Maps the code of a trace entry to its `POINT_KIND`; −1 for entries that are not drawn as points. */
 const KIND_OF_CODE: readonly number[] = ENTRY_KINDS.map((kind) => {
   switch (kind) {
     case 'timer':
@@ -52,7 +52,7 @@ const KIND_OF_CODE: readonly number[] = ENTRY_KINDS.map((kind) => {
   }
 });
 
-/** Receives entries in their order and converts them to rows. */
+/** Converts trace entries, in order, to rows. */
 class Packer {
   readonly texts: string[] = [];
   readonly flights: number[] = [];
@@ -61,7 +61,7 @@ class Packer {
   private readonly fromUs: number;
   private readonly toUs: number;
   private readonly places = new Map<string, number>();
-  /** Start of the row of each message, by link and number. */
+  /** The offset of each message's row in `flights`, by `keyOf`. */
   private readonly rows = new Map<number, number>();
 
   constructor(model: Model, fromUs: number, toUs: number) {
@@ -95,7 +95,7 @@ class Packer {
   }
 
   /**
-   * The row of a message that has ended. A duplicate, or a message whose sending is not in the trace, gets a new row.
+   * Records a message's arrival or loss. A duplicate, or a message whose sending is not in the trace, gets a new row.
    */
   private end(message: Message, fate: number, event: number, atUs: number, share: number): void {
     if (message.sentAtUs > this.toUs) return;
@@ -111,10 +111,7 @@ class Packer {
     this.flights[row + FLIGHT.share] = share;
   }
 
-  /**
-   * A message that was lost at once is drawn to the middle of its way. Otherwise it is drawn up to the place of the
-   * loss.
-   */
+  /** A message that was lost on sending is drawn half way. Others are drawn almost up to the receiver. */
   private lose(message: Message, why: LossReason, event: number, atUs: number): void {
     const typicalUs = Math.max(1, this.model.links[message.link].latencyUs.mean);
     const atOnce = atUs === message.sentAtUs;
@@ -166,7 +163,7 @@ function keyOf({ link, number }: Message): number {
   return link * 2 ** 32 + number;
 }
 
-/** Rows in the order of a field. */
+/** The rows, sorted by the field at offset `by`. */
 function sorted(rows: readonly number[], stride: number, by: number): Float64Array {
   const order = Array.from({ length: rows.length / stride }, (_, i) => i * stride);
   order.sort((a, b) => rows[a + by] - rows[b + by]);
@@ -176,7 +173,7 @@ function sorted(rows: readonly number[], stride: number, by: number): Float64Arr
   return packed;
 }
 
-/** Index in the ring of the first readable entry at or after a time. */
+/** Binary search in the trace's ring buffer for the first entry at or after a time. */
 function firstEntryAt(recorder: Recorder, us: number): number {
   let low = recorder.first;
   let high = recorder.written;
@@ -188,7 +185,7 @@ function firstEntryAt(recorder: Recorder, us: number): number {
   return low;
 }
 
-/** The time from which the ring has all entries; Infinity when it is empty. */
+/** The time from which the ring buffer has all entries; Infinity when it is empty. */
 function keptFromUs({ first, written, times, events, size }: Recorder): number {
   if (written === first) return Infinity;
   if (events[first % size] === 0) return 0;
@@ -221,7 +218,7 @@ export function packSpaceTime(session: Session, query: SpaceTimeQuery): SpaceTim
 
 type Covered = { fromUs: number; toUs: number; full: boolean };
 
-/** Reads from the ring. If there are too many entries, it takes the newest ones. */
+/** Reads from the ring buffer. If there are too many entries, it takes the newest ones. */
 function takeKept(
   recorder: Recorder | null,
   packer: Packer,

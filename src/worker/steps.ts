@@ -1,4 +1,4 @@
-/** Requests that step through the protocol of a run, or ask for the words of a step. */
+/** Handles single-stepping: moves a run by one protocol step, or drops, delays or duplicates a message in flight. */
 import type { Answer, RequestMessage, NarratedStep } from '../protocol/messages';
 import { currentBranch } from '../run/history/log';
 import { stepBack, stepOn, stepThrough } from '../run/stepping/index';

@@ -1,4 +1,4 @@
-/** The pictures of a film. Each is a function of the run and a time, so the same run gives the same film. */
+/** Produces the stills of an exported video. Each depends only on the run and a time, so exports are reproducible. */
 import type { Requests, Still } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { narrate, Without } from '../run/narration/index';
@@ -8,7 +8,7 @@ import type { ShownRun } from './shown-run';
 
 const withouts = new WeakMap<Session, Without>();
 
-/** Advances the run to a time, and shows it as it looks at the speed of the film. */
+/** Advances the run to a time, and sends a frame as it looks at the playback speed of the video. */
 export async function stillFor(
   run: ShownRun,
   { us, speed, opened }: Requests['still']['ask'],
@@ -17,7 +17,7 @@ export async function stillFor(
   const { session } = run;
   session.advance(finite(us));
   run.showAtSpeed(speed);
-  // On the page the run without the action may lag behind. Here it must not.
+  // Narration compares with a run without the user's action. On the page that run may lag behind; here it must not.
   const without = withouts.get(session) ?? new Without(Infinity);
   withouts.set(session, without);
   const narration = narrate(session, without, run.charts);

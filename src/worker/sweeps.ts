@@ -1,4 +1,6 @@
-/** Runs of sweeps in a worker. Each run is made in short slices, so that the worker keeps answering. */
+/**
+ * The background job of a parameter sweep: simulates one run in time slices, and returns its numbers and chart lines.
+ */
 import type { ChartStretch } from '../protocol/messages';
 import { chartData, type ChartData } from '../run/metrics/charts';
 import type { MeasuredRun } from '../run/metrics/signals';
@@ -14,7 +16,7 @@ import { LONG_SLICE_MS } from './slices';
 /** Number of events between two checks of the clock. */
 const SLICE_EVENTS = 5_000;
 
-/** The series of the signals' charts that get a band, by the ids that those charts give them. */
+/** The chart series that show the range over all runs of a sweep. Ids and labels match those of the standard charts. */
 const BANDED = [
   { id: 'latency', label: 'p99', signal: 'p99Ms' },
   { id: 'throughput', label: 'ok', signal: 'ok' },

@@ -1,4 +1,7 @@
-/** Tasks of views in a worker. Each step takes a short slice, so that the user can cancel a task at any time. */
+/**
+ * Runs computations that a view needs and that belong to no simulation run (see `nodes/tasks.ts`). The page requests
+ * them one short step at a time, so that the user can cancel.
+ */
 import type { Plain } from '../kernel/plain';
 import type { RequestMessage, RunId, SentFile } from '../protocol/messages';
 import type { StepMeans } from '../kernel/tasks';
@@ -8,7 +11,7 @@ import type { HostOptions } from './host-options';
 type TaskMessage = RequestMessage & { type: 'task' };
 type Step = (ask: Plain, means: StepMeans) => Plain;
 
-/** While the browser reads a file, the worker sends a sign of life at this interval. */
+/** While the browser reads a file, the worker sends a heartbeat at this interval. */
 const SIGN_EVERY_MS = 1_000;
 
 export class Tasks {
@@ -19,13 +22,13 @@ export class Tasks {
     this.options = options;
   }
 
-  /** @throws Error when there is no such task, or it refuses the step */
+  /** @throws Error when there is no such task, or it rejects the step */
   answer({ run, name, step, ask, file, budgetMs }: TaskMessage): Plain | Promise<Plain> {
     const { clockMs, post } = this.options;
     const task = this.begun.get(run) ?? (TASKS.get(name)?.() as Readonly<Record<string, Step>> | undefined);
     if (task === undefined || !Object.hasOwn(task, step)) throw new Error(`There is no ${name} to ${step}.`);
     this.begun.set(run, task);
-    // A long step sends signs of life, so that the page does not assume that the worker has died.
+    // A long step sends heartbeats, so that the page does not assume that the worker has died.
     const onWay = (): void => {
       post({ type: 'busy', run });
     };

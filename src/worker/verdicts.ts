@@ -1,4 +1,6 @@
-/** Checks designs for a challenge, and runs their seeds. */
+/**
+ * Background jobs for challenges: `admit` checks that a design obeys the rules, and `trySeed` tests it with one seed.
+ */
 import { admit as admitted, challengeProblem } from '../challenges/admit';
 import { allNodes } from '../challenges/design';
 import { trierOf } from '../challenges/seed';

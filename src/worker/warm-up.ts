@@ -1,4 +1,4 @@
-/** Lets the engine compile its busiest code while the code of the first run is being loaded. */
+/** Runs a tiny simulation while the code of the first run loads, so that the JIT compiles the kernel's hot paths. */
 import { defineNode } from '../kernel/define-node';
 import type { Message } from '../kernel/message';
 import { createModel, type ModelLink, type ModelNode } from '../kernel/model';
@@ -10,7 +10,7 @@ const EVENTS = 20_000;
 const GAP_US = 1_000;
 const WORK = { name: 'exponential', mean: 1_500, cv: 1 } as const;
 
-/** One node sends requests again and again. The other one works on them and answers. */
+/** One node sends requests at a fixed rate. The other one serves them. */
 const kind = defineNode({
   kind: 'warm-up',
   title: '',
@@ -64,7 +64,7 @@ export function warmUp(): void {
     warmUpUs: 0,
   });
   const sim = new Simulation(model, { recorder: createRecorder() });
-  // The run starts from a copy, like every other run. So the engine sees the same shapes of objects.
+  // Every real run starts from a copy too, so the JIT sees the same object shapes.
   sim.restore(copyWorld(sim.world));
   sim.advance(Infinity, EVENTS);
 }

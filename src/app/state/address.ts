@@ -1,6 +1,6 @@
 /**
- * Restores addresses that other programs have changed. Chats, mails and documents escape them, break them into lines,
- * or add text. Pure.
+ * Parses the fragment of the page's URL. It repairs links that chat, mail and document programs have escaped, broken
+ * into lines, or joined with other text. Pure.
  */
 
 /** An address may be escaped several times: `%252F`. */
@@ -18,7 +18,7 @@ const NAMED = new Map([
   ...['nbsp', 'shy', 'zwj', 'zwnj', 'ZeroWidthSpace'].map((name) => [name, ''] as const),
 ]);
 
-/** The parts after the lab that choose another form of the page: `/embed/dark/paused`. */
+/** The path segments after the lab that choose a display mode and its options: `/embed/dark/paused`. */
 const FORM = /^\/(?:stage|interview|embed(?:\/(?:dark|light|paused|locked|beats|speed-[\d.]+))*)(?![\w-])/;
 
 /** The path in the fragment of an address, such as `/raft/m/1.abc`. Other text of a sentence may follow it. */
@@ -27,12 +27,12 @@ export function pathOf(fragment: string): string {
   return `/${lab}${rest.replace(FORM, '')}`;
 }
 
-/** The form of the page with its options, such as `embed`, `dark`; empty for the whole page. */
+/** The display mode with its options, such as `embed`, `dark`; empty for the normal page. */
 export function formOf(fragment: string): string[] {
   return FORM.exec(partsOf(fragment)[1])?.[0].slice(1).split('/') ?? [];
 }
 
-/** The address of a page with another form. */
+/** The same URL with another display mode. */
 export function withForm(address: string, form: readonly string[]): string {
   const at = address.indexOf('#');
   const [lab, rest] = partsOf(address.slice(at));

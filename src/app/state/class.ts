@@ -1,4 +1,4 @@
-/** What the teacher has pasted and dropped. It lasts while the page is open, and is stored nowhere. */
+/** The students' results that a teacher has pasted or dropped on the class page. They are kept in memory only. */
 import { create } from 'zustand';
 
 export const useClass = create<{ text: string; files: readonly File[] }>(() => ({ text: '', files: [] }));

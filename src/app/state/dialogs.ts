@@ -1,12 +1,10 @@
-/**
- * The open dialog: the command palette, the list of keys, the sides of a partition, *Find a failure*, sharing, the
- * kept runs, or a film.
- */
+/** Tracks which modal dialog is open. Most dialogs pause the run, and some resume it when they close. */
 import { create } from 'zustand';
 import { controller } from './run/controller';
 import { useLab } from './run/store';
 
 interface Dialogs {
+  /** `sides`: partition the network. `trouble`: *Find a failure*. `kept`: saved runs. `film`: video export. */
   open:
     | 'palette'
     | 'help'
@@ -24,7 +22,7 @@ interface Dialogs {
   resume: boolean;
   /** The outcome that is selected when *Find a failure* opens; null selects the first one. */
   outcome: string | null;
-  /** What the user has typed into the command palette before it was there. */
+  /** What the user has typed while the command palette was still loading. */
   typed: string;
 }
 
@@ -54,23 +52,21 @@ export function openTrouble(outcome: string | null = null): void {
   useDialogs.setState({ open: 'trouble', resume, outcome });
 }
 
-/**
- * Opens the list of kept runs. The run pauses. It continues afterwards if it ran before and no other run was opened.
- */
+/** Opens the list of saved runs. The run pauses, and resumes afterwards if it was playing and no other was opened. */
 export function openKeptRuns(): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open: 'kept', resume });
 }
 
-/** Opens *Break it for me*, or the point of no return. The run pauses meanwhile. */
+/** Opens the resilience report, or the search for actions that would have saved the run. The run pauses meanwhile. */
 export function openBreaking(open: 'report' | 'rescue'): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open, resume });
 }
 
-/** Opens the dialog for a film. The run pauses, so that its end stays where it is. */
+/** Opens the video export. The run pauses, so that its end stays where it is. */
 export function openFilm(): void {
   controller.pause();
   useDialogs.setState({ open: 'film', resume: false });

@@ -1,4 +1,4 @@
-/** The two faults that take a node down, in the words of the page. */
+/** Labels and help texts for the two faults that take a node down: crash and kill. */
 import type { SummaryView } from '../../protocol/messages';
 
 export const CRASH_HELP = 'The machine falls silent. Others notice it only when their timeouts end.';

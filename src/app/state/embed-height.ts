@@ -1,18 +1,18 @@
-/** The height that the frame needs, for the page around it. */
+/** The height that an embedded lab asks of the page that contains its iframe. */
 import { create } from 'zustand';
 
-/** A picture that fills its room says all from this height on. */
+/** A diagram that stretches to fill its space shows everything from this height on. */
 export const GOOD_HEIGHT = 400;
-/** Charts give way where they would leave the picture less than this. */
+/** Charts are hidden where they would leave the diagram less than this. */
 export const USABLE_HEIGHT = 330;
 
-/** It is 0 until the picture is there. */
+/** The size is 0 until the diagram has been laid out. */
 export const useNeeded = create<{ width: number; height: number }>(() => ({ width: 0, height: 0 }));
 
-/** Smaller changes would move the text of the page again and again. */
+/** The height is rounded up to this step, so that the host page's text does not shift with every small change. */
 const STEP = 20;
 
-/** At one width the frame only grows, so that it does not follow each line of words. */
+/** At a given width the height only grows, so that it does not change with each narration. */
 export function need(width: number, exact: number): void {
   const height = Math.ceil(exact / STEP) * STEP;
   const known = useNeeded.getState();

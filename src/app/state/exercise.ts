@@ -1,15 +1,16 @@
-/** The open exercise: its code, its last check, and the run on screen. */
+/** State of the open coding exercise: the learner's code, its latest test results, and the test run on screen. */
 import { create } from 'zustand';
 import type { Exercise } from '../../exercises/list';
 import type { Checking, Failure, Trial } from '../../exercises/types';
 import type { Program } from '../../scenario/types';
 
+/** A test of the learner's code over many seeds. */
 export interface Check {
   program: Program;
   isRunning: boolean;
-  /** Null while the workers start. */
+  /** The progress; null while the workers start. */
   now: Checking | null;
-  /** Why it could not go on. */
+  /** Why the test could not continue. */
   problem: string | null;
   /** By seed. */
   failures: Map<number, Failure>;
@@ -25,10 +26,10 @@ export interface Watched {
 
 interface Code {
   exercise: Exercise | null;
-  /** Counts the texts that were opened. Undo in the editor does not lead from one to another. */
+  /** Counts the source texts that were opened, so that undo in the editor does not lead from one to another. */
   visit: number;
   program: Program;
-  /** The code is not the draft. `name` is of the person who has handed it in, or empty. */
+  /** Set when the code is from a link, not the user's draft. `name` is the person who submitted it, or empty. */
   linked: { name: string } | null;
   check: Check | null;
   watched: Watched | null;

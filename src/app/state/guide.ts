@@ -1,4 +1,7 @@
-/** The guide that is open, and how far the visitor has come in it. */
+/**
+ * State of the open guide, and the user's progress in it. A guide is a walkthrough of a prepared run that pauses at
+ * stops (slides). A stop can ask a question, set a goal, or offer responses to an outage (`acts`).
+ */
 import { create } from 'zustand';
 import type { Guide, Stop } from '../../scenario/guide';
 import type { Judged, Rights } from '../../scenario/guide-goal';
@@ -6,34 +9,36 @@ import type { Result, Work } from '../../scenario/guide-result';
 
 export type Knobs = Work['tries'][number];
 
+/** The result of one response to an outage. */
 export interface ActOutcome {
   hasEnded: boolean;
   /** For each condition of the goal, whether it holds. */
   met: readonly boolean[];
-  /** The lines of the stop's chart, at the stop and after the act. */
+  /** The values of the stop's chart, at the stop and after the response. */
   figures: readonly { label: string; before: string; after: string }[];
 }
 
 export interface GuideState extends Work {
   guide: Guide | null;
-  /** The stop at which the run stands, or which it has left last. */
+  /** The stop at which the run is paused, or which it has left last. */
   index: number;
-  /** `astray`: the visitor has done something else, so the captions may not be true. */
+  /** `standing`: paused at a stop. `astray`: the user has done something else, so the captions may not be true. */
   phase: 'standing' | 'playing' | 'astray';
-  /** Identifies the run that the guide has opened: see `runOf`. */
+  /** Identifies the run that the guide has opened: see `runIdentity`. */
   run: object | null;
+  /** The correct answers to the guide's questions. */
   right: Rights;
-  /** The verdicts on `tries`. */
+  /** The verdicts on the submitted attempts (`tries`). */
   judged: Readonly<Record<number, Judged>>;
-  /** The knobs that the visitor has set for the next try at a goal, by the index of its stop. */
+  /** The knobs that the user has set for the next attempt at a goal, by the index of its stop. */
   turned: Readonly<Record<number, Knobs>>;
-  /** The latest try at the goal of this stop. The run on screen is its run, if it has one. */
+  /** The latest attempt at the goal of this stop. The run on screen is its run, if it has one. */
   attempt: { knobs: Knobs; judged: Judged; isOver: boolean } | null;
-  /** The act of an outage whose run is on screen. It has an outcome when it has played to its end. */
+  /** The response to an outage whose run is on screen. It has an outcome when it has played to its end. */
   act: { index: number; outcome: ActOutcome | null } | null;
-  /** The visitor has gone on to the acts without naming the cause. */
+  /** The user has gone on to the responses without naming the cause. */
   hasSkippedCause: boolean;
-  /** Who has sent the result that is shown, if that is not the visitor. */
+  /** Who has sent the result that is shown, if that is not the user. */
   sender: (Pick<Result, 'name'> & { atSec: number | null }) | null;
   showsResult: boolean;
 }
@@ -68,17 +73,17 @@ export function lookOf({ guide, index, phase }: GuideState): Stop['look'] {
   return phase === 'astray' ? undefined : guide?.stops[index]?.look;
 }
 
-/** Tells whether the card of a guide stands in place of the line and the chart. */
+/** Tells whether the guide's card replaces the narration and the charts. */
 export function isLed({ guide, phase }: GuideState): boolean {
   return guide !== null && phase !== 'astray';
 }
 
-/** Tells whether a prediction is asked at this stop or at the next one. A broken invariant could give its answer away. */
+/** Tells whether this stop or the next asks for a prediction. Showing an invariant violation could give it away. */
 export function awaitsGuess({ guide, index, phase }: GuideState): boolean {
   return phase !== 'astray' && guide?.stops[phase === 'playing' ? index + 1 : index]?.question !== undefined;
 }
 
-/** Tells whether the run of the guide has begun with a step. Its picture then stays that of stepping. */
+/** Tells whether the guide's current run began in single-step mode. It then keeps the layout of that mode. */
 export function isStepped({ guide, index, phase }: GuideState): boolean {
   const first = guide?.stops.findLast(({ run }, i) => i <= index && (i === 0 || run !== undefined));
   return phase !== 'astray' && first?.step !== undefined;

@@ -1,3 +1,4 @@
+/** Gives the builder the specs of the node kinds without loading their code. */
 import specs from 'virtual:kind-specs';
 import type { Kinds } from '../../builder/kinds';
 

@@ -16,13 +16,13 @@ const QUIET_AFTER_MS = 10_000;
  */
 const LOOK_EVERY_MS = 3_600_000;
 
-/** The newer version that waits, if there is one: `takeOver` installs it. */
+/** The update that is waiting, if there is one: `takeOver` activates it. */
 export const useNewVersion = create<{ takeOver: (() => void) | null }>(() => ({ takeOver: null }));
 
 export function workOffline(): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || LOCAL.includes(location.hostname)) return;
   window.addEventListener('load', () => {
-    // A browser that allows no service worker only loses the visits without a network.
+    // Without a service worker the page still works, but not offline.
     navigator.serviceWorker.register('./service-worker.js').then(follow, () => undefined);
   });
 }
@@ -46,7 +46,7 @@ function follow(registration: ServiceWorkerRegistration): void {
   });
   const look = (): Promise<unknown> => registration.update().catch(() => undefined);
   setInterval(() => void look(), LOOK_EVERY_MS);
-  // The check comes first, because storing all files takes all connections.
+  // The update check comes first, because caching all files uses all connections.
   setTimeout(() => {
     void look().then(() => {
       say(registration.active, 'keep all');
@@ -56,7 +56,7 @@ function follow(registration: ServiceWorkerRegistration): void {
 
 /** Offers the new version. The current run is kept. */
 async function offer(worker: ServiceWorker): Promise<void> {
-  // A worker with an incomplete version has passed the server's page on, so this page is the new version already.
+  // A service worker with an incomplete cache has fetched the page from the server, so this is the new version already.
   if ((await findCause()) === 'missing') {
     say(worker, 'take over');
     return;

@@ -1,4 +1,4 @@
-/** The open views of each lab. They are chosen by the user, or come from a moment. */
+/** The open views of each lab. They are chosen by the user, or come from a shared or saved run. */
 import { create } from 'zustand';
 import { usePrefs } from './storage/prefs';
 import { NONE, useLab } from './run/store';
@@ -23,7 +23,7 @@ export function openViews(labId: string): readonly string[] {
   return chosen.labId === labId ? chosen.open : (usePrefs.getState().views[labId] ?? NONE);
 }
 
-/** Sets the views of a lab. An empty list restores the lab's first picture. */
+/** Sets the views of a lab. An empty list restores the lab's default layout. */
 export function setOpenViews(labId: string, open: readonly string[]): void {
   useOpenViews.setState({ labId, open });
 }

@@ -1,4 +1,4 @@
-/** The own system that this tab has open, and whether it is being edited or runs. */
+/** State of the user-built system that this tab has open: opening and saving it, and switching between edit and run. */
 import { navigate } from 'wouter/use-hash-location';
 import { create } from 'zustand';
 import type { Limits } from '../../builder/limits';
@@ -19,20 +19,22 @@ import {
   type OwnSystem,
 } from './storage/systems';
 
-/** Where a run begins. What is left out is as in a lab: the seed of the scenario, some seconds in, playing. */
+/** How a run starts. The defaults are those of a lab: the scenario's seed, some seconds in, playing. */
 export interface RunFrom {
-  /** It runs in place of the drawing, which stays as it is. */
+  /** A scenario to run in place of the user's design, which stays unchanged. */
   scenario?: Scenario;
   seed?: number;
   knobs?: RunSpec['knobs'];
   inputs?: InputLog['branches'][number]['inputs'];
   atUs?: number;
   playing?: boolean;
-  /** The moment of a link, a recording or a kept run, and the name of its source. */
+  /** The run and position from a link, a recording or a draft, and the name of that source. */
   brought?: { moment: Moment; name: string };
-  /** The run is a visit from another page, to which it leads back. Its system is not kept. */
+  /** The page that opened the run, for a link back to it. The system is then not saved. */
   back?: { title: string; path: string };
-  /** The visit is from a challenge: what it allows, whether all hints are shown, and how it takes a fixed design. */
+  /**
+   * For a run from a challenge: its limits, whether all hints are shown, and a callback that accepts a fixed design.
+   */
   challenge?: { limits: Limits; isHinted: boolean; take: (design: Scenario) => void };
   /** Called once the run is open. */
   onOpen?: () => void;
@@ -40,7 +42,7 @@ export interface RunFrom {
 
 interface Own {
   system: OwnSystem;
-  /** The number of systems that were opened so far, and that of their runs. */
+  /** Counters of the systems opened so far, and of the runs started. */
   opened: number;
   runs: number;
   isEditing: boolean;
@@ -52,7 +54,7 @@ interface Own {
 interface Opening {
   isEditing?: boolean;
   from?: RunFrom;
-  /** The address is a link to this system, and stays. */
+  /** The URL is a link to this system, and must not be replaced. */
   isLinked?: boolean;
 }
 
@@ -65,10 +67,10 @@ export const useOwn = create<Own>(() => ({
   left: null,
 }));
 
-/** Opens a scenario as a system beside those that are kept. One with the same content is not kept twice. */
+/** Opens a scenario as a system, and saves it unless one with the same content is saved already. */
 export function openSystem(scenario: Scenario, opening: Opening = {}): void {
   const fresh = { id: freshId(), scenario };
-  // What a frame of another page shows is not the visitor's own work.
+  // What an embedded page shows is not the user's own work.
   const isKept = scenario.nodes.length > 0 && !opening.from?.back && formOf(location.hash)[0] !== 'embed';
   openKept(isKept ? (keptLike(scenario) ?? keepSystem(fresh)) : fresh, {
     isEditing: false,
@@ -76,7 +78,7 @@ export function openSystem(scenario: Scenario, opening: Opening = {}): void {
   });
 }
 
-/** Opens a kept system, by default for editing. */
+/** Opens a saved system, by default for editing. */
 export function openKept(system: OwnSystem, { isEditing = true, from = {}, isLinked }: Opening = {}): void {
   if (!isLinked) goHome();
   useOwn.setState(({ opened, runs }) => ({
@@ -96,13 +98,13 @@ export function openNewest(opening: Opening = {}): void {
   else openSystem(emptyScenario(), opening);
 }
 
-/** An address that still held a link would open that link again at a reload. */
+/** Resets the URL. If it still held a shared link, a reload would open that link again. */
 function goHome(): void {
   const home = `#/${OWN_LAB}`;
   if (location.hash !== home) navigate(`/${OWN_LAB}`, { replace: location.hash.startsWith(home) });
 }
 
-/** Replaces the drawing, and keeps it. */
+/** Replaces the design, and saves it. */
 export function changeScenario(scenario: Scenario): void {
   const before = useOwn.getState().system;
   const system = keepSystem({ ...before, scenario });

@@ -1,20 +1,22 @@
-/** The words of the line at which the pointer or the focus is: what they name is lit in the picture and the chart. */
+/**
+ * Tracks the link in the narration that is hovered or focused, so that the diagram and charts highlight its subject.
+ */
 import { create } from 'zustand';
 import type { NarrationLink, WhyAsk } from '../../protocol/messages';
 import { lookOf, useGuide } from './guide';
 
 export const usePointed = create<{ at: NarrationLink | null }>(() => ({ at: null }));
 
-/** Tells whether words of the line, or the stop of a guide, point at a node. */
+/** Tells whether a narration link, or the current stop of a guide, points at a node. */
 export function useIsPointed(id: string): boolean {
-  // The stops of an outage, which have a clock, draw no ring: among opened cards it looks like a state.
+  // Outage guides, whose stops have a clock, draw no highlight ring: among expanded cards it looks like a node state.
   const isShown = useGuide(
     (state) => !state.guide?.stops[0]?.clock && lookOf(state)?.nodes?.includes(id) === true,
   );
   return usePointed(({ at }) => at !== null && 'node' in at && at.node === id) || isShown;
 }
 
-/** Handlers for words that are linked to something. */
+/** The pointer and focus handlers of a narration link. */
 export function pointing(at: NarrationLink) {
   const enter = (): void => {
     usePointed.setState({ at });
@@ -25,7 +27,7 @@ export function pointing(at: NarrationLink) {
   return { onPointerEnter: enter, onPointerLeave: leave, onFocus: enter, onBlur: leave };
 }
 
-/** The question about the lost requests that words are linked to. */
+/** The *Why?* query for the failed requests to which a narration link refers. */
 export function lossesIn({ asked: [fromUs, toUs] }: Extract<NarrationLink, { asked: unknown }>): WhyAsk {
   return { about: 'lost', fromUs, toUs };
 }

@@ -1,11 +1,11 @@
-/** The state for sharing and drafts: the original lab, and the offer shown in a line. */
+/** State for sharing and restoring runs. A `Moment` is a run, as its setup and inputs, and a position in it. */
 import { create } from 'zustand';
 import type { Moment } from '../../scenario/moment';
 import type { LabPart } from '../../scenario/types';
 import type { Draft, Kept } from './storage/drafts';
 import type { Home } from './run/start';
 
-/** The line about an opened moment. It disappears when the run continues. */
+/** The banner about a run that was opened from a link or file. It disappears when the run continues. */
 export interface Arrival {
   line: string;
   /** The reason why the run may differ from the shared one. */
@@ -25,17 +25,17 @@ export interface Shared {
 interface Share {
   /** The current lab with its own scenario, even while the user has opened a file or a moment in it. */
   home: Home | null;
-  /** All that the address asks for is open. */
+  /** Everything that the URL asks for is open. */
   hasArrived: boolean;
-  /** The address names a guide that is not open yet. The run on screen is not the guide's, so it is hidden. */
+  /** The URL names a guide that is not open yet. The run on screen is not the guide's, so it is hidden. */
   awaitsGuide: boolean;
   arrival: Arrival | null;
-  /** The line that offers a stored run. */
+  /** The banner that offers to restore an autosaved run. */
   offer: (Draft & { kept: Kept; line: string }) | null;
   shared: Shared | null;
-  /** The system whose part is open as its own lab, at the moment at which the user left it. */
+  /** While one component of a larger system is open as its own lab: that system, as the user left it. */
   whole: { title: string; part: string; moment: Moment } | null;
-  /** Opens a part of the system as its own lab. The page of a lab hands it in. */
+  /** Opens a component of the system as its own lab. The lab page provides this function. */
   openPart?: (part: LabPart) => Promise<void>;
   /** Simulated time up to which a long run is being replayed. */
   replayingUs: number | null;

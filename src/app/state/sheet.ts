@@ -1,11 +1,11 @@
-/** Bringing parts of the page to the front, whatever its width: tools on a wide screen, sheets on a narrow one. */
+/** Opens panels in a way that suits the screen: beside the diagram on a wide one, as a bottom sheet on a narrow one. */
 import { create } from 'zustand';
 import { openTool, usePrefs } from './storage/prefs';
 import type { ToolId } from './tools';
 
 export type SheetId = ToolId | 'labs' | 'charts';
 
-/** The sheet that is open below the picture of a narrow screen; `labs` is a menu on a wide one. */
+/** The sheet that is open below the diagram on a narrow screen; `labs` is a menu on a wide one. */
 export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }));
 
 /** From this width on, everything has its own place beside the canvas. */
@@ -14,7 +14,7 @@ export const WIDE = '(min-width: 900px)';
 /** In a window of this size the whole page fits, and nothing scrolls. */
 export const ROOMY = `${WIDE} and (min-height: 700px)`;
 
-/** On these screens the action bar lies under the thumb, and not at the thing. */
+/** On small or touch screens the action bar has a fixed place within reach, and does not follow the selection. */
 export const THUMB = '(max-width: 599px), (pointer: coarse)';
 
 /** Shows a tool, all charts, or the list of labs. */

@@ -1,9 +1,9 @@
-/** Whether the page is a stage. */
+/** State of presentation mode (the stage): whether it is on, and whether the presenter has blanked the screen. */
 import { create } from 'zustand';
 
 export const useOnStage = create(() => ({ isOn: false, isBlank: false }));
 
-/** Opens the stage. Where the browser refuses the whole screen, the stage fills the window. */
+/** Enters presentation mode. Where the browser denies full screen, it fills the window. */
 export function enterStage(): void {
   useOnStage.setState({ isOn: true });
   if (document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => undefined);

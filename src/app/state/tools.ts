@@ -1,4 +1,4 @@
-/** The tools at the right of the picture, and those that stored preferences had open. */
+/** The tool panels beside the diagram, and how to read the open ones from stored preferences of any version. */
 
 /** The last four are reached through *More*. */
 export const TOOLS = ['story', 'controls', 'more', 'inspect', 'code', 'log', 'interview'] as const;
@@ -20,7 +20,7 @@ function toolsIn(list: unknown): ToolId[] {
   return [...new Set(found)];
 }
 
-/** Earlier pages had a panel with tabs. Whoever left it open finds its tab open as a tool. */
+/** Reads the open and pinned tools. Older versions stored one panel with tabs, whose open tab becomes an open tool. */
 export function toolsFrom(stored: Partial<Record<string, unknown>>): { tools: ToolId[]; pinned: ToolId[] } {
   if (Array.isArray(stored.tools)) {
     const tools = toolsIn(stored.tools);
@@ -37,7 +37,7 @@ function hadPanel({ showPanel, tab }: Partial<Record<string, unknown>>): boolean
   return showPanel !== false && (showPanel === true || tab !== undefined);
 }
 
-/** Whoever left the former panel *Charts* open, or had the charts alone, finds *More charts* open. */
+/** Reads whether *More charts* is open. Older versions stored a *Charts* tool, or a flag for showing only charts. */
 export function moreChartsFrom(stored: Partial<Record<string, unknown>>): boolean {
   if (typeof stored.moreCharts === 'boolean') return stored.moreCharts;
   return Array.isArray(stored.tools)

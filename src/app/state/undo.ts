@@ -1,4 +1,7 @@
-/** Undo and redo. The steps of a drawing outlast its runs, and those of the last one a reload. */
+/**
+ * Undo and redo in the system builder. The history of each system survives running it, and that of the system edited
+ * last also survives a reload. Undo for inputs to a run is in `run/history.ts`.
+ */
 import { useState } from 'react';
 import { checkScenario } from '../../scenario/schema';
 import { emptyScenario, type Scenario } from '../../scenario/types';
@@ -12,12 +15,12 @@ interface Steps {
 
 const NAME = 'faultline.builder.steps';
 const FORM: Form = { subject: 'steps', version: 1, migrations: {} };
-/** Characters that are stored of the past, and of the future: the storage is for the systems themselves. */
+/** About this many characters are stored for undo, and for redo, to leave space for the systems themselves. */
 const STORED = 150_000;
 
 const ofThisPage = new Map<string, Steps>();
 
-/** The same text for the same drawing, whatever its title and the order of its fields. */
+/** A canonical text for comparing scenarios. It ignores the title and the order of fields. */
 function textOf(scenario: Scenario): string {
   return JSON.stringify({ ...scenario, title: '' }, (_name, value: unknown) =>
     value === fieldsOf(value) ? Object.entries(fieldsOf(value)).sort(([a], [b]) => (a < b ? -1 : 1)) : value,
@@ -44,14 +47,14 @@ function nearest(steps: readonly Scenario[]): Scenario[] {
   return steps.filter((step) => length < STORED && (length += JSON.stringify(step).length) > 0);
 }
 
-/** A change from outside, such as a card that was moved during a run, is a step too. */
+/** Records a change made outside the builder, such as a card that was moved during a run, as an undo step. */
 function caughtUp(steps: Steps | undefined, present: Scenario): Steps {
   if (!steps) return { past: [], present, future: [] };
   if (textOf(steps.present) === textOf(present)) return { ...steps, present };
   return { past: [steps.present, ...steps.past], present, future: [] };
 }
 
-/** A change from another page is a step too, also when the builder has made none yet. */
+/** Records a change made on another page as an undo step, even if the builder has no history yet. */
 export function noteStep(id: string, before: Scenario, after: Scenario): void {
   ofThisPage.set(id, caughtUp(caughtUp(ofThisPage.get(id) ?? storedSteps(id), before), after));
 }
@@ -62,7 +65,7 @@ export interface History {
   redo: (() => void) | undefined;
 }
 
-/** Past and future begin with their nearest step. Undo leaves the title as it is. */
+/** The undo history of a system. `past` and `future` begin with their nearest step. Undo does not change the title. */
 export function useHistory(id: string, scenario: Scenario, onChange: (next: Scenario) => void): History {
   const [known, setKnown] = useState(() => caughtUp(ofThisPage.get(id) ?? storedSteps(id), scenario));
   const { past, future } = known.present === scenario ? known : caughtUp(known, scenario);

@@ -1,4 +1,4 @@
-/** Which views are open, at first and after a choice of the user. Pure. */
+/** Decides which views of a lab are open: in its default layout (`Opening`), and after the user's choice. Pure. */
 import type { Opening } from '../../scenario/types';
 
 export const TOPOLOGY = 'topology';
@@ -6,22 +6,22 @@ export const TOPOLOGY = 'topology';
 /** The views that compare runs. Every lab has them as soon as the user needs them. */
 export const COMPARING: readonly string[] = ['twin', 'comparison', 'sweep'];
 
-/** The views of a first picture, from left to right. */
+/** The views of the default layout, from left to right. */
 export function firstViews({ view, beside = TOPOLOGY }: Opening): string[] {
   if (!view) return [TOPOLOGY];
   if (view.share === 1) return [view.id];
   return view.isLeft ? [view.id, beside] : [beside, view.id];
 }
 
-/** The views that show something that the first picture lacks. */
+/** The views that show something that the default layout lacks. */
 export function otherViews(all: readonly string[], opening: Opening): string[] {
   const first = firstViews(opening);
   return all.filter((id) => !first.includes(id) || (id === TOPOLOGY && opening.cards !== undefined));
 }
 
 /**
- * The chosen views that a lab has. Links, guides and preferences can name a view that a widget has replaced.
- * Alone or beside the topology, it leads to the first picture, which has that widget.
+ * The chosen views that a lab has. Links, guides and preferences can name a view that a widget has replaced. Alone or
+ * beside the topology, such a view leads to the default layout, which has that widget.
  */
 export function knownViews(chosen: readonly string[], all: readonly string[]): string[] {
   const known = chosen.filter((id) => all.includes(id));
@@ -29,8 +29,8 @@ export function knownViews(chosen: readonly string[], all: readonly string[]): s
 }
 
 /**
- * The chosen views after a click on the name of one. An empty list is the first picture.
- * @param isRoomy two views fit side by side
+ * The chosen views after a click on the name of one. An empty list means the default layout.
+ * @param fitsTwo two views fit side by side
  */
 export function toggled(chosen: readonly string[], id: string, opening: Opening, isRoomy: boolean): string[] {
   const { view, beside } = opening;

@@ -1,6 +1,4 @@
-/**
- * A host for tests. Its clock advances by a fixed time at every read, and it reads messages when the test says so.
- */
+/** A test harness around `Host`, with a fake clock and a manual scheduler. */
 import type {
   Answer,
   Frame,
@@ -57,12 +55,12 @@ export class Rig {
     return frame;
   }
 
-  /** The host has asked to be called again. */
+  /** The host has scheduled a callback that has not run yet. */
   get busy(): boolean {
     return this.waiting.length > 0;
   }
 
-  /** Calls the host again once. */
+  /** Runs the host's next scheduled callback. */
   goOn(): void {
     this.waiting.shift()?.();
   }
@@ -78,7 +76,7 @@ export class Rig {
     this.host.receive({ type: 'tick', run, elapsedMs, speed });
   }
 
-  /** The answer to a request, good or bad. The host is called until the answer arrives. */
+  /** Sends a request, and runs the host until it responds, with a result or an error. */
   async reply(message: object, run = 1): Promise<AnswerMessage> {
     const request = ++this.requests;
     this.host.receive({ ...message, run, request } as Parameters<Host['receive']>[0]);
@@ -90,7 +88,7 @@ export class Rig {
     }
   }
 
-  /** The answer to a request. Throws when the request was refused. */
+  /** Sends a request and returns its result. Throws when the request is rejected. */
   async ask<T extends RequestType>(type: T, ask: Requests[T]['ask'], run = 1): Promise<Answer<T>> {
     const answer = await this.reply({ type, ...ask }, run);
     if (!answer.ok) throw new Error(answer.problem);
@@ -101,12 +99,12 @@ export class Rig {
     return this.ask('job', { kind, plan, job } as JobAsk) as Promise<Jobs[K]['result']>;
   }
 
-  /** How often the host has said that it is still at work. */
+  /** The number of `busy` heartbeats that the host has sent. */
   get signs(): number {
     return this.posted.filter(({ type }) => type === 'busy').length;
   }
 
-  /** The answer to a request, without calling the host again. Resolved promises are awaited. */
+  /** The response to a request, if it arrives after a few microtasks. No scheduled callback is run. */
   async answerTo(request: number): Promise<AnswerMessage | undefined> {
     for (let i = 0; i < 8; i++) await Promise.resolve();
     return this.posted.find((one): one is AnswerMessage => one.type === 'answer' && one.request === request);

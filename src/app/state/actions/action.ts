@@ -1,4 +1,4 @@
-/** What a menu, a button or the palette offers. */
+/** The types of the actions that menus, buttons and the command palette offer. */
 import type { Act } from '../../../protocol/messages';
 import { controller } from '../run/controller';
 

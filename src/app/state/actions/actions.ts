@@ -1,4 +1,6 @@
-/** All actions on a run. Menus, buttons, the command palette and keys use them. */
+/**
+ * The user's actions on nodes, links and messages, mostly fault injection. Menus, buttons, palette and keys share them.
+ */
 import { labEntries } from '../../../labs/index';
 import type { Act, NodeDetails, SummaryView } from '../../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
@@ -81,7 +83,7 @@ export function nodeActions(summary: SummaryView, details: NodeDetails | null): 
   return parts.length > 0 ? [...groups, { title: 'As its own lab', actions: parts }] : groups;
 }
 
-/** The faults of the whole zone in which a node stands. */
+/** The faults of the whole zone that a node is in. */
 function zoneActions(id: string): ActionGroup[] {
   const nodes = useLab.getState().opened?.nodes ?? [];
   const zone = nodes.find((node) => node.id === id)?.zone;
@@ -99,7 +101,7 @@ function zoneActions(id: string): ActionGroup[] {
   return [{ title: 'Zone', actions }];
 }
 
-/** The labs that show a node of a whole system by itself. */
+/** Actions that open a component of a larger system in the lab about that component. */
 function partActions(id: string): Action[] {
   const { lab, opened } = useLab.getState();
   const group = opened?.nodes.find((node) => node.id === id)?.group;
@@ -185,7 +187,7 @@ export function messageActions(from: string, to: string, number: number): Action
   return [{ title: `Message from ${from} to ${to}`, actions }];
 }
 
-/** Ends every open fault. */
+/** Ends every active fault. */
 export function healEverything(): Action {
   return {
     id: 'heal',

@@ -1,4 +1,4 @@
-/** The table of all keys with their commands and conditions. The help shows it, and the page follows it. Pure. */
+/** The table of keyboard shortcuts, from which both the help dialog and the key handler work. Pure. */
 
 /** The keys in one line of the help. */
 export interface KeyRow {

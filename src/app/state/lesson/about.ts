@@ -1,3 +1,4 @@
+/** Hooks that tell the diagram which nodes the current lesson step concerns. */
 import { lessonStepsOf } from '../../../scenario/lesson';
 import { NONE, useLab } from '../run/store';
 import { troubleOf } from './line';
@@ -12,20 +13,21 @@ export function useLessonStepAbout(): readonly string[] {
 }
 
 /**
- * The trouble of the lesson step on screen in a few words, once it has hit one of these nodes and nothing else; or empty.
- * @param apart members that the card draws apart. A tag on its edge could stand at the wrong one, so all must be hit.
+ * The label of the current step's fault, once it has hit these nodes and no others; otherwise empty.
+ * @param apart members that the card draws separately. A tag on its edge could be next to the wrong one, so all of them
+ * must be hit
  */
 export function useLessonStepTrouble(ids: readonly string[], apart: readonly string[]): string {
   return useLab((state) => {
     const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
     if (!lesson || !staged || state.position.us < staged.now.atUs) return '';
-    // A trouble that acts later than its input is drawn where it acts.
+    // A fault that takes effect later than its input is marked where it takes effect.
     if (lesson.chart?.acts && staged.index < 2) return '';
     const { inputs } = staged.now;
     const hit = inputs.map(({ target }) => target.split('.')[0] ?? '');
     const isHit = hit.length > 0 && hit.every((id) => ids.includes(id));
     if (hit.every((id) => apart.includes(id)) && apart.some((id) => !hit.includes(id))) return '';
-    // A knob of the clients changes what all of them do, and hits none.
+    // A knob of the clients changes the whole workload, and is not a fault of any one node.
     if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.summaries[id]?.signals))
       return '';
     const isOver = inputs.every(({ untilUs }) => untilUs !== null && untilUs <= state.position.us);

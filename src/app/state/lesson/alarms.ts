@@ -1,4 +1,4 @@
-/** The broken invariants that the top bar tells, and their words. */
+/** Chooses the invariant violations that the top bar shows. */
 import { lessonStepsOf, type Lesson } from '../../../scenario/lesson';
 
 interface Standing {
@@ -7,7 +7,8 @@ interface Standing {
 }
 
 /**
- * The main one comes first: by the lab's order, and else the newest.
+ * The violated invariants, the main one first: in the lesson's order, and otherwise the newest first. During a lesson
+ * step, only the one that the step is about.
  * @param step index of the step that is playing or has just paused; null for none
  */
 export function alarmsOf<T extends Standing>(

@@ -1,4 +1,8 @@
-/** The line of a lesson step at a moment. Its numbers are those of both runs then, and it tells no outcome before its time. */
+/**
+ * Writes the narration of a lesson step at a given time. It quotes the numbers of the step's run and its comparison run
+ * at that time, and reveals no outcome early. In the lesson data, `cure` is the fix, `price` its trade-off, and
+ * `trouble` the fault. A lesson without `impact` is about a protocol.
+ */
 import type { StagedLessonStep, Narration, NarrationPart, Track } from '../../../protocol/messages';
 import {
   lessonStepsOf,
@@ -11,7 +15,7 @@ import {
 import { counted } from '../../../scenario/wording';
 import { formatSince } from '../../../ui/format';
 
-/** The names of the two runs of a lesson step, as they stand behind a number. */
+/** The labels of a step's two runs, worded to follow a number. */
 export function namesOf(lesson: Lesson, lessonStep: LessonStep): { before: string; now: string } {
   const own = 'impact' in lesson ? lesson.cure.words : undefined;
   const cure = ('impact' in lesson && lesson.cure.setting) || 'the cure';
@@ -29,7 +33,7 @@ const NAMES: Partial<Record<LessonStep['claim'], readonly [before: string, now: 
   isUnsafe: ['with the rule', 'without it'],
 };
 
-/** The trouble of a lesson step in a few words. A lesson step that repeats the first trouble has its words. */
+/** The fault of a step in a few words. A step that repeats the first step's fault reuses its label. */
 export function troubleOf(lesson: Lesson, { index, trouble }: StagedLessonStep): string {
   const all = lessonStepsOf(lesson);
   const [first, lessonStep] = [all[0], all[index]];
@@ -38,13 +42,13 @@ export function troubleOf(lesson: Lesson, { index, trouble }: StagedLessonStep):
   return lessonStep.words?.trouble ?? words?.trouble ?? (trouble || button);
 }
 
-/** A number of a run at a time of the run on screen; NaN when it has none then. */
+/** The value of a recorded series of one run at a simulated time; NaN when it has none then. */
 export function numberAt({ now, everyUs }: StagedLessonStep, track: Track, name: string, us: number): number {
   const values = track.numbers[name] ?? [];
   return values[Math.min(values.length - 1, Math.floor((us - now.atUs) / everyUs))] ?? NaN;
 }
 
-/** A number as the line and the chart write it. */
+/** Formats a number for the narration and the chart. */
 export function written(value: number): string {
   if (Number.isNaN(value)) return '–';
   return Math.abs(value) < 10
@@ -52,7 +56,7 @@ export function written(value: number): string {
     : counted(Math.round(value), '', '').trim();
 }
 
-/** The line at a time; null where the run's own line says more. */
+/** The narration at a time; null where the run's general narration says more. */
 export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us: number): Narration | null {
   const lessonStep = lessonStepsOf(lesson)[staged.index];
   if (!lessonStep) return null;
@@ -70,7 +74,7 @@ export function lessonStepSentence(lesson: Lesson, staged: StagedLessonStep, us:
   };
 }
 
-/** What is said after the figures, when they bear out the claim and when they do not. */
+/** The sentence after the numbers, for when they support the step's claim and for when they do not. */
 const VERDICTS: Readonly<Record<LessonStep['claim'], readonly [held: string, failed: string]>> = {
   harms: ['', 'At this moment it does little harm.'],
   cures: ['', 'At this moment the cure does not help much.'],
@@ -132,13 +136,13 @@ export function stepTitles(lesson: Lesson): readonly string[] {
   return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
 }
 
-/** The words of the second button. */
+/** The label of the button that applies the fix. */
 export function cureTitle({ button, setting, rival }: Extract<Lesson, { impact: unknown }>['cure']): string {
   if (rival) return button;
   return setting === undefined ? `Same moment: ${small(button)}` : `Same moment, with ${setting}`;
 }
 
-/** A figure of both runs, the old number first. */
+/** A template that compares a number in both runs, with the comparison run first. */
 function compared(lesson: Lesson, lessonStep: LessonStep, name: string, was: Figure, is: Figure): string {
   const { before, now } = namesOf(lesson, lessonStep);
   if (was.says !== is.says) return `{#${name}.before ${was.says}}, {#${name} ${is.says}}.`;
@@ -156,6 +160,10 @@ function small(text: string): string {
   return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
+/**
+ * Fills in a template. `{#name unit}` is a number of the step's run, `{#name.before unit}` one of its comparison run,
+ * and any other `{name}` links to a node. A unit can be `singular|plural`.
+ */
 function filled(
   sentence: string,
   lesson: Lesson,

@@ -1,8 +1,9 @@
+/** Chooses the diagram layout for a lesson. */
 import { lessonStepsOf } from '../../../scenario/lesson';
 import type { Opening } from '../../../scenario/types';
 import { useLessonStepPlace } from './store';
 
-/** The picture that the lesson steps have in place of the lab's. That of a lesson step stays after an act of the user. */
+/** The layout that the lesson uses in place of the lab's. A step's layout stays after an action of the user. */
 export function useLessonStepOpening(): Opening | undefined {
   const { lesson, isOffered, isHealthy, staged, next, seen } = useLessonStepPlace();
   if (!lesson || !isOffered) return undefined;

@@ -1,4 +1,7 @@
-/** The lesson steps of the open lab. Which one is on screen follows from the run, so undo and redo need no help. */
+/**
+ * State of the open lab's lesson: three steps, each a prepared run, such as a fault, its fix and the trade-off. The
+ * step on screen is derived from the run, so undo and redo need no special handling.
+ */
 import { create } from 'zustand';
 import { labEntries } from '../../../labs/index';
 import type { RunSpec, StagedLessonStep, Narration } from '../../../protocol/messages';
@@ -10,16 +13,16 @@ import { useLab, type LabState } from '../run/store';
 import { lessonStepSentence } from './line';
 
 interface LessonState {
-  /** The lab with its own scenario, and its lesson steps. */
+  /** The lab as it ships, and its lesson. */
   lab: Lab | null;
   lesson: Lesson | null;
-  /** The main button plays the lesson steps: the visitor has come by the bare address, or has asked for a lesson step. */
+  /** The main button plays the lesson: the user has opened the lab's plain URL, or has asked for a step. */
   isOffered: boolean;
-  /** The lesson step that was played last. The others have the same press. */
+  /** The step that was played last. All steps share its seed and start time (`press`). */
   last: StagedLessonStep | null;
   /** Indices of the lesson steps that have been played. */
   seen: readonly number[];
-  /** A lesson step is being made ready. */
+  /** The worker is preparing a step. */
   isBusy: boolean;
 }
 
@@ -34,7 +37,7 @@ const NO_LESSON: LessonState = {
 
 export const useLesson = create<LessonState>(() => NO_LESSON);
 
-// Selectors of the lab's store read the lesson steps too. A paused run sends no frame that would make them look again.
+// Selectors of `useLab` read the lesson too. A paused run sends no frame that would make them run again.
 useLesson.subscribe(() => {
   useLab.setState({});
 });
@@ -43,19 +46,19 @@ export function enterLesson(lab: Lab, lesson: Lesson | null, isBare: boolean): v
   useLesson.setState({ ...NO_LESSON, lab, lesson, isOffered: isBare && lesson !== null });
 }
 
-/** The lesson steps of the lab on screen; null while it has another scenario than its own. */
+/** The lesson of the lab on screen; null while a file or link has replaced its scenario. */
 export function lessonFor({ lab }: Pick<LabState, 'lab'>): Lesson | null {
   const state = useLesson.getState();
   return lab === state.lab ? state.lesson : null;
 }
 
-/** The knobs with which the lab begins anew. */
+/** The knobs with which the lab restarts. */
 export function openingKnobs(): RunSpec['knobs'] {
   const { lesson, isOffered } = useLesson.getState();
   return (isOffered && lesson?.opening) || {};
 }
 
-/** The lesson step for which a run was opened: see `runOf`. */
+/** The lesson step for which a run was opened, by `runIdentity`. */
 const played = new WeakMap<object, StagedLessonStep>();
 
 export function noteLessonStep(spec: RunSpec, staged: StagedLessonStep): void {
@@ -81,26 +84,28 @@ export function isRunOf({ now, press }: StagedLessonStep, { spec, log }: LabStat
   );
 }
 
-/** The lesson step on screen; null before the first press, and after any other act. */
+/** The lesson step on screen; null before the first one is played, and after any other action. */
 export function lessonStepOn(state: LabState): StagedLessonStep | null {
   const staged = state.spec && played.get(runOf(state.spec));
   return staged && lessonFor(state) && isRunOf(staged, state) ? staged : null;
 }
 
-/** The lesson step that was played last, as a moment stores it: from 1, or 0 for none. Null where the lesson steps are not offered. */
+/**
+ * The step that was played last, as links and drafts store it: from 1, or 0 for none. Null when no lesson is offered.
+ */
 export function lessonStepNumber(): number | null {
   const state = useLab.getState();
   if (!useLesson.getState().isOffered || !lessonFor(state)) return null;
   return isHealthy(state) ? 0 : ((lessonStepOn(state) ?? useLesson.getState().last)?.index ?? -1) + 1;
 }
 
-/** The time of the press of that beat; null when none was played. */
+/** The simulated time, in µs, at which the user started that step; null when none was played. */
 export function pressTime(): number | null {
   const staged = lessonStepNumber() ? (lessonStepOn(useLab.getState()) ?? useLesson.getState().last) : null;
   return staged && Math.round(staged.press.atSec * 1_000_000);
 }
 
-/** Tells whether the run has the opening knobs, and nothing has been done to it. */
+/** Tells whether the run is the lesson's baseline: it has the initial knobs and no inputs. */
 export function isHealthy(state: LabState): boolean {
   const { spec, log, trial } = state;
   const lesson = lessonFor(state);
@@ -108,13 +113,13 @@ export function isHealthy(state: LabState): boolean {
   return sameKnobs(spec.knobs, lesson.opening ?? {}) && currentBranch(log).inputs.length === 0;
 }
 
-/** The line of the lesson step on screen; null where the run's own line speaks. */
+/** The narration of the lesson step on screen; null where the run's general narration applies. */
 export function lessonStepNarration(state: LabState): Narration | null {
   const [lesson, staged] = [lessonFor(state), lessonStepOn(state)];
   return lesson && staged && lessonStepSentence(lesson, staged, state.position.us);
 }
 
-/** Where the visitor stands in the lesson steps. */
+/** The user's progress in the lesson. */
 export function useLessonStepPlace() {
   const { isOffered, last, seen, isBusy } = useLesson();
   const lesson = useLab((state) => (state.trial ? null : lessonFor(state)));
@@ -123,7 +128,10 @@ export function useLessonStepPlace() {
   return { lesson, staged, isHealthy: baseline, next, seen, isBusy, isOffered: isOffered && lesson !== null };
 }
 
-/** What the line says before anything is done. The lab's own invitation is true of its released knobs only. */
+/**
+ * The introduction that is shown before the first action: what the system `is`, and what to `try`. The lab's own text
+ * is true only for its default knobs.
+ */
 export function invitationOf(state: LabState): Invitation | undefined {
   const { lesson, isOffered } = useLesson.getState();
   const own = state.lab?.invitation;

@@ -6,7 +6,7 @@
  */
 export type Cause = 'away' | 'newer' | 'missing';
 
-/** The words after the name of a part. */
+/** The rest of the error message, after the name of what failed to load. */
 const WORDS: Readonly<Record<Cause, string>> = {
   away: 'could not be loaded: the server does not answer.',
   newer: 'could not be loaded: there is a new version of Faultline. Reload the page; your run is kept.',
@@ -24,7 +24,7 @@ export function sayMissing(what: string, cause: Cause): string {
  */
 const LIST = './service-worker.js';
 
-/** Asks the server for its version. */
+/** Diagnoses a loading failure by checking whether the server responds, and still lists this page's entry script. */
 export async function findCause(): Promise<Cause> {
   const entry =
     document.querySelector<HTMLScriptElement>('script[type=module]')?.src.replace(/^.*\//, '') ?? '';

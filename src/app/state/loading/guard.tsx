@@ -1,3 +1,4 @@
+/** The error boundary around each part of the page. */
 import type { ReactNode } from 'react';
 import { Boundary } from '../../../ui/boundary';
 import { Trouble } from './trouble';

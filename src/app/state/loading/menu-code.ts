@@ -1,3 +1,4 @@
+/** Loads the menu component on demand, and holds it in a store that all menu buttons share. */
 import type { ComponentType } from 'react';
 import { create } from 'zustand';
 import type { MenuProps } from '../../../ui/menu';

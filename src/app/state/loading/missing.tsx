@@ -1,3 +1,4 @@
+/** The error message for code that could not be loaded. */
 import { useEffect, useState } from 'react';
 import { findCause, sayMissing, type Cause } from './cause';
 import { Trouble } from './trouble';
@@ -22,7 +23,7 @@ export function Missing({ what, error, again }: MissingProps) {
       ended = true;
     };
   }, [error]);
-  // The simulator knows more about its own failure, unless the server is the cause.
+  // The worker client's own message is more specific, unless the server is the cause.
   const isOwn = cause === 'missing' && error instanceof Error && error.name === 'RequestProblem';
   return (
     <Trouble

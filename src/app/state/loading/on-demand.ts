@@ -1,9 +1,9 @@
-/** Actions whose code is loaded on demand. */
+/** Runs user actions whose code is loaded on demand, and reports loading failures in a notice. */
 import { notify, type Notice } from '../run/store';
 import { findCause, sayMissing } from './cause';
 import { loadAgain, reloadFromServer } from './reload';
 
-/** The button of a notice about code that only a new page can load. */
+/** The button of a notice about code that can be loaded only after a page reload. */
 export const RELOAD: Notice['action'] = {
   title: 'Reload the page',
   run: () => {
@@ -14,8 +14,8 @@ export const RELOAD: Notice['action'] = {
 };
 
 /**
- * Loads the code of an action. When this fails, a notice offers another try.
- * @param what the code, as the subject of a sentence
+ * Loads the code of an action. When this fails, a notice offers to retry.
+ * @param what the name of the code, as the subject of a sentence
  * @param again repeats the whole action
  * @returns null when loading failed
  */

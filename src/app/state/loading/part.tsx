@@ -1,4 +1,4 @@
-/** Parts of the page whose code is loaded when they are first shown. */
+/** Lazily loaded components, like `React.lazy` but with an error message, retry and preloading. */
 import { useEffect, type ComponentType, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { Guard } from './guard';
@@ -12,7 +12,7 @@ export type Part<P> = ComponentType<P> & { preload: () => Promise<void> };
 interface Options {
   /** The content during loading. */
   waiting?: ReactNode;
-  /** The container of the sentence about a missing part, for a part that brings its own container, such as a dialog. */
+  /** Wraps the error message, for a component that brings its own container, such as a dialog. */
   frame?: (content: ReactNode) => ReactNode;
 }
 

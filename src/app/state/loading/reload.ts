@@ -1,4 +1,4 @@
-/** Reloads the page, and keeps what is on screen. */
+/** Reloads the page after a loading failure or an update, with a hook for saving the run first. */
 import { findCause } from './cause';
 
 let prepare: (() => Promise<void>) | null = null;
@@ -27,7 +27,7 @@ export async function reloadPage(): Promise<void> {
 export async function reloadFromServer(): Promise<boolean> {
   if ((await findCause()) === 'away') return false;
   if ('serviceWorker' in navigator) {
-    // A frame without storage may not even ask.
+    // In an iframe without storage access, even this call is rejected.
     const registration = await navigator.serviceWorker.getRegistration().catch(() => undefined);
     await registration?.unregister();
   }

@@ -1,13 +1,14 @@
+/** The error message that replaces a part of the page which failed to load or render. */
 import { Button } from '../../../ui/button';
 import styles from './loading.module.css';
 import { reloadFromServer, reloadPage } from './reload';
 
-/** Without a server, the files of the service worker are the only chance. */
+/** Prefers the server. If it is unreachable, the service worker's cache is the only source. */
 async function reload(): Promise<void> {
   if (!(await reloadFromServer())) await reloadPage();
 }
 
-/** Replaces a part of the page with one sentence and the possible next steps. */
+/** Shows one sentence, and a button to retry or to reload the page. */
 export function Trouble({
   says,
   again,

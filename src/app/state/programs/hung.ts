@@ -1,4 +1,4 @@
-/** Code that the watchdog has stopped. It runs again only when the user asks for it, also after a reload. */
+/** Remembers user code that the watchdog has stopped, even across reloads. It runs again only when the user asks. */
 import { isAlarm, KEPT_BUSY } from '../../../nodes/own-code/guest/watchdog';
 import { labRevision } from '../../../scenario/revision';
 import type { Scenario } from '../../../scenario/types';
@@ -12,7 +12,7 @@ export function alarmOf(scenario: Scenario): string | null {
   return kept === null || isAlarm(kept) ? kept : KEPT_BUSY;
 }
 
-/** @returns false for a problem that is no alarm of the watchdog */
+/** Records a problem if it is an alarm of the watchdog. @returns whether it is one */
 export function noteHung(scenario: Scenario, problem: string): boolean {
   if (isAlarm(problem)) keepText(nameOf(scenario), problem);
   return isAlarm(problem);

@@ -1,12 +1,13 @@
-/** The way to what the page needs only for a scenario with programs. It is loaded before such a run opens. */
+/** Lazily loads what the page needs only for scenarios with user code (`programs`), before such a run opens. */
 import type * as Parts from './parts';
 
+/** The exports of `parts.ts`; empty until they are loaded. */
 export const forPrograms: Partial<typeof Parts> = {};
 
 let loading: Promise<typeof Parts> | null = null;
 const others: (() => Promise<unknown>)[] = [];
 
-/** Loads a module of a higher floor along with these parts. @returns its exports, which are missing until then */
+/** Registers a module of a higher layer to be loaded too. @returns an object that gets its exports once loaded */
 export function alsoForPrograms<T extends object>(load: () => Promise<T>): Partial<T> {
   const loaded: Partial<T> = {};
   others.push(async () => Object.assign(loaded, await load()));
@@ -14,7 +15,7 @@ export function alsoForPrograms<T extends object>(load: () => Promise<T>): Parti
   return loaded;
 }
 
-/** Callers go on in the order of their calls. After a failure it can be called again. */
+/** Callers share one promise, so they resume in the order of their calls. After a failure it can be called again. */
 export function loadForPrograms(): Promise<typeof Parts> {
   return (loading ??= Promise.all([import('./parts'), ...others.map((load) => load())]).then(
     ([parts]) => Object.assign(forPrograms, parts),

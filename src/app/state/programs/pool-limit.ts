@@ -1,6 +1,7 @@
+/** Limits the size of a worker pool for scenarios with user code. */
 import type { Scenario } from '../../../scenario/types';
 
-/** A browser has room for about 100 memories of WebAssembly, and a worker keeps one for each node with a program. */
+/** A browser allows about 100 WebAssembly memories, and each worker needs one for each node that runs user code. */
 const MOST_GUESTS = 56;
 
 export function fittingWorkers(scenario?: Scenario): number {

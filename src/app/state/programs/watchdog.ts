@@ -1,15 +1,18 @@
-/** The page's half of the watchdog: it listens to the signs of life that a worker gives between events of own code. */
+/**
+ * The page's half of the watchdog for user code. It raises an alarm when the worker's heartbeats stop, or when user
+ * code keeps the worker busy for too long. The other half is `worker/heartbeats.ts`.
+ */
 import { KEPT_BUSY, RAN_LONG, RUN_MS, WATCHDOG_MS } from '../../../nodes/own-code/guest/watchdog';
 
 const HELD_MS = 1_000;
 
 export class Watchdog {
-  /** Own code keeps the worker from its messages. */
+  /** User code is running, so the worker cannot read its messages. */
   isRunning = false;
   private sinceMs = 0;
   private heardAtMs = 0;
 
-  /** It has done so for a while. Many slow events can do so for long before there is an alarm. */
+  /** The worker has been blocked for a while. Many slow events can block it for long before there is an alarm. */
   get isHeld(): boolean {
     return this.isRunning && performance.now() - this.sinceMs > HELD_MS;
   }

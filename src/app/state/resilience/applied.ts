@@ -1,5 +1,6 @@
+/** Lets the builder show the effect of a fix from a resilience report. */
 import { create } from 'zustand';
 import type { Scenario } from '../../../scenario/types';
 
-/** The fix that was applied last: the id of its system, the drawing that it gave, and what it gained. */
+/** The fix that was applied last: the id of its system, the resulting nodes, and a sentence about the gain. */
 export const useApplied = create<{ id?: string; nodes?: Scenario['nodes']; says?: string }>(() => ({}));

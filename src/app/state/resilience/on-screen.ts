@@ -1,4 +1,4 @@
-/** Ties a sentence to the run on screen. Another input or another run makes it untrue. */
+/** Ties a caption from a resilience report to the run on screen. Another input or another run invalidates it. */
 import { currentBranch } from '../../../run/history/log';
 import { formatInput } from '../../../scenario/words';
 import { runOf } from '../run/same-run';

@@ -1,4 +1,4 @@
-/** The run that a report or a rescue has put on screen, and what is said about it. */
+/** State of a run that was opened from a resilience report or a rescue search, and the caption that explains it. */
 import { create } from 'zustand';
 import type { RunSpec } from '../../../protocol/messages';
 import type { BreakingPlan } from '../../../run/resilience/jobs';
@@ -6,23 +6,23 @@ import type { RunFrom } from '../own-system';
 
 /** The system that a report is about. */
 export interface Subject {
-  /** It stays while the system is edited: the id of an own system, or the path of a lab or challenge. */
+  /** Stable while the system is edited: the id of a user-built system, or the path of a lab or challenge. */
   id: string;
   plan: BreakingPlan;
-  /** It is the drawing of an own system, and not the scenario of the run on screen. */
+  /** The report is about the design in the builder, and not the scenario of the run on screen. */
   isDrawing: boolean;
-  /** The page from which the run is a visit. */
+  /** The page to return to from the run. */
   visit: Pick<RunFrom, 'back' | 'challenge'>;
-  /** Null for an own system. */
+  /** Null for a user-built system. */
   lab: { id: string; path: string } | null;
 }
 
-/** A fix that is being watched. */
+/** A suggested fix whose run is on screen. */
 export interface WatchedFix {
-  /** The system without it. */
+  /** The system without the fix. */
   subject: Subject;
   apply: () => void;
-  /** The same run without it, and the time of the failure. */
+  /** The same run without the fix, for comparison in the charts, and the time of the failure. */
   ghost: { spec: RunSpec; fromUs: number; toUs: number };
 }
 

@@ -1,6 +1,7 @@
+/** Defers work across a change of labs. */
 import { useShare } from '../share';
 
-/** Does something once the run that is being left has ended. Its end removes all notices. */
+/** Calls back once the current run has been closed. Closing removes all notices, so a new one must wait for that. */
 export function afterRun(act: () => void): void {
   if (!useShare.getState().hasArrived) {
     act();

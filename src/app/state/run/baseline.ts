@@ -1,6 +1,6 @@
 /**
- * The pinned run, with which the current run is compared. It keeps its knobs. When other knobs are chosen, the
- * current run is computed again.
+ * Pins a run as the baseline with which the current run is compared. The baseline keeps its knobs. When the user
+ * changes a knob, the current run is simulated again from the start.
  */
 import type { Clip, InputLog, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../../run/history/log';
@@ -77,7 +77,7 @@ export async function swapWithBaseline(): Promise<void> {
 /**
  * Starts the run with other knobs. Without a pinned run, it starts from the beginning. With a pinned run, it repeats
  * all inputs up to the current time.
- * @param turned the changed knobs; by default all. Earlier inputs that change them are left out
+ * @param changed the changed knobs; by default all. Earlier inputs that change them are left out
  */
 export async function startWith(knobs: RunSpec['knobs'], turned?: readonly string[]): Promise<void> {
   const state = useLab.getState();
@@ -134,8 +134,8 @@ export async function goToDivergence(us: number | undefined): Promise<void> {
 }
 
 /**
- * Keeps the pinned run at the time of the current run.
- * @returns a function that ends this
+ * Keeps the pinned run and its comparison up to date as the current run, its inputs or the worker change.
+ * @returns a function that unsubscribes
  */
 export function followBaseline(): () => void {
   return useLab.subscribe((state, before) => {

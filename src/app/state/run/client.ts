@@ -1,6 +1,6 @@
 /**
- * The connection of the page to its worker: it sends requests and ticks, receives answers and frames, and detects a
- * worker that hangs or loads slowly.
+ * The page's RPC client for a worker: it sends requests and ticks, receives responses and frames, and detects a worker
+ * that hangs or loads slowly.
  */
 import type {
   Answer,
@@ -15,7 +15,7 @@ import type {
 import { loadForPrograms } from '../programs/load';
 import type { Watchdog } from '../programs/watchdog';
 
-/** A request that the worker has refused. The message is a sentence for the user. */
+/** A request that the worker has rejected. The message is a sentence for the user. */
 export class RequestProblem extends Error {
   override readonly name = 'RequestProblem';
   /** The run itself is broken and cannot continue. */
@@ -32,7 +32,7 @@ export class RequestProblem extends Error {
   }
 }
 
-/** A request that no worker will answer. The message says why; the owner of the worker has been told already. */
+/** The worker has failed or was closed. Its owner knows already, so this error need not be reported. */
 export class WorkerGone extends RequestProblem {}
 
 /** Tells whether a request failed because code could not be loaded. */
@@ -48,8 +48,8 @@ export interface ClientEvents {
    */
   onBroken: (problem: string) => void;
   /**
-   * Called with `true` when loading the code takes a while, and with `false` when it has ended. Without it nobody tells
-   * the user, so the client does not wait for ever.
+   * Called with `true` when loading the code takes a while, and with `false` when it has ended. Without this callback
+   * the user sees no progress, so the client gives up after a timeout.
    */
   onLoading?: (loading: boolean) => void;
 }
@@ -60,7 +60,7 @@ interface Waiting {
   sinceMs: number;
 }
 
-/** A worker that owes an answer and sends nothing for this time counts as hanging. */
+/** A worker that has a pending request and sends nothing for this time counts as hung. */
 const HANGS_AFTER_MS = 8_000;
 const LOOK_EVERY_MS = 1_000;
 const GIVES_UP_LOADING_AFTER_MS = 30_000;
@@ -68,7 +68,7 @@ const NOT_LOADED =
   'The simulator could not be loaded. Its file is missing or blocked: allow scripts for this site, and try again.';
 export const LATE = 'The simulator has not arrived yet: check the network, or reload the page.';
 
-/** Some browsers refuse at once, where others send an error later. */
+/** Some browsers throw at once for a blocked worker, where others send an error event later. */
 function startWorker(): Worker | null {
   try {
     return new Worker(new URL('../../../worker/main.ts', import.meta.url), { type: 'module' });
@@ -120,7 +120,7 @@ export class WorkerClient {
     return this.tickSinceMs > 0;
   }
 
-  /** The number of requests so far; null while one has no answer yet. */
+  /** The number of requests so far; null while a request or tick is pending. */
   get asked(): number | null {
     return this.waiting.size > 0 || this.ticking ? null : this.requests;
   }
@@ -155,7 +155,7 @@ export class WorkerClient {
 
   private receive(message: FromWorker): void {
     this.heardAtMs = performance.now();
-    // A worker that starts a second time has lost its runs, and would refuse every request.
+    // A worker that starts a second time has lost its runs, and would reject every request.
     if (message.type === 'ready' && this.loaded) this.breakDown('The browser started the simulator twice.');
     else if (message.type === 'ready') {
       this.loaded = true;
@@ -177,7 +177,9 @@ export class WorkerClient {
     }
   }
 
-  /** The worker announces own code itself, so no way to it can forget the watchdog. Without one it may not go on. */
+  /**
+   * The worker reports user code itself, so no caller can forget the watchdog. If that cannot load, the worker ends.
+   */
   private watchGuest(isRunning: boolean): void {
     loadForPrograms().then(
       (parts) => {
@@ -234,7 +236,7 @@ export class WorkerClient {
     this.events.onBroken(problem);
   }
 
-  /** Ends the worker. Requests without an answer fail. */
+  /** Ends the worker. Pending requests fail. */
   close(problem = 'The simulator was closed.'): void {
     this.problem ??= problem;
     clearInterval(this.watch);

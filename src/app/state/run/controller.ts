@@ -1,4 +1,4 @@
-/** Controls the run on screen: it opens the run, lets time pass, and carries out the user's actions. */
+/** Controls the run on screen through the worker: opening, playback, seeking, user actions and crash recovery. */
 import type { Act, Answer, Frame, Requests, RequestType, RunId, RunSpec } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
 import type { Lab } from '../../../scenario/types';
@@ -19,13 +19,13 @@ const SPEED_MIN = 0.001;
 const SPEED_MAX = 1000;
 /** While the run continues, the store gets the playhead this often. The frame bus has every frame. */
 const STORE_EVERY_MS = 160;
-/** After this number of failures in a row, the run is given up. */
+/** The run is given up when its worker fails more often than this within a minute. */
 const BREAKS_ALLOWED = 3;
 
 export class RunController {
   readonly frames = new FrameBus();
   readonly pinnedRun = new PinnedRun();
-  /** Set while the past is only shown: an act first returns to the moment that was left. */
+  /** Set during a *Why?* replay: it returns to the position before the replay, and must precede any action. */
   comeBack: (() => Promise<void>) | null = null;
   private client: WorkerClient | null = null;
   private runs = 0;
@@ -39,11 +39,11 @@ export class RunController {
   private storedAtMs = 0;
   private breaks: number[] = [];
   private seekTo: { us: number; events?: number } | null = null;
-  /** Called when the playhead has passed a time. */
+  /** A callback for when the playhead reaches a time. */
   private alarm: { atUs: number; action: () => void } | null = null;
   /** The run that is being opened in place of the one on screen. */
   private opening: RunId | null = null;
-  /** The run is moving to another time without pacing. */
+  /** The run is fast-forwarding or jumping to another time. */
   private travelling = false;
 
   constructor() {
@@ -59,7 +59,7 @@ export class RunController {
     return this.client?.ticking === true;
   }
 
-  /** The number of requests so far; null while one has no answer yet. */
+  /** The number of requests so far; null while one is pending. */
   get asked(): number | null {
     return this.client?.asked ?? null;
   }
@@ -70,10 +70,8 @@ export class RunController {
   }
 
   /**
-   * Opens a lab: where it is told to, paused, and else running, with some seconds already in the past.
-   * @param start another place to begin at, and what it comes from
-   * @param knobs the knobs of a run without such a place
-   * @returns whether it could be opened there
+   * Opens a lab: paused at `start`, or else playing its default run with `knobs`.
+   * @returns whether it was opened at `start`
    */
   async openLab(labId: string, lab: Lab, start: RunStart | null = null, knobs = {}): Promise<boolean> {
     this.leave();
@@ -108,10 +106,7 @@ export class RunController {
     useLab.setState({ ...EMPTY_RUN, ...fresh });
   }
 
-  /**
-   * Opens a run in place of the one on screen. If the worker refuses it, the previous run stays.
-   * @returns whether it was opened
-   */
+  /** Replaces the run on screen, and returns whether that worked. If the worker rejects it, the old run stays. */
   async open({ spec, at = null, playing = true, name = null, placed }: RunStart): Promise<boolean> {
     const run = ++this.runs;
     const wasPlaying = this.playing;
@@ -162,7 +157,7 @@ export class RunController {
     }
   }
 
-  /** Opens another run in place of the one on screen. Undo returns to it, and `words` names the undone action. */
+  /** Like `open`, but undo returns to the previous run. `words` labels the undo step. */
   async openInstead(words: string, start: RunStart, place = this.place()): Promise<boolean> {
     if (!(await this.open(start))) return false;
     if (place?.trial?.beside) this.closeBeside(place.trial.beside.run);
@@ -232,7 +227,7 @@ export class RunController {
     const wasPlaying = this.playing;
     this.life.send({ type: 'pause' });
     storePosition(this.frames.latest);
-    // While the run continues, the data beside the messages are slightly older than the messages.
+    // During playback some data are throttled, so fetch a frame in which all are current.
     if (wasPlaying) this.tick(0);
   }
 
@@ -270,7 +265,7 @@ export class RunController {
     }
   }
 
-  /** Calls back once at a time, which no tick jumps over. A new alarm or another run replaces it. */
+  /** Calls back when the playhead reaches a time; no tick jumps over it. A later call or another run cancels it. */
   whenPast(atUs: number, action: () => void): void {
     this.alarm = { atUs, action };
   }
@@ -289,12 +284,12 @@ export class RunController {
     this.life.send({ type: 'sought' });
   }
 
-  /** Runs to a time without pacing. The page stays responsive. */
+  /** Fast-forwards to a time. The page stays responsive. */
   async runUntil(us: number): Promise<void> {
     await this.travel('runUntil', { us }, false);
   }
 
-  /** Sends a request that moves the run to another time. With `goesOn`, a playing run continues from there. */
+  /** Sends a request that moves the run to another time. With `resumes`, a playing run continues from there. */
   async travel<T extends RequestType>(
     type: T,
     ask: Requests[T]['ask'],
@@ -316,19 +311,19 @@ export class RunController {
     this.play();
   }
 
-  /** Gives the run an input at the current time. In the past this starts a branch, and the old future is kept. */
+  /** Adds an input at the playhead. In the past this starts a branch, and the old future is kept. */
   async act(act: Act): Promise<void> {
     if (this.comeBack) await this.comeBack();
     const from = this.frames.latest?.position;
     const answer = await this.ask('act', act);
     if (!answer) return;
     this.noteInput(act, answer);
-    // It takes effect a microsecond after the playhead. A run that stands would not show it.
+    // The input takes effect a microsecond after the playhead, so a paused run would not show it.
     if (from && this.life.value === 'paused') await this.ask('runUntil', { us: from.us + 1 });
     this.refresh();
   }
 
-  /** Takes the log with a new input, which can be undone. */
+  /** Stores the log with a new input, and records an undo step. */
   noteInput(act: Act, { log, before, forked }: Answer<'act'>): void {
     useLab.setState({ log });
     remember({ words: inputWords(act), log: before });
@@ -356,7 +351,7 @@ export class RunController {
     await this.openInstead('start over', { spec, playing: this.life.value !== 'paused' });
   }
 
-  /** Sends a request about the run on screen. A refusal is shown to the user, and the result is null. */
+  /** Sends a request about the run on screen. A rejection is shown to the user, and the result is null. */
   async ask<T extends RequestType>(
     type: T,
     ask: Requests[T]['ask'],
@@ -381,10 +376,7 @@ export class RunController {
     return this.client.request(type, run, ask).catch(reportMissing);
   }
 
-  /**
-   * Opens a run that is not shown.
-   * @returns its id, or null when it could not be opened
-   */
+  /** Opens a hidden run for comparison, and returns its id; null when it could not be opened. */
   async openBeside(spec: RunSpec): Promise<RunId | null> {
     const run = ++this.runs;
     const opened = await this.ask('open', { lab: useLab.getState().labId, spec, at: null }, run);

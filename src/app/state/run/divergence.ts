@@ -1,4 +1,4 @@
-/** The first difference between the current run and the compared run. */
+/** Describes where the current run and a comparison run first differ, and decides when to search for that again. */
 import type { Divergence, DifferingEvents } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { useLab, type LabState, type Looked } from './store';

@@ -1,4 +1,4 @@
-/** Controls an experiment: its run, the run for comparison, and the verdict. */
+/** Controls an experiment, a prepared run that checks a prediction: its run, its comparison run, and the verdict. */
 import type { InputLog, RunSpec } from '../../../protocol/messages';
 import { releasedRevision } from '../../../labs/index';
 import { createLog, currentBranch } from '../../../run/history/log';
@@ -16,8 +16,8 @@ function specFor(lab: Lab, experiment: Experiment, beside: boolean): RunSpec {
 }
 
 /**
- * The lab of an experiment. A moment may have brought an older scenario of the lab, for which the experiment was not
- * made, so the current one is used. The user's own scenario stays.
+ * The lab in which to run an experiment. A link may have brought an older scenario of the lab, for which the experiment
+ * was not made, so the current one is used. A scenario that the user has changed stays.
  */
 function labToTry(lab: Lab): Lab {
   const { home } = useShare.getState();
@@ -37,7 +37,7 @@ export async function startExperiment(experiment: Experiment): Promise<void> {
   await follow(lab, { experiment, verdict: null }, place);
 }
 
-/** Runs an experiment and shows a notice about it, because only the story shows that an experiment has begun. */
+/** Starts an experiment and shows a notice, for callers outside the story panel, which alone shows its progress. */
 export async function announced(experiment: Experiment): Promise<void> {
   await startExperiment(experiment);
   if (useLab.getState().trial?.experiment !== experiment) return;
@@ -86,8 +86,8 @@ function awaitVerdict(experiment: Experiment): void {
 }
 
 /**
- * Follows the run of an experiment.
- * @returns a function that ends this
+ * Reopens the comparison run when the worker is replaced, and discards a verdict when earlier inputs change.
+ * @returns a function that unsubscribes
  */
 export function followTrial(): () => void {
   return useLab.subscribe((state, before) => {

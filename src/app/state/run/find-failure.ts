@@ -1,4 +1,7 @@
-/** *Find a failure*: workers in the background search for an outcome, and the page goes to its time. */
+/**
+ * *Find a failure*: background workers try seeds with random faults until a given outcome occurs. The failing case is
+ * then shrunk and opened just before the outcome.
+ */
 import { create } from 'zustand';
 import type { Hit, SearchPlan } from '../../../protocol/messages';
 import { createLog } from '../../../run/history/log';
@@ -40,7 +43,7 @@ export interface Finding {
 
 export const useTrouble = create<TroubleState>(() => ({ stage: 'idle', runs: 0, most: 0, says: null }));
 
-/** The page goes to this time before the outcome, and the run is simulated up to this time after it. */
+/** The playhead is put `BEFORE_US` before the outcome, and the run is simulated until `AFTER_US` after it. */
 const BEFORE_US = 1_000_000;
 const AFTER_US = 500_000;
 

@@ -1,4 +1,7 @@
-/** A setting that is held and not yet applied. The run pauses, and the charts show what the setting would do. */
+/**
+ * Previews a setting while the user holds its control, such as a slider. The run pauses and the charts show a forecast.
+ * Releasing the control applies the value, and Escape cancels.
+ */
 import { create } from 'zustand';
 import type { Act, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { isLed, useGuide } from '../guide';
@@ -13,12 +16,12 @@ export interface Setting<S extends ParamSpec = ParamSpec> {
   turn: (value: ParamValue) => void | Promise<void>;
   /** The problem with a value; null when it is valid. */
   problem: (value: ParamValue) => string | null;
-  /** The input that `turn` gives the run. Without one, as when the run restarts, there is no forecast. */
+  /** The input that `turn` adds to the run. Without one, as when the run restarts, there is no forecast. */
   inputFor?: (value: ParamValue) => Act | null;
 }
 
 export interface Held {
-  /** The input that release gives; null when it gives none. */
+  /** The input that releasing the control would add; null for none. */
   act: Act | null;
   /** For the chart: `forecast at 120 req/s`. */
   words: string;
@@ -40,18 +43,20 @@ interface Draft {
 /** The value that a control shows in place of the run's. Only one control is held at a time. */
 export const useDraft = create<{ draft: Draft | null }>(() => ({ draft: null }));
 
-/** A shorter press of a key or a switch is a tap, for which a forecast would only flash. */
+/** A shorter press of a key or a switch is a tap, for which a forecast would only flicker. */
 export const TAP_MS = 200;
 
 let tapTimer: ReturnType<typeof setTimeout> | undefined;
 /** A hold has paused the run. */
 let resumes = false;
-/** The releases under way. Each waits for the one before, so that it is compared with the right value. */
+/**
+ * The last release that is being applied. Each waits for the one before, so that it is compared with the right value.
+ */
 let applying: Promise<void> | null = null;
 
 function heldOf({ setting: { spec, value: from, problem, inputFor }, value }: Draft): Held | null {
   const act = inputFor?.(value);
-  // A guide has no row of charts and may be asking for a prediction. A replay shows another moment than the run's.
+  // A guide hides the charts and may be asking for a prediction. A replay has moved the run to another time.
   if (!act || isLed(useGuide.getState()) || controller.comeBack) return null;
   const [before, after] = [valueText(spec, from), valueText(spec, value)];
   if (value === from || problem(value) !== null) {
@@ -136,7 +141,7 @@ export function cancelSetting(owner?: string): void {
   resume();
 }
 
-// A forecast is that of one paused run. Whatever replaces, plays or moves the run also decides whether it plays.
+// A forecast is valid for one paused run. Whatever replaces, plays or moves the run also decides whether it plays.
 useLab.subscribe(({ opened, life }, before) => {
   const hasMoved = life !== before.life && life !== 'paused';
   if (opened === before.opened && !hasMoved) return;

@@ -19,7 +19,7 @@ export class FrameBus {
 
   /**
    * Calls back with the latest frame at once, and then with every frame.
-   * @returns a function that ends this
+   * @returns a function that unsubscribes
    */
   subscribe(listener: Listener): () => void {
     this.listeners.add(listener);

@@ -1,4 +1,4 @@
-/** The history for undo and redo: the input log before each of its changes. */
+/** The undo and redo stacks of a run: the input log before each change. `log-changes.ts` applies them. */
 import { create } from 'zustand';
 import type { InputLog } from '../../../protocol/messages';
 import type { RunPlace } from './store';
@@ -27,7 +27,7 @@ const JOIN_MS = 1_200;
 export const useHistory = create<History>(() => EMPTY);
 
 /**
- * Notes a change.
+ * Pushes a change onto the undo stack.
  * @param join a name for the changed thing; quick changes with the same name are one step
  */
 export function remember(step: UndoStep, join = ''): void {
@@ -51,7 +51,7 @@ export function rememberLeaving(place: RunPlace | null): void {
   else useHistory.setState({ future: [], joins: null });
 }
 
-/** The way to a run of another lab, which must be opened first. */
+/** An undo or redo that leads to a run of another lab, and waits until the page has navigated there. */
 interface Journey {
   place: RunPlace;
   arrived: () => void;
@@ -64,8 +64,8 @@ export function setOff(next: Journey): void {
 }
 
 /**
- * Ends the way to a run of another lab, when a lab is being opened.
- * @returns the run to open in this lab, if there is one
+ * Clears the pending navigation. Called when a lab is being opened.
+ * @returns the run to restore in this lab, if there is one
  */
 export function endJourney(labId: string): Journey | null {
   const ended = journey;

@@ -1,14 +1,14 @@
-/** Has workers in the background judge a design. */
+/** Tests the user's design for a challenge over many seeds, on background workers. */
 import { useEffect, useRef, useState } from 'react';
 import { SEEDS, type Challenge, type ChallengeVerdict } from '../../../challenges/types';
 import { Jury } from '../../../challenges/verdict';
 import type { Scenario } from '../../../scenario/types';
 import { threadOf, WorkerPool } from './worker-pool';
 
-/** A worker that breaks fails its requests, and they name the reason. */
+/** It needs no error handler: the requests of a broken worker fail with the reason. */
 export const poolOfTwo = (): WorkerPool => new WorkerPool(2, () => undefined);
 
-/** @param onSeed gets the verdict so far, and returns whether it is still wanted */
+/** @param onSeed gets the verdict so far after each seed, and returns false to cancel */
 export async function judgeIn(
   { clients }: WorkerPool,
   challenge: Challenge,
@@ -37,10 +37,10 @@ export interface Judging {
 }
 
 const WAITING: Judging = { verdict: null, isDone: false, failure: null };
-/** Quick edits start no runs. */
+/** Debounces edits, so that quick ones start no runs. */
 const BASELINE_MS = 150;
 
-/** The verdict over so many seeds, while it grows. It begins anew when an argument changes. */
+/** The verdict on a design, updated as seeds finish. It starts again when an argument changes. */
 export function useVerdict(challenge: Challenge | null, design: Scenario | null, seeds: number): Judging {
   const pool = useRef<WorkerPool>(null);
   const [state, setState] = useState({ challenge, design, seeds, ...WAITING });

@@ -1,4 +1,4 @@
-/** The specification behind a knob, and the effect of changing the knob. */
+/** Looks up the parameter spec behind a knob (a setting of the lab), validates values, and applies changes. */
 import { adviceOn, combinationProblem, isRelevant, paramProblem } from '../../../kernel/params';
 import type { Act, NumberSpec, ParamSpec, ParamValue } from '../../../protocol/messages';
 import { OWN_LAB, type LabKnob } from '../../../scenario/types';
@@ -39,6 +39,7 @@ const LINK_SPECS = new Map([
   ['links.lossRatio', LOSS_SPEC],
 ]);
 
+/** The spec of the knob `<group>.present`, which sets the number of nodes in a group. */
 function presentSpec(state: LabState, group: string): NumberSpec | undefined {
   const members = state.lab?.scenario.nodes.filter((node) => node.group === group) ?? [];
   if (members.length === 0) return undefined;
@@ -106,9 +107,7 @@ export function knobProblem(
   return combinationProblem(specs, { ...Object.fromEntries(together), [param]: value });
 }
 
-/**
- * Advice on the current value of a knob, one sentence each. The sentences are joined, because a store compares results.
- */
+/** Advice on the current value of a knob. It is one string, because store selectors compare results by identity. */
 export function knobAdvice(state: LabState, target: string, spec: ParamSpec): string {
   const value = knobValue(state, target);
   return value === undefined ? '' : adviceOn(spec, value, valuesBeside(state, target)).join(' ');
@@ -128,7 +127,7 @@ function isPinned({ baseline, trial }: LabState): boolean {
   return baseline !== null && trial === null;
 }
 
-/** Changes a knob: by an input where there is one, and else the run starts again. */
+/** Changes a knob: by an input to the running simulation where possible, and otherwise by restarting the run. */
 export async function turnKnob(target: string, spec: ParamSpec, value: ParamValue): Promise<void> {
   const state = useLab.getState();
   if (knobValue(state, target) === value) return;
@@ -138,7 +137,7 @@ export async function turnKnob(target: string, spec: ParamSpec, value: ParamValu
   else await controller.restart({ ...knobsNow(state), [target]: value });
 }
 
-/** A main knob has no heading. Where the heading is the name of a part, the title takes it. */
+/** Prefixes the title of a knob in a user-built system with its node's name, for places without section headings. */
 export function withPart(state: LabState, knob: LabKnob): LabKnob {
   const title = knobSpec(state, knob)?.title;
   const [name] = partsOf(knob.target);

@@ -1,4 +1,4 @@
-/** The states of the run on screen, and the allowed transitions between them. */
+/** The playback state machine of the run on screen. */
 
 export type Life = 'loading' | 'paused' | 'running' | 'seeking' | 'failed';
 

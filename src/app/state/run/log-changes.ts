@@ -1,4 +1,4 @@
-/** Changes of the input log that are no new inputs, with undo and redo for all changes. */
+/** Edits the input log of the run on screen, and carries out undo and redo. `history.ts` holds their stacks. */
 import { navigate } from 'wouter/use-hash-location';
 import type { LogEdit } from '../../../protocol/messages';
 import { controller } from './controller';
@@ -11,8 +11,8 @@ const WORDS_ONLY: ReadonlySet<LogEdit['kind']> = new Set<LogEdit['kind']>(['rena
 
 /**
  * Changes the input log. Everything after the change is simulated again, and the playhead stays where it is.
- * @param words the change in a few words
- * @param join see `remember`
+ * @param words a short label for the change
+ * @param join see `recordUndoStep`
  * @returns whether the change was possible
  */
 export async function changeLog(words: string, edit: LogEdit, join = ''): Promise<boolean> {
@@ -70,7 +70,7 @@ function tell(text: string, action?: Notice['action']): void {
   notify(text, 'calm', action);
 }
 
-/** Takes a step. If it was possible, `taken` gets the opposite step. */
+/** Applies an undo or redo step. If that succeeds, `onApplied` gets the inverse step. */
 async function take({ words, log, place }: UndoStep, taken: (back: UndoStep) => void): Promise<void> {
   const here = controller.place();
   if (!here) return;

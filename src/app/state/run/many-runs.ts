@@ -1,4 +1,4 @@
-/** Makes all runs of a sweep with workers in the background. Only one such job runs at a time. */
+/** Runs parameter sweeps on a pool of background workers. Starting a sweep cancels the previous one. */
 import type { ChartStretch, SweepPlan, SweptRun } from '../../../protocol/messages';
 import { runCount } from '../../../run/sweep/sweep-plan';
 import type { SignalFigure } from '../../../scenario/signal-figures';
@@ -16,7 +16,7 @@ export interface Job {
   take: (swept: SweptRun, place: number) => void;
 }
 
-/** The values of some signals in a run, and then those of the lines of its charts. */
+/** The results of one run as a row: the chosen signals (such as p99 latency), then the charts' summary values. */
 export function valuesOf(signals: readonly SignalFigure[], swept: SweptRun): number[] {
   return [...signals.map(({ signal }) => swept.signals?.[signal] ?? NaN), ...swept.figures];
 }

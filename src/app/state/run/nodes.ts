@@ -1,4 +1,4 @@
-/** Questions about the nodes of the open run. */
+/** Selectors for the nodes of the open run. A source is a node that generates traffic. */
 import type { LabState } from './store';
 
 export function isSource(state: LabState, id: string): boolean {

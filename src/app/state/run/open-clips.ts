@@ -1,11 +1,13 @@
-/** The user's faults and settings that are still in force at the shown moment. */
+/**
+ * Finds the injected faults that are active at the playhead. A `Clip` is an input with its interval on the timeline.
+ */
 import { formatDuration } from '../../../kernel/time';
 import type { Clip } from '../../../protocol/messages';
 import type { LabState } from './store';
 
 /**
- * The open inputs, without changed knobs, which are no faults. In a paused run, a new input has the next microsecond
- * as its time. So what it begins counts as open, and what it ends does not.
+ * The active inputs, without knob changes, which are not faults. In a paused run, a new input gets the next microsecond
+ * as its time. So a fault that it begins counts as active, and one that it ends does not.
  */
 export function openClips({ clips, position: { us } }: Pick<LabState, 'clips' | 'position'>): Clip[] {
   return clips.filter(
@@ -14,7 +16,7 @@ export function openClips({ clips, position: { us } }: Pick<LabState, 'clips' | 
   );
 }
 
-/** The user's fault on a node that its summary does not show, in words; empty for none. */
+/** A label for the latest active fault on a node; empty for none. */
 export function faultOn(state: Pick<LabState, 'clips' | 'position'>, id: string): string {
   const clips = openClips(state).filter(({ input }) => input.target === id);
   const last = clips.at(-1);

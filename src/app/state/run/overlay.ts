@@ -43,7 +43,7 @@ function mayDivergeNow({ overlay, log }: LabState): boolean {
 
 /**
  * Updates the compared branch when the log changes.
- * @returns a function that ends this
+ * @returns a function that unsubscribes
  */
 export function followOverlay(): () => void {
   return useLab.subscribe((state, before) => {

@@ -1,4 +1,4 @@
-/** Follows the pinned run at the time of the current run: its frames and the readings of its nodes. */
+/** Keeps the pinned (baseline) run at the same time as the run on screen, and receives its frames. */
 import { create } from 'zustand';
 import type { Frame, RunId, SummaryView } from '../../../protocol/messages';
 import type { WorkerClient } from './client';
@@ -13,7 +13,7 @@ interface PinnedRunState {
 
 const NOTHING: PinnedRunState = { us: 0, summaries: {}, invariants: [] };
 
-/** The readings and the broken invariants of the pinned run. */
+/** The node summaries and the invariant violations of the pinned run. */
 export const usePinnedRun = create<PinnedRunState>(() => NOTHING);
 
 export class PinnedRun {

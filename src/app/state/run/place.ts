@@ -1,4 +1,4 @@
-/** The position of a run, and the parts of the page that stay when another run replaces it. */
+/** Helpers of the controller: they copy frames into the store, and describe where a run starts or can be resumed. */
 import type { Frame, InputLog, Position, RunSpec } from '../../../protocol/messages';
 import { changeBranch, createLog } from '../../../run/history/log';
 import { OPENS_AT_SEC } from '../../../scenario/lesson';
@@ -16,7 +16,7 @@ export interface RunStart {
   spec: RunSpec;
   at?: Position | null;
   playing?: boolean;
-  /** The source of the moment, for the sentence when it cannot be opened. */
+  /** The name of the link or file that the run comes from, for the error message when it cannot be opened. */
   name?: string | null;
   placed?: Placed;
 }
@@ -27,7 +27,7 @@ function positionOf(frame: Frame) {
   return { position, headUs, realSpeed, detail };
 }
 
-/** The run with which a lab opens: as its data say, with some seconds already in the past. */
+/** The default run of a lab. It opens some seconds in, so that it has a past already. */
 export function startOf(
   { scenario, invariants, opensAtSec = OPENS_AT_SEC }: Lab,
   knobs: RunSpec['knobs'],
@@ -38,7 +38,7 @@ export function startOf(
   return { spec: { scenario, knobs, seed: scenario.seed, invariants, log }, at };
 }
 
-/** The changes by a frame besides the position. A frame holds only new data. */
+/** The store updates that a frame brings, apart from the position. A frame holds only what has changed. */
 function changesBy(frame: Frame, state: LabState): Partial<LabState> {
   const change: Partial<LabState> = {};
   if (frame.summaries.length > 0) {
@@ -60,7 +60,7 @@ function changesBy(frame: Frame, state: LabState): Partial<LabState> {
   return change;
 }
 
-/** @param due the position is stored too */
+/** Copies a frame into the store. @param due the position is stored too; the caller throttles this */
 export function storeFrame(frame: Frame, due: boolean): void {
   const change = changesBy(frame, useLab.getState());
   if (due) Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });

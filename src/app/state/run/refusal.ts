@@ -1,12 +1,12 @@
-/** The message to the user when the worker refuses a request or could not load code for it. */
+/** Tells the user when the worker rejects a request or could not load the code for it. */
 import { RELOAD } from '../loading/on-demand';
 import { isMissing, RequestProblem, WorkerGone } from './client';
 import type { Placed } from './place';
 import { notify, useLab } from './store';
 
 /**
- * Shows the reason why a request was refused. A broken worker reports its failure itself.
- * @param before the beginning of the sentence
+ * Shows why a request was rejected. The failure of a whole worker is reported elsewhere, through `onBroken`.
+ * @param prefix the beginning of the sentence
  * @param placed adds the position in the file
  */
 export function reportRefusal(error: unknown, before = '', placed?: Placed): void {

@@ -11,7 +11,7 @@ export interface RunReport {
   events: number;
   /** Trace hash: the same in every browser and on the command line. */
   hash: string;
-  /** The modes of the nodes that have any, by node id. */
+  /** The state of each node that has a state machine, by node id. */
   modes: Readonly<Record<string, string>>;
 }
 

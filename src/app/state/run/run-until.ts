@@ -1,4 +1,4 @@
-/** Runs without pacing until something happens. */
+/** The *Run until* command: fast-forwards until a condition holds, and reports the result in a notice. */
 import type { Until } from '../../../protocol/messages';
 import { formatMoment } from '../../../ui/format';
 import { controller } from './controller';

@@ -1,4 +1,6 @@
-/** Finds out which specifications belong to the same run. Continuing a run after a change makes a new one. */
+/**
+ * Tracks the identity of a run. Reopening a run creates a new `RunSpec` object, so specs cannot be compared directly.
+ */
 import type { RunSpec } from '../../../protocol/messages';
 
 const runs = new WeakMap<RunSpec, object>();
@@ -10,7 +12,7 @@ export function runOf(spec: RunSpec): object {
   return run;
 }
 
-/** A new specification that continues the same run. Any other new specification is another run. */
+/** Marks `spec` as a continuation of the run of `before`, and returns it. Any other new spec is another run. */
 export function goingOn(spec: RunSpec, before: RunSpec): RunSpec {
   runs.set(spec, runOf(before));
   return spec;

@@ -1,13 +1,13 @@
 /**
- * Turns a moment into a run. The run uses the scenario with which the moment was made, in the present version of the
- * lab.
+ * Turns a `Moment` (a shared or saved run with a position) into the arguments for opening it. The run uses the scenario
+ * with which the moment was made, in the present version of the lab.
  */
 import type { Position, RunSpec } from '../../../protocol/messages';
 import { labMadeWith } from '../../../run/history/made-with';
 import type { Moment } from '../../../scenario/moment';
 import type { Lab } from '../../../scenario/types';
 
-/** The open lab with its own scenario. */
+/** The open lab as it ships, before a file or link has replaced its scenario. */
 export interface Home {
   id: string;
   lab: Lab;

@@ -1,4 +1,4 @@
-/** Steps through the run on screen. The store keeps the step at which it stands, until the run plays or jumps. */
+/** Single-steps the run on screen. The store keeps the current step until the run plays or jumps. */
 import type { Act, Position, StepSize, NarratedStep } from '../../../protocol/messages';
 import { controller } from './controller';
 import { notify, useLab, type LabState, type CurrentStep } from './store';
@@ -12,10 +12,10 @@ const NOTHING_MORE: Readonly<Record<Grain, string>> = {
   meaningful: 'There is no meaningful event in the next ten minutes.',
 };
 const AT_START = 'This is the start.';
-/** Steps back return exactly to so many earlier ones. Beyond them they search the run. */
+/** Stepping back retraces up to this many steps exactly. Beyond them the worker searches for the previous step. */
 const STEPS_KEPT = 200;
 
-/** Steps are taken one after the other, however fast a key is pressed. */
+/** Steps are queued, so that they do not overlap however fast a key is pressed. */
 let turn: Promise<void> = Promise.resolve();
 let waiting = 0;
 
@@ -54,7 +54,7 @@ export function showStep(size: StepSize, follows: string | null): Promise<void> 
   return inTurn(() => tell(size, follows));
 }
 
-/** Pauses the run, and acts on a message in flight. Somebody who steps gets the step that follows. */
+/** Pauses the run, and acts on a message in flight. While single-stepping, the resulting step is shown. */
 export function meddle(act: Act): Promise<void> {
   controller.pause();
   return inTurn(async () => {
@@ -104,7 +104,7 @@ function cut(step: CurrentStep | null, kept = STEPS_KEPT): CurrentStep | null {
   return step && kept > 0 ? { ...step, before: cut(step.before, kept - 1) } : null;
 }
 
-// What the user does between two steps is an event, and may change the next step.
+// An action between two steps is an event too, and may change the next step.
 useLab.subscribe(({ step, position }) => {
   if (step && waiting === 0 && position.events !== step.at.events) void showStep(step.size, step.follows);
 });

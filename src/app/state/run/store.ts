@@ -1,4 +1,4 @@
-/** The state of the page and the user's choices. Data that changes with every frame is on the frame bus instead. */
+/** The main store: the open lab, its run, the selection and notices. Per-frame data is on the `FrameBus` instead. */
 import { create } from 'zustand';
 import type {
   Clip,
@@ -25,7 +25,7 @@ export type Selection =
   | { kind: 'link'; from: string; to: string }
   | { kind: 'message'; link: number; number: number };
 
-/** A message to the user, with an undo action if there is one. */
+/** A toast message, optionally with a button. The tone `calm` is neutral. */
 export interface Notice {
   id: number;
   text: string;
@@ -35,7 +35,7 @@ export interface Notice {
   action?: { title: string; run: () => void };
 }
 
-/** An experiment that is in progress or finished. */
+/** An experiment (a prepared run that checks a prediction), in progress or finished. */
 export interface Trial {
   experiment: Experiment;
   /** The verdict; null while the experiment is in progress. */
@@ -61,7 +61,7 @@ export interface Baseline extends Looked {
   shared: boolean;
 }
 
-/** The data for continuing a run at its position and in its context. */
+/** All that is needed to reopen a run later at the same position. */
 export interface RunPlace {
   labId: string;
   lab: Lab;
@@ -73,7 +73,7 @@ export interface RunPlace {
   speed: number;
 }
 
-/** The step at which the run stands. */
+/** The step at which the run is paused while the user single-steps. */
 export interface CurrentStep extends NarratedStep {
   at: Position;
   /** The step from which the user came here, so that a step back returns to it. */
@@ -83,6 +83,7 @@ export interface CurrentStep extends NarratedStep {
 export interface LabState {
   labId: string;
   lab: Lab | null;
+  /** The playback state of the run. */
   life: Life;
   /** The final error, in one sentence. */
   failure: string | null;
@@ -92,16 +93,19 @@ export interface LabState {
   loading: boolean;
   /** The specification of the current run. Runs beside it have other ids. */
   spec: RunSpec | null;
+  /** The run's nodes, links and parameter specs, as the worker reported them when it opened the run. */
   opened: Opened | null;
   speed: number;
   /** The speed adapts: the run is slow while much happens, and fast while little happens. */
   adaptive: boolean;
   position: Position;
+  /** The latest time that has been simulated on this branch. */
   headUs: number;
   realSpeed: number;
   detail: Detail;
   summaries: Readonly<Record<string, SummaryView>>;
   marks: readonly Mark[];
+  /** The inputs as intervals on the timeline. */
   clips: readonly Clip[];
   log: InputLog | null;
   invariants: Frame['invariants'];
@@ -110,14 +114,14 @@ export interface LabState {
   step: CurrentStep | null;
   /** The time and the reason why the run cannot continue, in a sentence. */
   stopped: Frame['stopped'];
-  /** The line about the last action of the user; null before the first one. */
+  /** The narration of the user's latest action; null before the first one. */
   narration: Narration | null;
   selection: Selection | null;
   notices: readonly Notice[];
   trial: Trial | null;
   overlay: Overlay | null;
   baseline: Baseline | null;
-  /** The number of replaced workers. Each replacement also ends the runs beside the current one. */
+  /** How often the worker has been replaced. Each replacement also ends the comparison runs. */
   workers: number;
   /** The run that was put aside for an experiment. */
   aside: RunPlace | null;
@@ -167,8 +171,8 @@ let notices = 0;
 const NOTICES_KEPT = 3;
 
 /**
- * Shows a notice. It replaces an older notice about the same thing.
- * @param about the thing, where notices with different texts can be about it; the text itself when left out
+ * Shows a notice. It replaces an older notice about the same topic.
+ * @param about the topic; by default the text itself
  * @returns the id of the notice, by which it can be dismissed
  */
 export function notify(
@@ -185,7 +189,7 @@ export function notify(
   return id;
 }
 
-/** The subject of the notice that nothing can be stored. It is said only once, so no other event may remove it. */
+/** The topic of the notice that storage has failed. It is shown only once, so nothing else may remove it. */
 export const ABOUT_STORAGE = 'storage';
 
 export function dismissNotice(id: number): void {
@@ -196,7 +200,7 @@ export function select(selection: Selection | null): void {
   useLab.setState({ selection });
 }
 
-/** The node or group, and the parameter, of a knob's target. */
+/** Splits a knob's target, such as `lb.strategy`, into the node or group and the parameter. */
 export function partsOf(target: string): [name: string, param: string] {
   const dot = target.lastIndexOf('.');
   return [target.slice(0, dot), target.slice(dot + 1)];
@@ -246,7 +250,7 @@ export function knobValue(state: LabState, target: string): ParamValue | undefin
   return kind === undefined ? undefined : state.opened?.params[kind]?.[param]?.default;
 }
 
-/** The knobs for a new start: those of the run, and the current values of the lab's knobs. */
+/** The knobs for a restart: those with which the run began, and those that have been changed since. */
 export function knobsNow(state: LabState): RunSpec['knobs'] {
   const start = { ...state, log: null };
   const turned = (state.lab?.knobs ?? []).flatMap(({ target }): [string, ParamValue][] => {
@@ -267,7 +271,7 @@ export function besideOf({ trial, overlay, baseline }: LabState): Trial['beside'
 /** An empty list that is always the same object, so that React sees no change. */
 export const NONE: readonly never[] = [];
 
-/** The part of two runs that has been compared so far. */
+/** The state of the search for the first difference between two runs. */
 export interface Looked {
   /** Null while the search is in progress. */
   divergence: Divergence | null;

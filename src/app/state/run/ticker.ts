@@ -1,6 +1,6 @@
-/** Lets real time pass for the current run: it sends a tick for each animation frame while the run is playing. */
+/** The playback loop: while the run plays, it reports the elapsed real time to the worker on each animation frame. */
 
-/** A tick without an answer after this time is sent again. */
+/** The next tick waits for the frame of the previous one, but no longer than this. */
 const TICK_LOST_MS = 400;
 
 export interface Ticked {

@@ -1,3 +1,4 @@
+/** Reports slow or failed loading of code without which the page is empty, and lets the user retry. */
 import { loadAgain } from '../loading/reload';
 import { LATE, RequestProblem } from './client';
 import { useLab } from './store';
@@ -6,7 +7,7 @@ const LATE_AFTER_MS = 8_000;
 const late = { what: 'The simulator', error: new RequestProblem(LATE, false, true), again: null };
 let lateTimer: ReturnType<typeof setTimeout> | undefined;
 
-/** Tells that the simulator is loading. If that takes long, a sentence replaces the empty picture until it is there. */
+/** Records whether the simulator is loading. If that takes long, a message replaces the empty diagram meanwhile. */
 export function reportLoading(loading: boolean): void {
   clearTimeout(lateTimer);
   useLab.setState(({ missing }) => ({ loading, missing: missing === late ? null : missing }));

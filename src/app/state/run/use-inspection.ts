@@ -1,3 +1,4 @@
+/** A React hook that polls the worker for the internal state of one node. */
 import { useEffect, useState } from 'react';
 import type { NodeDetails } from '../../../protocol/messages';
 import { controller } from './controller';

@@ -1,3 +1,4 @@
+/** A React hook that polls the worker for data about the run on screen. */
 import { useEffect, useState } from 'react';
 import type { Answer, Requests, RequestType } from '../../../protocol/messages';
 import { controller } from './controller';
@@ -6,10 +7,10 @@ import { useLab } from './store';
 const EVERY_MS = 220;
 
 /**
- * The regularly updated answer to a read-only request. While the run continues and the view is visible, the request
- * is repeated in intervals. Otherwise it is repeated after each change. The answer is null before the first one, and
- * when there is nothing to ask.
- * @param everyMs the time from an answer to the next request, in milliseconds, while the run continues
+ * The latest response to a read-only request. While the run plays and the tab is visible, the request is repeated at an
+ * interval. Otherwise it is repeated after each change. The result is null until the first response.
+ * @param params null sends no request
+ * @param everyMs the time from a response to the next request, while the run plays
  */
 export function useLook<T extends RequestType>(
   type: T,

@@ -1,4 +1,4 @@
-/** Additional workers for work that takes many runs. The run on screen keeps its own worker. */
+/** A pool of Web Workers for background jobs that simulate many runs. The run on screen keeps its own worker. */
 import type { JobAsk, JobKind, Jobs } from '../../../protocol/messages';
 import type { Scenario } from '../../../scenario/types';
 import { forPrograms } from '../programs/load';
@@ -6,7 +6,7 @@ import { RequestProblem, WorkerClient } from './client';
 
 type Thread<K extends JobKind> = (job: Jobs[K]['job']) => Promise<Jobs[K]['result']>;
 
-/** Has this worker do the jobs of a plan. */
+/** Returns a function that runs the jobs of a plan on this worker. */
 export function threadOf<K extends JobKind>(client: WorkerClient, kind: K, plan: Jobs[K]['plan']): Thread<K> {
   return (job) => client.request('job', 0, { kind, plan, job } as JobAsk) as Promise<Jobs[K]['result']>;
 }
@@ -31,7 +31,7 @@ export class WorkerPool {
     return this.clients.map((client) => threadOf(client, kind, plan));
   }
 
-  /** Does the work, and ends the workers. @returns null when it was cancelled or refused, or a worker has failed */
+  /** Does the work, then ends the workers. @returns null when it was cancelled or rejected, or a worker has failed */
   async run<T>(work: () => Promise<T>, onRefused: (problem: string) => void): Promise<T | null> {
     try {
       return await work();
@@ -58,7 +58,7 @@ export class WorkerPool {
   }
 }
 
-/** For the scenario on screen. */
+/** The most workers that the browser's memory allows for a scenario. Only user code sets a limit. */
 export const mostWorkers = (scenario?: Scenario): number =>
   forPrograms.fittingWorkers?.(scenario) ?? Infinity;
 

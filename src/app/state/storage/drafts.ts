@@ -1,12 +1,13 @@
-/** Drafts are runs that this browser stores as texts. Pure. */
+/** The storage format of drafts: runs that are saved automatically in this browser. Pure. */
 import { revisionName } from '../../../labs/index';
 import type { Moment, WrittenMoment } from '../../../scenario/moment';
 import { writeMoment } from '../../../scenario/write-moment';
 import { formText, type Form } from './storage';
 
 export interface Draft {
+  /** The run, as its setup and inputs, and a position in it. */
   moment: Moment;
-  /** The time at which the run was kept, in milliseconds since 1970. */
+  /** The time at which the run was saved, in milliseconds since 1970. */
   savedAtMs: number;
 }
 
@@ -19,12 +20,12 @@ export interface Kept {
   changed?: 0 | 1;
   /** The version of the format; undefined when the text is invalid. Such drafts are never removed automatically. */
   version?: number;
-  /** The user has declined the offer of this draft. */
+  /** The user has declined to restore this draft. */
   declined?: boolean;
   text: string;
 }
 
-/** The first pages wrote only `savedAtMs` and `moment`, and still read them. */
+/** The earliest releases wrote only `savedAtMs` and `moment`, and still read them. */
 export const DRAFT_FORM: Form = { subject: 'draft', version: 1, migrations: { 0: (old) => old } };
 
 export function freshId(): string {
@@ -46,12 +47,12 @@ export function keptOf(
   return { ...about, version: DRAFT_FORM.version, text };
 }
 
-/** The user's work in a run, as a text. The playhead and the selection are not part of it. */
+/** A text that changes whenever the user's work in a run does. It ignores the playhead and the selection. */
 export function workOf(moment: Moment): string {
   return workIn(writeMoment(moment));
 }
 
-/** The same as `workOf`, for a moment in its written form. */
+/** The same as `workFingerprint`, for a moment in its serialised form. */
 export function workIn(moment: WrittenMoment): string {
   const { revision, scenario, knobs, seed, inputs, branches, bookmarks } = moment;
   const done = branches.map(({ headUs: _, ...branch }) => branch);

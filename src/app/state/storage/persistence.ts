@@ -1,4 +1,4 @@
-/** Whether the browser has promised to keep the page's data. Without that promise it may delete them at any time. */
+/** Requests persistent storage, and tracks whether it is granted. Without it the browser may evict the page's data. */
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { formOf } from '../address';
@@ -6,16 +6,16 @@ import { formOf } from '../address';
 const usePromise = create(() => false);
 let hasAsked = false;
 
-/** The page does not wait for the answer, because the user of Firefox may never give one. */
+/** Records a grant. The page does not wait for it, because a Firefox user may never answer the prompt. */
 async function learn(ask: (storage: StorageManager) => Promise<boolean>): Promise<void> {
   try {
     if (await ask(navigator.storage)) usePromise.setState(true);
   } catch {
-    // A page without HTTPS has no `navigator.storage`, and a blocked storage refuses the question.
+    // A page without HTTPS has no `navigator.storage`, and blocked storage rejects the call.
   }
 }
 
-/** Asks for the promise, once a visit. Firefox shows a prompt, so call this only when the user stores own work. */
+/** Asks at most once per visit. Firefox shows a prompt, so call this only when the user saves their own work. */
 export function askToKeep(): void {
   void learn(async (storage) => {
     if (hasAsked || window.top !== window.self || formOf(location.hash)[0] === 'embed') return false;

@@ -11,12 +11,12 @@ interface Prefs {
   tools: readonly ToolId[];
   /** Tools that stay open when another one is opened. */
   pinned: readonly ToolId[];
-  /** Keys without a modifier do things. */
+  /** Keyboard shortcuts without a modifier are enabled. */
   singleKeys: boolean;
-  /** The further tools of time are unfolded. */
+  /** The extra timeline controls are expanded. */
   timeTools: boolean;
   moreCharts: boolean;
-  /** The views that were left open, by lab. Other labs open with their first picture. */
+  /** The views that were left open, by lab. Other labs open with their default layout. */
   views: Readonly<Partial<Record<string, readonly string[]>>>;
 }
 
@@ -31,7 +31,7 @@ const DEFAULTS: Prefs = {
 };
 
 const NAME = 'faultline.prefs';
-/** The first pages wrote the same fields without this version number. */
+/** The earliest releases wrote the same fields without this version number. */
 const FORM: Form = { subject: 'preferences', version: 1, migrations: { 0: (old) => old } };
 
 /** The valid part of the stored preferences. */
@@ -60,7 +60,7 @@ usePrefs.subscribe((prefs, before) => {
   if (changed.length === 0) return;
   // Changes by another tab are kept.
   const state = { ...fieldsOf(recall(NAME, FORM).state), ...Object.fromEntries(changed) };
-  // The first pages look for their own version number, 0, and accept no other.
+  // The earliest releases accept only their own version number, 0.
   remember(NAME, FORM, { state, version: 0 });
 });
 

@@ -1,10 +1,10 @@
-/** Reads drafts. Stored texts are checked as strictly as links. Pure. */
+/** Parses drafts (autosaved runs). Stored texts are validated as strictly as links. Pure. */
 import type { Checked } from '../../../patterns/reading/checked';
 import { checkMoment } from '../../../scenario/moment';
 import { DRAFT_FORM, freshId, type Draft, type Kept } from './drafts';
 import { isNewer, readForm, type Fields } from './storage';
 
-/** A stored text as a draft, even if the text is invalid, and the times at which it was stored before. */
+/** Wraps a stored text in a record, even if it is invalid. `known` lists the times at which it was saved before. */
 export function keptFrom(text: string, lab: string, nowMs: number): { kept: Kept; known: number[] } {
   const read = readForm(text, DRAFT_FORM);
   const { id, savedAtMs, changed, known }: Fields = read.ok ? read.value : {};
@@ -13,7 +13,7 @@ export function keptFrom(text: string, lab: string, nowMs: number): { kept: Kept
   return {
     kept: {
       ...kept,
-      // A draft without an id was written by the first pages, which stored only changed runs.
+      // A draft without an id is from the earliest releases, which stored only changed runs.
       id: typeof id === 'string' ? id : `${lab}-${savedAtMs}`,
       changed: changed === 0 ? 0 : 1,
       version: DRAFT_FORM.version,

@@ -1,7 +1,7 @@
 /**
- * The page's data in this browser's storage. Storage can be blocked, full or damaged, and another version of the page
- * may have written it. None of this causes an error, and data that cannot be stored lasts at least until the user
- * leaves the page.
+ * A wrapper around `localStorage`, with versioned JSON formats. Storage can be blocked, full or damaged, and another
+ * version of the page may have written it. None of this throws: data that cannot be stored is kept in memory until the
+ * user leaves the page.
  */
 import type { Checked } from '../../../patterns/reading/checked';
 import { migrate, type Migrations } from '../../../scenario/migrate';
@@ -9,7 +9,7 @@ import { ABOUT_STORAGE, notify } from '../run/store';
 
 /** The format of data that is stored as JSON. */
 export interface Form {
-  /** The name of the stored data, for sentences: `layout`. */
+  /** What the data is called in error messages: `layout`. */
   subject: string;
   version: number;
   migrations: Migrations;
@@ -20,7 +20,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 /** The reason why data could not be stored. */
 export type Refusal = 'blocked' | 'full' | 'newer';
 
-/** The name of the field that holds the version. The first pages wrote no such field and ignore it. */
+/** The name of the field that holds the version. The earliest releases wrote no such field and ignore it. */
 const VERSION = '$version';
 
 const SENTENCES: Readonly<Record<Refusal, string>> = {
@@ -69,7 +69,7 @@ export function keepText(name: string, text: string): Refusal | null {
 }
 
 /**
- * Stores all texts or none. This tab hears of them as other tabs do.
+ * Stores all texts or none, and dispatches `storage` events in this tab, as the browser does in other tabs.
  * @returns the reason why they could not be stored, or null
  */
 export function keepAll(texts: ReadonlyMap<string, string>): Refusal | null {
@@ -81,7 +81,7 @@ export function keepAll(texts: ReadonlyMap<string, string>): Refusal | null {
       written.push({ key, oldValue, newValue });
     }
   } catch (error) {
-    // Backwards, each step leads to a state that has had room before.
+    // Rolling back in reverse order passes only through states that have fitted the quota before.
     for (const { key, oldValue } of written.reverse()) {
       if (oldValue === null) localStorage.removeItem(key);
       else localStorage.setItem(key, oldValue);
@@ -94,8 +94,8 @@ export function keepAll(texts: ReadonlyMap<string, string>): Refusal | null {
 }
 
 /**
- * Tells when another tab or a backup changes a name that begins with a text.
- * @returns a function that ends it
+ * Calls back when another tab, or restoring a backup, changes a key with this prefix.
+ * @returns a function that unsubscribes
  */
 export function followStored(start: string, changed: (event: StorageEvent) => void): () => void {
   const listen = (event: StorageEvent): void => {
@@ -121,7 +121,7 @@ export function removeText(name: string): void {
   }
 }
 
-/** All names in the storage that begin with a text. */
+/** All keys with this prefix. */
 export function namesFrom(start: string): string[] {
   const names = new Set(unstored.keys());
   try {
@@ -147,10 +147,7 @@ export function fieldsOf(value: unknown): Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
 }
 
-/**
- * Reads a text that was stored in a format by this or an older version of the page. The result is the fields or the
- * reason why they cannot be read.
- */
+/** Parses a stored text and migrates it to the current version of its format. */
 export function readForm(text: string, { subject, version, migrations }: Form): Checked<Fields> {
   try {
     const { [VERSION]: written = 0, ...fields } = fieldsOf(JSON.parse(text));

@@ -1,4 +1,6 @@
-/** The own systems that this browser keeps. Each has an entry of its own, so that tabs do not write over each other. */
+/**
+ * Stores user-built systems in `localStorage`. Each has its own key, so that tabs do not overwrite each other's work.
+ */
 import { checkScenario } from '../../../scenario/schema';
 import { emptyScenario, type Scenario } from '../../../scenario/types';
 import { freshId } from './drafts';
@@ -11,7 +13,7 @@ export interface OwnSystem {
   id: string;
   /** It may have no nodes. */
   scenario: Scenario;
-  /** Changes with each write. Undefined until the system is kept. */
+  /** A random token that changes with each write, to detect writes by other tabs. Undefined until the first save. */
   stamp?: string;
   savedAtMs?: number;
 }
@@ -24,7 +26,7 @@ export function keptSystems(): OwnSystem[] {
   return all.sort((a, b) => (b.savedAtMs ?? 0) - (a.savedAtMs ?? 0));
 }
 
-/** The texts of the entries that are damaged, or of a newer page. They stay where they are. */
+/** The texts of the entries that are damaged, or were written by a newer version. They are not deleted. */
 export function unreadSystems(): string[] {
   return keptIds().flatMap((id) => (keptSystem(id) ? [] : (readText(NAME + id) ?? [])));
 }
@@ -43,13 +45,13 @@ export function scenarioIn(stored: unknown): Scenario | null {
   return checked.ok ? checked.value : null;
 }
 
-/** The kept system with just this content. */
+/** The saved system with exactly this content. */
 export function keptLike(scenario: Scenario): OwnSystem | undefined {
   const text = JSON.stringify(scenarioIn(scenario));
   return keptSystems().find((one) => JSON.stringify(one.scenario) === text);
 }
 
-/** Keeps a system. If another tab has changed it meanwhile, that version stays, and this one gets a new id. */
+/** Saves a system. If another tab has changed it meanwhile, that version stays, and this one gets a new id. */
 export function keepSystem(system: OwnSystem): OwnSystem {
   const name = NAME + system.id;
   const isTaken = readText(name) !== null && recall(name, FORM).stamp !== system.stamp;

@@ -1,17 +1,17 @@
-/** Answers *Why?* with a replay, or with the chain of causes. */
+/** Entry point of *Why?*: explains an event with a replay of a request, or with its causal chain. */
 import type { WhyAsk } from '../../../protocol/messages';
 import { withCode } from '../loading/on-demand';
 import { useLab } from '../run/store';
 import { showChain, useWhy } from './store';
 
 /**
- * Replays the request that answers a question best. Where nothing can be replayed, the chain of causes is shown.
- * @param about null for the latest harm
- * @param isPaused the replay stands at its end, with all captions
+ * Replays the request that explains something best. Where nothing can be replayed, the causal chain is shown.
+ * @param about null for the latest failed or slow request
+ * @param isPaused opens the replay paused at its end, with all captions
  */
 export async function askWhy(about: WhyAsk | null, isPaused = false): Promise<void> {
   const { step, position } = useLab.getState();
-  // Who steps through a run asks about that very step.
+  // While single-stepping, the question is about the current step.
   if (step || !useWhy.getState().canReplay)
     return showChain(about ?? { about: 'event', event: position.events });
   const load = () => import('./player');

@@ -1,7 +1,7 @@
-/** The time of the run at each real moment of a replay. Pure. */
+/** Maps real time to simulated time during the replay of a request. Pure. */
 import type { Replay } from '../../../protocol/messages';
 
-/** Each caption holds the run for so long, and all that lies between the captions takes so long. */
+/** The replay holds at each caption for `HOLD_MS`. All moves between captions share `MOVES_MS`. */
 export const HOLD_MS = 2_000;
 const MOVES_MS = 5_000;
 /** With more departures and arrivals between two captions, time passes evenly. */
@@ -14,8 +14,8 @@ export function moveMs({ captions }: Replay, from: number): number {
 }
 
 /**
- * The time of the run at a share of the way from a caption to the next one. A flight of 5 ms gets as much real time as
- * a wait of a second: else nobody would see it.
+ * The simulated time at a fraction of the way from a caption to the next one. A 5 ms network hop gets as much real time
+ * as a wait of a second, because otherwise nobody would see it.
  */
 export function timeAt({ captions, legs }: Replay, from: number, share: number): number {
   const fromUs = captions[from]?.atUs ?? 0;

@@ -1,4 +1,7 @@
-/** Plays a replay: moves the paused run from caption to caption, and returns to the moment that was left. */
+/**
+ * Plays the captioned replay of one request: seeks the paused run from caption to caption, and afterwards returns to
+ * the position from which the user started it.
+ */
 import { create } from 'zustand';
 import type { Position, Replay, ReplayAsk, WhyAsk } from '../../../protocol/messages';
 import { numberAt } from '../lesson/line';
@@ -11,22 +14,24 @@ import { lessonStepsOf, countedOf } from '../../../scenario/lesson';
 import { leaveWhy, showChain, useWhy } from './store';
 import { HOLD_MS, moveMs, timeAt } from './pace';
 
-/** The moment that was left, and how the user had it. */
+/** The state of the page before the replay, which is restored afterwards. */
 interface Left {
   position: Position;
   wasPlaying: boolean;
   selection: Selection | null;
   impact: ReplayAsk['impact'];
+  /** The run was opened from a resilience report. */
   isOfReport: boolean;
 }
 
 interface PlayerState {
+  /** Where to return to; null while no replay is open. */
   left: Left | null;
   /** The current caption. */
   index: number;
   atUs: number;
   isPlaying: boolean;
-  /** The picture has room for the captions. Else the panel shows them. */
+  /** The diagram has space for the captions. Otherwise the panel shows them. */
   isOnPicture: boolean;
 }
 
@@ -38,7 +43,7 @@ export const usePlayer = create<PlayerState>(() => ({
   isOnPicture: false,
 }));
 
-/** The cards follow this often. The request itself moves with every frame. */
+/** The run, and so the node cards, follow at this interval. The request itself moves with every animation frame. */
 const SEEK_EVERY_MS = 100;
 
 let shown: number[] = [];
@@ -74,12 +79,12 @@ export async function begin(about: WhyAsk | null, isPaused: boolean): Promise<vo
   if (isPaused) goTo(replay.captions.length - 1);
 }
 
-/** Pauses the run, and learns where exactly it has come to stand. */
+/** Pauses the run, and records its exact position. */
 async function leave(): Promise<Left> {
   leaveWhy();
   const wasPlaying = controller.playing;
   controller.pause();
-  // Its answer comes after the frames of all ticks that are under way.
+  // The response arrives after the frames of all pending ticks.
   await controller.look('stop', {});
   const { selection, position } = useLab.getState();
   const at = controller.frames.latest?.position ?? position;
@@ -103,7 +108,7 @@ function show(replay: Replay): void {
   setPlaying(true);
 }
 
-/** Replays another request of the same stretch of time. */
+/** Replays another request of the same period. @param wantsSuccess picks a healthy request, not a failed or slow one */
 export async function another(isAnswered: boolean): Promise<void> {
   const { left } = usePlayer.getState();
   if (!left) return;
@@ -169,7 +174,7 @@ export function setPlaying(isPlaying: boolean): void {
   animation = requestAnimationFrame(frame);
 }
 
-/** Ends the replay where the run stands. @returns the moment that was left */
+/** Ends the replay without moving the run. @returns where it had started */
 function end(): Left | null {
   const { left } = usePlayer.getState();
   setPlaying(false);
@@ -180,7 +185,7 @@ function end(): Left | null {
   return left;
 }
 
-/** Returns to the moment that was left. A run that played then plays on. */
+/** Ends the replay and returns to where it started. A run that was playing resumes. */
 export async function back(plays = false): Promise<void> {
   const left = end();
   if (!left) return;
@@ -189,7 +194,7 @@ export async function back(plays = false): Promise<void> {
   if (left.wasPlaying || plays) controller.play();
 }
 
-/** Returns, and lists every event that led to the end of the request. */
+/** Ends the replay, and shows the causal chain of the request's last event. */
 export async function showDetails(): Promise<void> {
   // After a jump the trace on screen may lack the request, but any event can be read again.
   const event = useWhy.getState().replay?.captions.findLast((caption) => caption.event !== undefined)?.event;

@@ -1,4 +1,6 @@
-/** *Why?* replays one request, or highlights the chain of causes of an event until the user closes it. */
+/**
+ * State of the *Why?* feature, which explains an event: by replaying one request, or by highlighting its causal chain.
+ */
 import { create } from 'zustand';
 import type { Replay, Why, WhyAsk } from '../../../protocol/messages';
 import { usePrefs } from '../storage/prefs';
@@ -9,13 +11,14 @@ import { litBy, type Lit } from './lit';
 
 interface WhyState {
   chain: Why | null;
+  /** The elements to highlight for the chain. */
   lit: Lit | null;
-  /** The run goes on when the chain is closed: the question has paused it. */
+  /** Opening the chain paused the run, so closing it resumes the run. */
   waits: boolean;
   replay: Replay | null;
-  /** The number of the request that is replayed, so that views can light it. */
+  /** The number of the request that is replayed, so that views can highlight it. */
   request: number | null;
-  /** The page has a place for the panel of a replay. A stage, an embedded lab and a guide have none. */
+  /** The page has space for the replay panel. Presentation mode, embedded labs and guides have none. */
   canReplay: boolean;
 }
 
@@ -43,7 +46,7 @@ export async function showChain(ask: WhyAsk): Promise<void> {
   showPanel(panelForIt());
 }
 
-/** The tool that is open already, at the side or as a sheet. */
+/** The panel in which to show the chain: the one that is open already, at the side or as a sheet. */
 function panelForIt(): SheetId {
   if (matchMedia(WIDE).matches) return usePrefs.getState().tools.at(-1) ?? 'more';
   const { open } = useSheet.getState();
@@ -51,8 +54,8 @@ function panelForIt(): SheetId {
 }
 
 /**
- * Closes the chain. A run that it has paused goes on.
- * @returns whether there was one
+ * Closes the chain, and resumes the run if the chain paused it.
+ * @returns whether a chain was open
  */
 export function leaveWhy(): boolean {
   const { chain, waits } = useWhy.getState();
@@ -62,14 +65,14 @@ export function leaveWhy(): boolean {
   return true;
 }
 
-// An answer about another run or another branch does not apply to this one.
+// A chain from another run or another branch does not apply to this one.
 useLab.subscribe((state, before) => {
-  // Whoever looks at another moment stays there.
+  // A user who seeks to another time wants to stay there.
   if (state.life === 'seeking') useWhy.setState({ waits: false });
   const isOther = state.opened !== before.opened || state.position.branch !== before.position.branch;
-  // While the run goes on, all that is not part of the chain would stay pale.
+  // Everything outside the chain is dimmed, which would hide a playing run.
   const goesOn = state.life === 'running' && before.life !== 'running';
-  // Whoever does something while the chain is open wants to see what follows.
+  // A user who acts while the chain is open wants to see the effect.
   const acts = state.log !== before.log && useWhy.getState().waits;
   if (isOther || goesOn || acts) leaveWhy();
 });

@@ -1,3 +1,4 @@
+/** An in-process fake of the Web Worker, for tests. */
 import type { FromWorker, ToWorker } from '../../../../protocol/messages';
 import { Host } from '../../../../worker/host';
 import '../../../../worker/testing/parts';

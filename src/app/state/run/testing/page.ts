@@ -1,4 +1,6 @@
-/** A page in which only the run is real. Frames, time and messages advance when the test says so. */
+/**
+ * A test harness for the run controller, with a real host and fake browser APIs. The test advances time and messages.
+ */
 import { afterEach, beforeEach, vi } from 'vitest';
 import { chain } from '../../../../run/testing/sessions';
 import type { Lab } from '../../../../scenario/types';
@@ -66,7 +68,7 @@ export async function openPage() {
   return { controller, steps, state, worker, done, hash, notices };
 }
 
-/** Resets the parts of the browser before each test of a file. */
+/** Installs fake timers, animation frames and workers for each test of a file. */
 export function withoutBrowser(): void {
   beforeEach(() => {
     vi.useFakeTimers();
