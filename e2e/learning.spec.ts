@@ -1,7 +1,7 @@
 /** The map, its search, the progress that the browser keeps, and the interview. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { barriers, drop, expect, MAIN, openLab, openLabs, test } from './support';
+import { barriers, drop, expect, labs, MAIN, openLab, openLabs, test } from './support';
 
 const map = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
 const lab = (page: Page, id: string) => map(page).locator(`li a[href="#/${id}"]`);
@@ -52,7 +52,7 @@ test('the third step ticks a lab in every tab, and a file brings it back after a
   const saved = readFileSync(await (await saving).path(), 'utf8');
   await button(page, 'Reset progress…').click();
   await button(page, 'Keep it').click();
-  await expect(told(page, '1 of 51 labs done')).toBeVisible();
+  await expect(told(page, `1 of ${labs.length} labs done`)).toBeVisible();
   await button(page, 'Reset progress…').click();
   await button(page, 'Yes, delete it').click();
   await expect(lab(page, 'retries')).not.toContainText('done');
@@ -66,7 +66,7 @@ test('the third step ticks a lab in every tab, and a file brings it back after a
   await expect(page.getByRole('alert')).toContainText('mine.json was not opened: it is not JSON');
   await expect(page.getByRole('alert')).toBeInViewport();
   await drop(page, JSON.stringify({ faultline: 'progress', version: 1, done: ['cap'] }));
-  await expect(told(page, '2 of 51 labs done')).toBeVisible();
+  await expect(told(page, `2 of ${labs.length} labs done`)).toBeVisible();
 });
 
 test('a round of the interview survives a reload and a visit to the lab, and asks again @slow', async ({

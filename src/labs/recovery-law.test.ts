@@ -32,7 +32,8 @@ function excuses(entry: Lasting, judge: Judge, trial: Trial, { of }: Shortfall):
 beforeAll(loadAllParts);
 
 describe('a minute after healing', { timeout: LONG ? 3_600_000 : 120_000 }, () => {
-  const sampled = systemIds.filter((_, place) => LONG || place % SHORT_STEP === 0);
+  const named = process.env.FAULTLINE_LABS?.split(',');
+  const sampled = systemIds.filter((id, place) => named?.includes(id) ?? (LONG || place % SHORT_STEP === 0));
 
   it.each(sampled)('%s is back', async (id) => {
     const system = await openSystem(id);

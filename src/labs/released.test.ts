@@ -80,7 +80,7 @@ describe('a released scenario', () => {
   );
 
   it('takes places and titles from the lab of today, and is nothing for an unknown revision', async () => {
-    const [{ id, lab }] = labs;
+    const [{ id, lab }] = labs.filter((one) => released.includes(`lab ${one.id}`));
     const moved = lab.scenario.nodes.map((node) => ({ ...node, at: [1, 2] as const }));
     const today = { ...lab, scenario: { ...lab.scenario, title: 'Another title', nodes: moved } };
     const found = await loadReleased(id, today, labRevision(lab));

@@ -1,4 +1,6 @@
 /** The order in which a visitor goes through the labs. Every lab is on exactly one route. */
+import type { FamilyId } from '../scenario/types';
+import { labEntries } from './index';
 
 export interface Route {
   id: string;
@@ -6,7 +8,9 @@ export interface Route {
   labs: readonly string[];
 }
 
-export const ROUTES: readonly [start: Route, ...further: Route[]] = [
+type Routes = readonly [start: Route, ...further: Route[]];
+
+const LISTED: Routes = [
   {
     id: 'start',
     title: 'Start here',
@@ -89,6 +93,28 @@ export const ROUTES: readonly [start: Route, ...further: Route[]] = [
     ],
   },
 ];
+
+/** A lab that is not listed above comes at the end of the route of its family. */
+const ROUTE_OF_FAMILY: Readonly<Record<FamilyId, string>> = {
+  traffic: 'load',
+  resilience: 'load',
+  caching: 'speed',
+  partitioning: 'speed',
+  replication: 'truth',
+  consensus: 'truth',
+  messaging: 'services',
+  services: 'services',
+  systems: 'services',
+};
+
+function withUnlistedLabs(route: Route): Route {
+  const unlisted = labEntries.filter(
+    ({ id, family }) => ROUTE_OF_FAMILY[family] === route.id && !LISTED.some(({ labs }) => labs.includes(id)),
+  );
+  return { ...route, labs: [...route.labs, ...unlisted.map(({ id }) => id)] };
+}
+
+export const ROUTES: Routes = [LISTED[0], ...LISTED.slice(1).map(withUnlistedLabs)];
 
 /** All labs, route by route. */
 export const COURSE = ROUTES.flatMap(({ labs }) => labs);

@@ -1,6 +1,7 @@
 /** A lab with all its parts, for tests. A missing part is empty, so that its own test fails. */
 import type { Claims, Lab } from '../../scenario/types';
 import { labEntries, loadLab, type LabEntry } from '../index';
+import { released } from '../released';
 
 export interface OpenedLab {
   id: string;
@@ -14,6 +15,11 @@ export interface OpenedLab {
 export const testedLabs = labEntries.filter(
   ({ id }) => process.env.FAULTLINE_LABS?.split(',').includes(id) ?? true,
 );
+
+/** The labs that have been in a release. A new lab needs no entry outside its folder until then. */
+export const releasedLabIds = labEntries
+  .map(({ id }) => id)
+  .filter((id) => Object.keys(released).some((path) => path.startsWith(`./${id}/`)));
 
 const stories = import.meta.glob<string>('../*/story.md', { query: '?raw', import: 'default' });
 const claims = import.meta.glob<Claims>('../*/claims.ts', { import: 'claims' });

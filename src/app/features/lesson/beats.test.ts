@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { isLong } from '../../../kernel/testing/effort';
 import { loadLesson } from '../../../labs/lessons';
 import { labEntries } from '../../../labs/index';
-import { nextLab, ROUTES } from '../../../labs/routes';
+import { COURSE, nextLab, ROUTES } from '../../../labs/routes';
 import { openLab, testedLabs } from '../../../labs/testing/open-lab';
 import { play } from '../../../run/lesson/play';
 import { lessonStepsOf, formerLesson } from '../../../scenario/lesson';
@@ -48,7 +48,7 @@ async function openLesson() {
 
 it('every lab is on exactly one route, and leads to the next', () => {
   expect(ROUTES.flatMap(({ labs }) => labs).sort()).toEqual(labEntries.map(({ id }) => id).sort());
-  expect(['retries', 'partitioned-log', 'live-voting'].map(nextLab)).toEqual([
+  expect(['retries', 'partitioned-log', ...COURSE.slice(-1)].map(nextLab)).toEqual([
     'cache-stampede',
     'circuit-breaker',
     undefined,
@@ -73,7 +73,7 @@ it('the sentences of every lab name nodes and numbers that it has', async () => 
 const FORMS = ['retries', 'raft', 'work-queue', 'cap', 'graphql-n-plus-one'];
 const isSample = !isLong && testedLabs.length === labEntries.length;
 
-it('the page shows the very runs that are judged, and tells them in whole words', async () => {
+it('the page shows the very runs that are judged in each lab, and tells them in whole words', async () => {
   const { enter, press, seek, line, hash, notices } = await openLesson();
   for (const { id } of testedLabs.filter((one) => !isSample || FORMS.includes(one.id))) {
     const { lab, lesson } = await enter(id);

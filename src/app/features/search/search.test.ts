@@ -2,9 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries } from '../../../labs/index';
 import { wordsOf } from '../../../labs/keywords';
+import { releasedLabIds } from '../../../labs/testing/open-lab';
 import { typosBetween } from '../../../patterns/reading/typos';
 import { searchLabs } from './search';
-import { termOf } from './terms';
+import { isFiller, termOf, wordsIn } from './terms';
 
 const found = (text: string): string[] => searchLabs(text).map(({ lab }) => lab.id);
 
@@ -113,15 +114,21 @@ const FIRST: Readonly<Record<string, readonly string[]>> = {
   'live-voting': ['flink', 'votes counted twice'],
 };
 
+/** The search ignores filler words, so it cannot find a draft called `my-lab` by its name. */
+const namedLabs = labEntries.filter(({ id }) => releasedLabIds.includes(id) || !wordsIn(id).every(isFiller));
+
 describe('the first lab', () => {
-  it.each(labEntries)('is $id for its products and symptoms', ({ id }) => {
+  const ranked = [...new Set([...releasedLabIds, ...Object.keys(FIRST)])];
+
+  it.each(ranked)('is %s for its products and symptoms', (id) => {
     const texts = FIRST[id] ?? [];
     expect(texts.length).toBeGreaterThan(0);
-    expect(texts.map((text) => `${text}: ${found(text)[0]}`)).toEqual(texts.map((text) => `${text}: ${id}`));
+    const firstFor = (text: string): string => found(text).filter((one) => ranked.includes(one))[0];
+    expect(texts.map((text) => `${text}: ${firstFor(text)}`)).toEqual(texts.map((text) => `${text}: ${id}`));
   });
 
   it('is each lab for its own name, id and question', () => {
-    const wrong = labEntries.flatMap(({ id, title, question }) =>
+    const wrong = namedLabs.flatMap(({ id, title, question }) =>
       [id, title, question].filter((text) => found(text)[0] !== id),
     );
     expect(wrong).toEqual([]);
@@ -129,7 +136,7 @@ describe('the first lab', () => {
 
   it('stays with two swapped letters in the name', () => {
     const swapped = (title: string): string => title.replace(/\b(\w{2})(\w)(\w)(?=\w)/, '$1$3$2');
-    expect(labEntries.filter(({ id, title }) => found(swapped(title))[0] !== id).map(({ id }) => id)).toEqual(
+    expect(namedLabs.filter(({ id, title }) => found(swapped(title))[0] !== id).map(({ id }) => id)).toEqual(
       [],
     );
   });

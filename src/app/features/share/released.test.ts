@@ -8,6 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../../labs/index';
+import { releasedLabIds } from '../../../labs/testing/open-lab';
 import { isSameRun } from '../../../run/history/made-with';
 import { readFile } from '../../../scenario/file';
 import { labRevision } from '../../../scenario/revision';
@@ -46,8 +47,8 @@ if (process.env.RELEASE === '1' || process.env.UPDATE_RELEASED === '1') {
 }
 
 describe('a released link', () => {
-  it('is there for every lab', () => {
-    expect(labEntries.filter(({ id }) => !samples.some(({ lab }) => lab === id))).toEqual([]);
+  it('is there for every released lab', () => {
+    expect(releasedLabIds.filter((id) => !samples.some(({ lab }) => lab === id))).toEqual([]);
   });
 
   it.each(samples)('to $lab at revision $revision opens where it did', async (sample) => {

@@ -1,6 +1,9 @@
 /** A still of each lab in its trouble, without words. The letters are those of `pen.ts`. */
 import { box, cross, dashed, dot, dots, grid, line, ring, vessel, wire, type Drawing } from './pen';
 
+/** For a lab that has no drawing of its own yet: a client and a server. */
+export const DEFAULT_DRAWING: Drawing = [wire(28, 36, 76, 36), dot(22, 36, 8, 'a'), box(76, 22, 32, 28, 'a')];
+
 export const DRAWINGS: Readonly<Record<string, Drawing>> = {
   'load-balancing': [
     [wire(20, 36, 80, 13), wire(20, 36, 80, 28), wire(20, 36, 48, 43), wire(20, 36, 80, 58)],
