@@ -25,7 +25,7 @@ function summaryOf(source: string): string {
 }
 
 it(
-  'has a page for each system, with all its kinds and parameters, and the tables',
+  'has a page for each system, with all its kinds, their parameters and labs, and the tables',
   { timeout: 120_000 },
   async () => {
     await loadKinds(kindNames);

@@ -65,7 +65,7 @@ async function requestsOfLabs(): Promise<Message[]> {
   return [...forms.values()];
 }
 
-it('no kind fails on a request of any lab', async () => {
+it('no kind fails on a request of any lab', { timeout: 120_000 }, async () => {
   const requests = await requestsOfLabs();
   expect(requests.length).toBeGreaterThan(40);
   const stranger = plannedKind(

@@ -9,7 +9,7 @@ const ENTRIES = [
   /^cli\/main\.ts$/,
   /^library\/(main|thread)\.ts$/,
   /^bench\/main\.ts$/,
-  /^tools\/[a-z]+\.mjs$/,
+  /^tools\/[a-z-]+\.mjs$/,
   /^build\/[a-z-]+\.ts$/,
   /^build\/stories\/(plugin|steps-later|steps-thread)\.ts$/,
   /^offline\/service-worker\.ts$/,

@@ -1,12 +1,12 @@
 /** The checks of the test commands: how each is run, and the one line that counts them all. */
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensureBrowser } from './browser.mjs';
 import { buildProblem, newestMs, root } from './build.mjs';
-import { checkWritable, Failure } from './failure.mjs';
+import { checkWritable, Failure, reasonIn } from './failure.mjs';
 import { isUnfinished, UNFINISHED } from './finish.mjs';
 
 /** The port of `playwright.config.ts`. */
@@ -158,6 +158,31 @@ export async function unitTests(files, { env = {}, filter } = {}) {
       return { passed: numPassedTests, failed: numFailedTests };
     },
   );
+}
+
+/**
+ * Runs unit tests without printing or counting them.
+ * @param {string[]} files
+ * @param {string[]} options options of Vitest
+ * @param {Record<string, string>} env
+ * @returns {Promise<import('./failure-reporter.mjs').TestReport>}
+ */
+export async function runQuietly(files, options, env) {
+  const [list, report] = [join(reports, 'files.json'), join(reports, 'failures.json')];
+  writeFileSync(list, JSON.stringify(files));
+  rmSync(report, { force: true });
+  const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
+  const reporter = '--reporter=./src/tools/failure-reporter.mjs';
+  const child = spawn(process.execPath, [vitest, 'run', '--passWithNoTests', reporter, ...options], {
+    cwd: root,
+    stdio: ['ignore', 'ignore', 'pipe'],
+    env: { ...process.env, ...env, FAULTLINE_FILES: list, FAULTLINE_REPORT: report },
+  });
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (text) => (stderr += text));
+  await new Promise((resolve) => child.on('close', resolve));
+  if (existsSync(report)) return JSON.parse(readFileSync(report, 'utf8'));
+  return { passed: 0, failures: [{ place: 'Vitest', test: '', message: reasonIn(stderr) }] };
 }
 
 /**

@@ -16,9 +16,11 @@ const NAMED =
   /^src\/(?:nodes\/[^/]+\/(?:invariants\/([^/.]+)\.ts|([^/]+)\/(?:index|detail)\.ts)|app\/views\/([^/]+)\/index\.tsx)$/;
 /** The files that name such modules. In others, `cache` or `queue` is just a word. */
 const NAMES_THEM = /^src\/(labs|bench)\/|\/testing\/|\.test\.|^e2e\//;
-/** A test that goes through all kinds or labs. */
+/** A test that goes through all labs. */
+const GOES_THROUGH_LABS = /\b(labEntries|testedLabs|labsForLaws|systemIds)\b/;
+/** A test that goes through all kinds, or through other things that a lab or a kind adds to. */
 const GOES_THROUGH_ALL =
-  /\b(labEntries|testedLabs|nodeKinds\.(keys|values)|kindNames|invariantIds)\b|\.\.\.nodeKinds|of (labs|nodeKinds)\b|import\.meta\.glob|readdirSync/;
+  /\b(nodeKinds\.(keys|values)|kindNames|invariantIds)\b|\.\.\.nodeKinds|of (labs|nodeKinds)\b|import\.meta\.glob|readdirSync/;
 const LONG_SWITCH = /\benv\b.{1,2}FAULTLINE_LONG\b/;
 const SLOW_TAG = /@module-tag slow\b|\btags: 'slow'| @slow['`]/;
 /** What all tests are run or built with. */
@@ -32,6 +34,10 @@ const STARTS = new Map([
     ['src/cli/main.ts', 'src/library/main.ts', 'src/library/thread.ts', 'src/tools/package.mjs'],
   ],
   ['src/nodes/own-code/guest/link.ts', filesBelow('src').filter((file) => /\/guest\/.+\.js$/.test(file))],
+  [
+    'src/tools/lab-commands.test.ts',
+    ['src/tools/lab-new.mjs', 'src/tools/lab-check.mjs', ...filesBelow('src/labs/testing/template')],
+  ],
   ['e2e/support.ts', ['src/app/main.tsx', 'src/worker/main.ts', 'src/offline/service-worker.ts']],
 ]);
 
@@ -87,6 +93,19 @@ export function longTests() {
 }
 
 /**
+ * The unit tests in the folder of a lab, and the files that have tests over all labs.
+ * @param {string} id
+ */
+export function testsOfLab(id) {
+  const tests = [...readProject().texts].filter(([file]) => isTest(file) && file.startsWith('src/'));
+  const shared = tests.filter(([file, text]) => labOf(file) !== id && GOES_THROUGH_LABS.test(text));
+  return {
+    own: tests.map(([file]) => file).filter((file) => labOf(file) === id),
+    shared: shared.map(([file]) => file),
+  };
+}
+
+/**
  * @param {string[]} changed paths from the root of the project
  * @returns {{ unit: string[], browser: string[], labs: string[] | null }} `labs` is null for all of them
  */
@@ -116,6 +135,8 @@ export function reachedBy(changed) {
   const isAll = changed.some((file) => SETS_UP_ALL.test(file));
   /** @param {string} test @param {RegExp} words */
   const has = (test, words) => words.test(texts.get(test) ?? '');
+  /** @param {string} test */
+  const goesThroughAll = (test) => has(test, GOES_THROUGH_LABS) || has(test, GOES_THROUGH_ALL);
   /** @param {Set<string>} reached */
   const labsIn = (reached) => [
     ...new Set([...reached].flatMap((file) => (isTest(file) ? [] : (labOf(file) ?? [])))),
@@ -126,8 +147,7 @@ export function reachedBy(changed) {
       labsIn(reached).length > 0 ||
       [...reached].some((file) => file.startsWith('src/nodes/') && NAMED.test(file));
     return tests.filter(
-      (test) =>
-        test.startsWith(folder) && (isAll || reached.has(test) || (isFound && has(test, GOES_THROUGH_ALL))),
+      (test) => test.startsWith(folder) && (isAll || reached.has(test) || (isFound && goesThroughAll(test))),
     );
   };
   const habits = changed.some((file) => file.startsWith('src/'))

@@ -114,15 +114,13 @@ function hashOf(lab: Lab, { inputs }: GoldenRun): string {
 /** Declares the tests of the golden runs of a lab. */
 export function testGolden({ id, lab }: OpenedLab): void {
   const folder = join(dirname(fileURLToPath(import.meta.url)), '..', id, 'golden');
-  const accept = [
-    'If it was meant to change, accept it, and say in the commit why:',
-    `  UPDATE_GOLDEN=1 FAULTLINE_LABS=${id} npx vitest run src/labs/golden`,
-  ].join('\n');
+  const command = `  UPDATE_GOLDEN=1 FAULTLINE_LABS=${id} npx vitest run src/labs/golden`;
+  const accept = `If it was meant to change, accept it, and say in the commit why:\n${command}`;
   if (updates && !areCurrent(folder, lab, readRuns(folder))) updateRuns(folder, lab, readRuns(folder));
   const runs = readRuns(folder);
 
   it('has golden runs, and in one of them a node crashes that answers requests', () => {
-    expect(runs.length, `${id} has no golden runs yet.\n${accept}`).toBeGreaterThan(0);
+    if (runs.length === 0) expect.fail(`${id} has no golden runs yet. Record them:\n${command}`);
     expect(belongTo(runs, folder), `${EVENTS} is of other runs than ${HASHES}.\n${accept}`).toBe(true);
     const answered = answeredBy(lab);
     const crashes = runs
